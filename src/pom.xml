@@ -15,10 +15,11 @@
     <dependency><groupId>dev.refundfence</groupId><artifactId>core</artifactId></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>csv</artifactId></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>provider-api</artifactId></dependency>
-    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-stripe</artifactId></dependency>
-    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-ledger</artifactId></dependency>
-    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-adyen</artifactId></dependency>
-    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-paypal</artifactId></dependency>
+    <!-- Found by ServiceLoader, so no class of the application names one. -->
+    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-stripe</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-ledger</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-adyen</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-paypal</artifactId><scope>runtime</scope></dependency>
     <!-- The workflow and its activities. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>workflows</artifactId></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>activities</artifactId></dependency>

@@ -16,7 +16,7 @@
     <dependency><groupId>dev.refundfence</groupId><artifactId>core</artifactId></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>csv</artifactId></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>provider-api</artifactId></dependency>
-    <!-- Builds requests and verifies webhooks. Its version pins Stripe's API version. -->
+    <!-- Encodes requests and verifies webhooks. Its version pins Stripe's API version. -->
     <dependency><groupId>com.stripe</groupId><artifactId>stripe-java</artifactId></dependency>
     <!-- Reads its JSON. -->
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

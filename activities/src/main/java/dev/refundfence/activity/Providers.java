@@ -1,6 +1,10 @@
 package dev.refundfence.activity;
 
 import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.workflow.contract.RefundActivities.CallLimits;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +33,12 @@ public final class Providers {
     public int permitsPerCall(String name) {
         ProviderGateway gateway = byName.get(name);
         return gateway == null ? 1 : gateway.contract().requestsPerSend();
+    }
+
+    /** The lease of a claim for that configured provider: long enough for its longest call, and at least {@code shortest}. */
+    public Duration lease(String name, Duration shortest) {
+        return Collections.max(
+                List.of(shortest, get(name).contract().longestCall().plus(CallLimits.BEGIN_WITHIN)));
     }
 
     /** The provider of that name. Throws {@link IllegalStateException} if it is not configured. */

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -134,7 +135,7 @@ class DashboardProvider implements ProviderGateway {
         return Listing.read(
                 order,
                 1,
-                cursor -> new HttpResult.Replied(200, null, ""),
+                cursor -> new HttpResult.Replied(200, Map.of(), ""),
                 body -> new Listing.Page(new Reply("listed", null, "{}"), listed, true, Optional.empty()),
                 error -> silence());
     }

@@ -1,7 +1,7 @@
 package dev.refundfence.contracts;
 
 import dev.refundfence.provider.ProviderContract;
-import dev.refundfence.provider.ledger.LedgerGateway;
+import dev.refundfence.provider.ledger.LedgerContract;
 import dev.refundfence.provider.stripe.StripeContract;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,7 +25,7 @@ final class ContractsPage {
 
     private static Map<String, ProviderContract> shipped() {
         Map<String, ProviderContract> all = new LinkedHashMap<>();
-        all.put("ledger", LedgerGateway.CONTRACT);
+        all.put("ledger", LedgerContract.USUAL);
         all.put("stripe", StripeContract.USUAL);
         return all;
     }
@@ -61,7 +61,7 @@ final class ContractsPage {
             """.formatted(
                         REWRITE,
                         SHIPPED.keySet().stream()
-                                .map(type -> "[" + type + "](providers/" + type + ".md)")
+                                .map(type -> "[" + type + "](../providers/" + type + "/README.md)")
                                 .collect(Collectors.joining(", ")),
                         table(),
                         SHIPPED.entrySet().stream()

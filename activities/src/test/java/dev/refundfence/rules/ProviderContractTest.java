@@ -66,13 +66,14 @@ class ProviderContractTest {
     void an_impossible_promise_is_refused_by_its_configuration_key(Wrong wrong) {
         assertThatThrownBy(wrong.made())
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageStartingWith("contract." + wrong.field() + " must ");
+                .hasMessageStartingWith(
+                        (wrong.field().endsWith("timeout") ? "" : "contract.") + wrong.field() + " must ");
     }
 
     @ParameterizedTest
     @ValueSource(doubles = {0, -1, Double.NaN, Double.POSITIVE_INFINITY})
     void a_rate_that_is_never_or_for_ever_is_refused(double rate) {
-        assertThatThrownBy(() -> new Wire(OK, OK, rate)).hasMessageStartingWith("contract.calls-per-second must ");
+        assertThatThrownBy(() -> new Wire(OK, OK, rate)).hasMessageStartingWith("calls-per-second must ");
     }
 
     @Test

@@ -3,13 +3,14 @@ package dev.refundfence.simulator;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderGateway;
-import dev.refundfence.provider.stripe.StripeGateway;
-import dev.refundfence.provider.stripe.StripeSettings;
+import dev.refundfence.provider.ProviderSettings;
+import dev.refundfence.provider.stripe.StripeProvider;
 import dev.refundfence.schema.DefaultSchema;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.DatabaseLogin;
 import dev.refundfence.store.database.Databases;
+import java.lang.reflect.Proxy;
 import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -101,11 +102,21 @@ final class Stage implements AutoCloseable {
     /** Stripe's real adapter under that contract. Its time-outs are so long that a slow machine loses no reply. */
     ProviderGateway gateway(ProviderContract contract) {
         Duration patience = Duration.ofMinutes(5);
-        return gateways.computeIfAbsent(
-                contract,
-                any -> new StripeGateway(
-                        new StripeSettings(api.address(), ACCOUNT, "sk_test_simulator", patience, patience),
-                        usual -> contract));
+        return gateways.computeIfAbsent(contract, any -> {
+            ProviderGateway patient = new StripeProvider()
+                    .open(new ProviderSettings(
+                            api.address(),
+                            ACCOUNT,
+                            contract.with(new ProviderContract.Wire(patience, patience, 1)),
+                            List.of(),
+                            Map.of("api-key", "sk_test_simulator")));
+            // The rules must see the contract's own time-outs.
+            return (ProviderGateway) Proxy.newProxyInstance(
+                    getClass().getClassLoader(),
+                    new Class<?>[] {ProviderGateway.class},
+                    (proxy, method, arguments) ->
+                            method.getName().equals("contract") ? contract : method.invoke(patient, arguments));
+        });
     }
 
     private static void execute(Connection connection, String sql) throws SQLException {

@@ -1,6 +1,6 @@
 package dev.refundfence.app.desk;
 
-import dev.refundfence.app.reports.SettlementFormat;
+import dev.refundfence.app.settings.InstalledProviders;
 import dev.refundfence.app.settlement.SettlementProblem;
 import dev.refundfence.app.settlement.Settlements;
 import dev.refundfence.app.settlement.StatementText;
@@ -135,7 +135,7 @@ class ClosingController {
             model.addAttribute("statement", statement)
                     .addAttribute(
                             "marksItsEnd",
-                            SettlementFormat.ofWord(file.content().format()).marksItsEnd())
+                            InstalledProviders.marksItsEnd(file.content().format()))
                     .addAttribute("sections", sections(statement, view));
         }
         return new ModelAndView("statement", model);

@@ -1,5 +1,6 @@
 package dev.refundfence.app.desk;
 
+import dev.refundfence.app.settings.ProviderProperties;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
@@ -95,11 +96,10 @@ final class Stories {
     @Nullable
     String dashboard(Story story) {
         String name = story.refund().provider();
-        RefundsProperties.Provider provider = properties.providers().get(name);
+        ProviderProperties provider = properties.providers().get(name);
         String address = properties.desk().dashboards().get(name);
-        if (address == null && provider != null && provider.type().equals("stripe")) {
-            boolean isTest = String.valueOf(provider.apiKey()).contains("_test_");
-            address = "https://dashboard.stripe.com" + (isTest ? "/test" : "") + "/payments/{payment}";
+        if (address == null && provider != null && provider.enabled()) {
+            address = provider.installedType().dashboard(provider.settings());
         }
         String payment = story.background().providerPaymentId();
         return address == null || payment == null ? null : address.replace("{payment}", Reader.encode(payment));

@@ -1,16 +1,12 @@
 package dev.refundfence.app.settings;
 
-import dev.refundfence.app.reports.SettlementFormat;
 import dev.refundfence.http.webhook.Webhook;
-import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.signature.WebhookSecret;
-import java.net.URI;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +16,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * The settings under {@code refunds.*}. Immutable; {@link #faults} validates them.
  *
- * @param lease how long a claim holds a refund before another may take it over
+ * @param lease how long a claim holds a refund before another may take it over; longer where a provider's time-outs need that
  * @param sweepEvery how often the sweep looks for overdue refunds
  * @param sweepAfter how long a refund may be due before the sweep wakes its workflow
  * @param db the database
@@ -44,7 +40,7 @@ public record RefundsProperties(
         @DefaultValue Map<String, Client> clients,
         @DefaultValue("300s") Duration signatureWindow,
         @DefaultValue("false") boolean allowUnsignedOrders,
-        @DefaultValue Map<String, Provider> providers,
+        @DefaultValue Map<String, ProviderProperties> providers,
         @DefaultValue Desk desk,
         @DefaultValue List<Operator> operators,
         @DefaultValue Review review,
@@ -121,80 +117,6 @@ public record RefundsProperties(
         @Override
         public String toString() {
             return "Client[" + secrets.size() + " secrets, requestsPerSecond=" + requestsPerSecond + "]";
-        }
-    }
-
-    /**
-     * One provider.
-     *
-     * @param type the adapter, {@code ledger} or {@code stripe}; defaults to the provider's name
-     * @param enabled whether this process calls it
-     * @param baseUrl its API address; null for the adapter's default
-     * @param account the merchant account, mode and region that the payments were taken with
-     * @param client our client name at the provider; ledger only
-     * @param secret signs our requests; at least 32 bytes; ledger only
-     * @param apiKey authenticates our requests; Stripe only
-     * @param webhookSecrets the secrets that sign its webhooks; two during a rotation; if empty, its webhooks are
-     *     refused
-     * @param connectTimeout the connect time-out; null for the contract's
-     * @param readTimeout the time-out for one complete reply; null for the contract's
-     * @param callsPerSecond the rate limit for sends and look-ups together; null for the contract's
-     * @param settlementFormat the report that {@code ./refunds reconcile} takes besides the plain form; null for the
-     *     adapter's own
-     * @param settlementDelay how long after its booking a refund may be in no settlement file before it is missing
-     * @param contract overrides for the provider's contract
-     */
-    public record Provider(
-            @DefaultValue("") String type,
-            @DefaultValue("true") boolean enabled,
-            @Nullable URI baseUrl,
-            @DefaultValue(NO_ACCOUNT) String account,
-            @DefaultValue("refunds") String client,
-            @Nullable String secret,
-            @Nullable String apiKey,
-            @DefaultValue List<String> webhookSecrets,
-            @Nullable Duration connectTimeout,
-            @Nullable Duration readTimeout,
-            @Nullable Double callsPerSecond,
-            @Nullable SettlementFormat settlementFormat,
-            @DefaultValue("7d") Duration settlementDelay,
-            @DefaultValue ContractSettings contract) {
-
-        /** For a provider that has no accounts. */
-        static final String NO_ACCOUNT = "default";
-
-        private Provider named(String name) {
-            String adapter = type.isEmpty() ? name : type;
-            boolean isLocalLedger = baseUrl == null && name.equals("ledger") && adapter.equals("ledger");
-            return new Provider(
-                    adapter,
-                    enabled,
-                    isLocalLedger ? URI.create("http://127.0.0.1:8090") : baseUrl,
-                    account,
-                    client,
-                    secret,
-                    apiKey,
-                    webhookSecrets,
-                    connectTimeout,
-                    readTimeout,
-                    callsPerSecond,
-                    settlementFormat,
-                    settlementDelay,
-                    contract);
-        }
-
-        Duration connectTimeoutOr(ProviderContract usual) {
-            return Objects.requireNonNullElse(connectTimeout, usual.wire().connect());
-        }
-
-        Duration readTimeoutOr(ProviderContract usual) {
-            return Objects.requireNonNullElse(readTimeout, usual.wire().read());
-        }
-
-        /** Omits the secrets. */
-        @Override
-        public String toString() {
-            return "Provider[type=" + type + ", account=" + account + ", client=" + client + "]";
         }
     }
 

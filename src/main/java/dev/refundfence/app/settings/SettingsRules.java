@@ -5,17 +5,12 @@ import dev.refundfence.app.settings.RefundsProperties.Db;
 import dev.refundfence.app.settings.RefundsProperties.Operator;
 import dev.refundfence.core.Money;
 import dev.refundfence.http.webhook.Webhook;
-import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.signature.ClientSecrets;
 import dev.refundfence.signature.WebhookSecret;
-import dev.refundfence.workflow.contract.RefundActivities.CallLimits;
-import java.net.URI;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -39,12 +34,6 @@ final class SettingsRules {
         require(faults, settings.lease().isPositive(), "refunds.lease must be longer than zero, for example 30s");
         require(
                 faults,
-                settings.lease().compareTo(CallLimits.LONGEST_LEASE) <= 0,
-                "refunds.lease must be at most " + CallLimits.LONGEST_LEASE.toSeconds()
-                        + "s, to leave time for storing a reply after the lease has expired; for"
-                        + " example 30s");
-        require(
-                faults,
                 settings.sweepEvery().isPositive(),
                 "refunds.sweep-every must be longer than zero, for example 5s");
         require(
@@ -54,10 +43,12 @@ final class SettingsRules {
         require(
                 faults,
                 !settings.providers().isEmpty(),
-                "refunds.providers is empty: set up at least one, as its page in docs/providers says");
-        settings.providers()
-                .forEach((name, provider) ->
-                        ProviderChecks.check(faults, "refunds.providers." + name, provider, settings.lease()));
+                "refunds.providers is empty: set up at least one, as its page in the folder providers says");
+        settings.providers().forEach((name, provider) -> {
+            if (provider.enabled()) {
+                provider.faults().forEach(fault -> faults.add("refunds.providers." + name + "." + fault));
+            }
+        });
         checkOperators(faults, settings.operators());
         checkDesk(faults, settings.desk());
         require(
@@ -161,7 +152,7 @@ final class SettingsRules {
     }
 
     /** Adds an error if parsing the setting throws. */
-    private static void read(List<String> faults, String key, Runnable reading) {
+    static void read(List<String> faults, String key, Runnable reading) {
         try {
             reading.run();
         } catch (IllegalArgumentException wrong) {
@@ -172,99 +163,6 @@ final class SettingsRules {
     static void require(List<String> faults, boolean isValid, String fault) {
         if (!isValid) {
             faults.add(fault);
-        }
-    }
-
-    /** Validates the settings of one provider. */
-    private static final class ProviderChecks {
-
-        private final List<String> faults;
-        private final String key;
-        private final RefundsProperties.Provider provider;
-        private final Duration lease;
-
-        private ProviderChecks(List<String> faults, String key, RefundsProperties.Provider provider, Duration lease) {
-            this.faults = faults;
-            this.key = key;
-            this.provider = provider;
-            this.lease = lease;
-        }
-
-        /** {@code key} is the prefix of the provider's settings. */
-        static void check(List<String> faults, String key, RefundsProperties.Provider provider, Duration lease) {
-            if (!provider.enabled()) {
-                return;
-            }
-            Optional<Adapter> adapter = Adapter.of(provider.type());
-            require(faults, adapter.isPresent(), key + ".type must be " + Adapter.types());
-            adapter.ifPresent(known -> new ProviderChecks(faults, key, provider, lease).check(known));
-        }
-
-        private void check(Adapter adapter) {
-            adapter.check(faults, key, provider);
-            URI url = provider.baseUrl();
-            require(
-                    faults,
-                    url == null || (url.getHost() != null && url.toString().matches("(?i)https?://.*")),
-                    key + ".base-url must be like https://host or http://host:port");
-            if (!provider.webhookSecrets().isEmpty()) {
-                read(faults, key + ".webhook-secrets", () -> adapter.webhooks(provider));
-            }
-            require(
-                    faults,
-                    provider.callsPerSecond() == null || provider.callsPerSecond() > 0,
-                    key + ".calls-per-second must be more than zero");
-            require(
-                    faults,
-                    !provider.settlementDelay().isNegative(),
-                    key + ".settlement-delay must not be negative, for example 7d");
-            Duration connect = provider.connectTimeoutOr(adapter.contract());
-            Duration read = provider.readTimeoutOr(adapter.contract());
-            checkTimeouts(connect, read);
-            checkContract(adapter.contract(), connect.plus(read));
-        }
-
-        private void checkTimeouts(Duration connect, Duration read) {
-            require(faults, connect.isPositive(), key + ".connect-timeout must be longer than zero, for example 3s");
-            require(faults, read.isPositive(), key + ".read-timeout must be longer than zero, for example 3s");
-            // Three requests must fit into a lease, so that a look-up with several requests ends within it.
-            require(
-                    faults,
-                    read.multipliedBy(3).compareTo(lease) < 0,
-                    key + ".read-timeout must be shorter than a third of refunds.lease");
-            // Begin-call refuses a call that the lease does not cover, so longer time-outs would block every call.
-            require(
-                    faults,
-                    connect.plus(read).plus(ProviderContract.SLACK).compareTo(lease) < 0,
-                    key
-                            + ".connect-timeout and .read-timeout together must be shorter than refunds.lease, by more than "
-                            + ProviderContract.SLACK.toSeconds() + "s");
-        }
-
-        // Begin-call refuses a look-up that the lease does not cover, so too many requests would block every look-up.
-        private void checkContract(ProviderContract usual, Duration exchange) {
-            try {
-                ProviderContract contract = provider.contract().on(usual);
-                require(
-                        faults,
-                        !contract.terms().readsPayment()
-                                || exchange.multipliedBy(contract.requestsPerSend())
-                                                .plus(ProviderContract.SLACK)
-                                                .compareTo(lease)
-                                        < 0,
-                        key
-                                + ".connect-timeout and .read-timeout must fit into refunds.lease twice, because the payment is read before a send");
-                int requests = contract.lookup().maxRequests();
-                Duration lookUp = exchange.multipliedBy(requests).plus(ProviderContract.SLACK);
-                require(
-                        faults,
-                        requests == 1 || lookUp.compareTo(lease) < 0,
-                        key
-                                + ".contract.max-requests-per-lookup is too high for refunds.lease, at"
-                                + " .connect-timeout and .read-timeout each");
-            } catch (IllegalArgumentException impossible) {
-                faults.add(key + "." + impossible.getMessage());
-            }
         }
     }
 }

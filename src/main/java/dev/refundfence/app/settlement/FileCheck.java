@@ -1,12 +1,12 @@
 package dev.refundfence.app.settlement;
 
-import dev.refundfence.app.reports.SettlementFormat;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.csv.CsvFile;
 import dev.refundfence.csv.LineFaults;
 import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.provider.report.Report;
+import dev.refundfence.provider.report.ReportFormat;
 import dev.refundfence.store.settlement.SettlementFile.Content;
 import dev.refundfence.store.settlement.SettlementFiles;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ final class FileCheck {
     private static final long MOST_MINOR = 1_000 * Money.MAX_MINOR;
 
     private final SettlementAccount account;
-    private final SettlementFormat format;
+    private final ReportFormat format;
     private final Report report;
     private final List<SettlementLine> sample = new ArrayList<>();
     private final LongStream.Builder numbers = LongStream.builder();
@@ -41,13 +41,8 @@ final class FileCheck {
     /** Throws {@link IllegalArgumentException} with the reasons, for people, if the file must be refused. */
     FileCheck(CsvFile csv, SettlementAccount account) {
         this.account = account;
-        format = SettlementFormat.of(csv.header());
-        if (format != SettlementFormat.PLAIN && format != account.format()) {
-            throw new IllegalArgumentException("it is " + format.title() + ", and " + account.provider() + " takes "
-                    + account.format().title() + ". Name the provider that it is from, or set refunds.providers."
-                    + account.provider() + ".settlement-format");
-        }
-        report = format.report(csv, account.nameInFiles());
+        format = account.formatOf(csv);
+        report = account.open(csv);
         LineFaults faults = report.readAll(this::add);
         findRepeats(faults);
         if (faults.count() > 0) {
@@ -65,7 +60,7 @@ final class FileCheck {
                 account.provider(),
                 account.account(),
                 sha256,
-                format.word(),
+                format.name(),
                 name,
                 lines,
                 report.from(),

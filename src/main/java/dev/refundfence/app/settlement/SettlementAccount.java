@@ -1,7 +1,14 @@
 package dev.refundfence.app.settlement;
 
-import dev.refundfence.app.reports.SettlementFormat;
+import dev.refundfence.app.settings.InstalledProviders;
+import dev.refundfence.csv.CsvFile;
+import dev.refundfence.provider.ProviderSettings;
+import dev.refundfence.provider.report.PlainReport;
+import dev.refundfence.provider.report.Report;
+import dev.refundfence.provider.report.ReportFormat;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The settings of a provider that concern its settlement files.
@@ -11,10 +18,30 @@ import java.time.Duration;
  * @param format what it takes besides the plain form
  * @param delay how long after its booking a refund may be in no file
  */
-public record SettlementAccount(String provider, String account, SettlementFormat format, Duration delay) {
+public record SettlementAccount(String provider, String account, ReportFormat format, Duration delay) {
 
-    /** The account without its mode or region; empty if none is configured. */
-    String nameInFiles() {
-        return account.equals("default") ? "" : account.replaceFirst("/.*", "");
+    /** Chooses by the file's first row. Throws {@link IllegalArgumentException} unless it is this provider's report or the plain form. */
+    ReportFormat formatOf(CsvFile csv) {
+        ReportFormat plain = new PlainReport.Format();
+        String takes = format.name().equals(plain.name())
+                ? plain.title()
+                : format.title() + " as it was downloaded, or " + plain.title();
+        ReportFormat found = Stream.concat(Stream.of(plain, format), InstalledProviders.formats().values().stream())
+                .filter(any -> any.recognises(csv.header()))
+                .findFirst()
+                .orElseThrow(() ->
+                        new IllegalArgumentException("its first row is that of no settlement file. Bring " + takes));
+        if (!List.of(plain.name(), format.name()).contains(found.name())) {
+            throw new IllegalArgumentException("it is " + found.title() + ", and " + provider + " takes " + takes
+                    + ". Name the provider that it is from, or set refunds.providers." + provider
+                    + ".settlement-format");
+        }
+        return found;
+    }
+
+    /** Begins a pass over the file. Reports name the account without its mode or region. */
+    Report open(CsvFile csv) {
+        return formatOf(csv)
+                .open(csv, account.equals(ProviderSettings.NO_ACCOUNT) ? "" : account.replaceFirst("/.*", ""));
     }
 }

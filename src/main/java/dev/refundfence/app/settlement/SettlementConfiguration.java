@@ -1,7 +1,6 @@
 package dev.refundfence.app.settlement;
 
 import dev.refundfence.app.limits.Bulkhead;
-import dev.refundfence.app.reports.SettlementFormat;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.temporal.WorkflowWaker;
 import dev.refundfence.store.database.Transactions;
@@ -9,7 +8,6 @@ import dev.refundfence.store.settlement.SettlementFiles;
 import dev.refundfence.store.settlement.Statements;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -22,14 +20,9 @@ public class SettlementConfiguration {
             RefundsProperties properties, Transactions transactions, WorkflowWaker waker, Bulkhead bulkhead) {
         List<SettlementAccount> accounts = new ArrayList<>();
         properties.providers().forEach((name, provider) -> {
-            SettlementFormat usual =
-                    provider.type().equals("stripe") ? SettlementFormat.STRIPE : SettlementFormat.PLAIN;
             if (provider.enabled()) {
-                accounts.add(new SettlementAccount(
-                        name,
-                        provider.account(),
-                        Objects.requireNonNullElse(provider.settlementFormat(), usual),
-                        provider.settlementDelay()));
+                accounts.add(
+                        new SettlementAccount(name, provider.account(), provider.report(), provider.settlementDelay()));
             }
         });
         return new Settlements(

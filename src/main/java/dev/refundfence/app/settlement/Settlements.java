@@ -1,7 +1,6 @@
 package dev.refundfence.app.settlement;
 
 import dev.refundfence.app.limits.Bulkhead;
-import dev.refundfence.app.reports.SettlementFormat;
 import dev.refundfence.core.Bounded;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.csv.CsvFile;
@@ -258,7 +257,7 @@ public final class Settlements {
         List<SettlementLine> batch = new ArrayList<>();
         AtomicLong read = new AtomicLong();
         try (CsvFile csv = upload.csv()) {
-            SettlementFormat.of(csv.header()).report(csv, account.nameInFiles()).readAll(line -> {
+            account.open(csv).readAll(line -> {
                 if (read.incrementAndGet() > file.linesDone()) {
                     batch.add(line);
                 }

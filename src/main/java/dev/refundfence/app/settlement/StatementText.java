@@ -1,6 +1,6 @@
 package dev.refundfence.app.settlement;
 
-import dev.refundfence.app.reports.SettlementFormat;
+import dev.refundfence.app.settings.InstalledProviders;
 import dev.refundfence.app.text.Cells;
 import dev.refundfence.core.Money;
 import dev.refundfence.store.settlement.Statement;
@@ -49,7 +49,7 @@ public record StatementText(PrintWriter out, JsonNode statement) {
         if (content.hasNonNull("overruled")) {
             line("  forced   although " + text(content, "overruled"));
         }
-        if (!SettlementFormat.ofWord(text(content, "format")).marksItsEnd()) {
+        if (!InstalledProviders.marksItsEnd(text(content, "format"))) {
             line(
                     "  This kind of file does not show whether it is complete; --refunds N checks it against the provider's summary.");
         }

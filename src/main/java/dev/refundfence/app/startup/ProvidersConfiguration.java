@@ -1,7 +1,6 @@
 package dev.refundfence.app.startup;
 
 import dev.refundfence.activity.Providers;
-import dev.refundfence.app.settings.Adapter;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.webhook.WebhookEndpoints;
 import dev.refundfence.app.webhook.WebhookEndpoints.Endpoint;
@@ -21,7 +20,7 @@ public class ProvidersConfiguration {
         Map<String, ProviderGateway> gateways = new LinkedHashMap<>();
         properties.providers().forEach((name, provider) -> {
             if (provider.enabled()) {
-                gateways.put(name, adapter(provider).gateway(provider));
+                gateways.put(name, provider.installedType().open(provider.settings()));
             }
         });
         return new Providers(gateways);
@@ -34,13 +33,10 @@ public class ProvidersConfiguration {
             if (provider.enabled() && !provider.webhookSecrets().isEmpty()) {
                 EvidenceSource source = new EvidenceSource(
                         name, provider.account(), providers.get(name).contract());
-                endpoints.put(name, new Endpoint(source, adapter(provider).webhooks(provider)));
+                endpoints.put(
+                        name, new Endpoint(source, provider.installedType().webhooks(provider.settings())));
             }
         });
         return new WebhookEndpoints(endpoints);
-    }
-
-    private static Adapter adapter(RefundsProperties.Provider provider) {
-        return Adapter.of(provider.type()).orElseThrow(); // Checked by RefundsProperties.faults.
     }
 }

@@ -145,7 +145,10 @@ class StoreConfiguration {
 
     @Bean
     Claims claims(Transactions transactions, Providers providers, RefundsProperties properties) {
-        return new Claims(transactions, new Claims.Holder(workerName(), properties.lease()), accounts(providers));
+        return new Claims(
+                transactions,
+                new Claims.Holder(workerName(), name -> providers.lease(name, properties.lease())),
+                accounts(providers));
     }
 
     @Bean

@@ -4,7 +4,6 @@ import dev.refundfence.activity.ProviderCall;
 import dev.refundfence.activity.Providers;
 import dev.refundfence.activity.RefundActivitiesImpl;
 import dev.refundfence.app.limits.RateLimits;
-import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.settings.StartRefusedException;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.store.job.Claims;
@@ -79,17 +78,10 @@ class TemporalConfiguration {
     }
 
     @Bean
-    RateLimits rateLimits(
-            Providers providers, RefundsProperties properties, ProviderControls controls, GateQueues queues) {
+    RateLimits rateLimits(Providers providers, ProviderControls controls, GateQueues queues) {
         Map<String, Double> rates = new TreeMap<>();
         for (String provider : providers.names()) {
-            RefundsProperties.Provider settings = properties.providers().get(provider);
-            Double configured = settings == null ? null : settings.callsPerSecond();
-            rates.put(
-                    provider,
-                    configured != null
-                            ? configured
-                            : providers.get(provider).contract().wire().callsPerSecond());
+            rates.put(provider, providers.get(provider).contract().wire().callsPerSecond());
         }
         return new RateLimits(
                 rates,

@@ -30,7 +30,7 @@ class Workers implements SmartLifecycle {
     // Claims that take longer are left to expire with their lease.
     private static final Duration DRAIN_TIMEOUT = WORKFLOW_TASK_TIMEOUT.plusSeconds(5);
 
-    // The addition is longer than a provider's connect and read time-outs plus the time to store the reply.
+    // The addition is longer than the usual connect and read time-outs. A slower provider's reply may be lost.
     private static final Duration STOP_TIMEOUT = DRAIN_TIMEOUT.plusSeconds(12);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);

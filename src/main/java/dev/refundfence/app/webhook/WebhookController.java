@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -26,7 +27,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /**
  * Receives providers' webhooks. It verifies the signature on the raw bytes without using the database, stores the
- * evidence, and then responds. A duplicate also gets a 204, because providers repeat a webhook until one succeeds.
+ * evidence, and then responds. A duplicate is acknowledged too, because providers repeat a webhook until one succeeds.
  */
 @RestController
 class WebhookController {
@@ -48,7 +49,7 @@ class WebhookController {
     }
 
     @PostMapping("/webhooks/{provider}")
-    ResponseEntity<Void> take(@PathVariable String provider, HttpServletRequest request) {
+    ResponseEntity<String> take(@PathVariable String provider, HttpServletRequest request) {
         Endpoint endpoint = endpoints.get(provider);
         if (endpoint == null) {
             throw new ProblemException(RequestProblem.NOT_FOUND, "no provider of this name sends webhooks here");
@@ -58,7 +59,17 @@ class WebhookController {
         if (!(message instanceof WebhookMessage.Forged)) {
             bulkhead.admit(Bulkhead.Principal.provider(provider), request);
         }
+        store(endpoint, message);
+        String acknowledgement = endpoint.reader().acknowledgement();
+        return acknowledgement == null
+                ? ResponseEntity.noContent().build()
+                : ResponseEntity.ok().contentType(MediaType.TEXT_PLAIN).body(acknowledgement);
+    }
+
+    private void store(Endpoint endpoint, WebhookMessage message) {
+        String provider = endpoint.source().provider();
         switch (message) {
+            case WebhookMessage.Batch batch -> batch.messages().forEach(each -> store(endpoint, each));
             case WebhookMessage.Forged forged -> {
                 LOG.warn("A webhook for {} was refused: {}", provider, forged.why());
                 throw new ProblemException(
@@ -75,7 +86,6 @@ class WebhookController {
             case WebhookMessage.Hinted hinted -> inbox.store(endpoint.source(), hinted.hint());
             case WebhookMessage.Ignored ignored -> LOG.debug("A webhook from {} is not about refunds", provider);
         }
-        return ResponseEntity.noContent().build();
     }
 
     private void store(Endpoint endpoint, ProviderEvent event) {

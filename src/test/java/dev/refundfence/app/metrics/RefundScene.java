@@ -10,7 +10,7 @@ import dev.refundfence.core.Scope;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.Reply;
-import dev.refundfence.provider.ledger.LedgerGateway;
+import dev.refundfence.provider.ledger.LedgerContract;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
@@ -57,8 +57,8 @@ public final class RefundScene {
     final JdbcClient sql = SharedTables.SQL;
     public final Transactions transactions = new Transactions(database, new RefundMetrics(registry));
     final FencedCalls calls =
-            new FencedCalls(transactions, provider -> LedgerGateway.CONTRACT, provider -> "default", HOLDER.lease());
-    final FencedWrites writes = new FencedWrites(transactions, "worker-1", provider -> LedgerGateway.CONTRACT);
+            new FencedCalls(transactions, provider -> LedgerContract.USUAL, provider -> "default", Duration.ofSeconds(30));
+    final FencedWrites writes = new FencedWrites(transactions, "worker-1", provider -> LedgerContract.USUAL);
     final ForcedWrites forced = new ForcedWrites(writes);
     private final RateLimitedClaims lanes = new RateLimitedClaims(
             transactions, new Claims(transactions, HOLDER, provider -> "default"), Map.of("ledger", 1e6));
@@ -82,7 +82,7 @@ public final class RefundScene {
     }
 
     AcceptAnswer ask(String name, String payment, long minor) {
-        return new RefundIntake(transactions, provider -> LedgerGateway.CONTRACT)
+        return new RefundIntake(transactions, provider -> LedgerContract.USUAL)
                 .accept(new RefundRequest(
                         new RefundKey(SHOP, new OperationKey(name)),
                         payment,

@@ -5,7 +5,7 @@ import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.startup.Problems;
 import dev.refundfence.app.temporal.WorkflowWaker;
-import dev.refundfence.provider.ledger.LedgerGateway;
+import dev.refundfence.provider.ledger.LedgerContract;
 import dev.refundfence.provider.ledger.LedgerGateway.LedgerPayment;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.RefundRequest;
@@ -104,7 +104,7 @@ final class IntakeFixture implements AutoCloseable {
                 beans,
                 Registrations.class,
                 () -> new Registrations(payments, IntakeFixture::account, IntakeFixture::requirePaymentId));
-        put(beans, RefundIntake.class, () -> new RefundIntake(transactions, name -> LedgerGateway.CONTRACT));
+        put(beans, RefundIntake.class, () -> new RefundIntake(transactions, name -> LedgerContract.USUAL));
         put(beans, Cancellations.class, () -> new Cancellations(transactions));
         put(beans, Bulkhead.class, () -> new Bulkhead(Duration.ofSeconds(2)));
         put(beans, Holds.class, () -> new Holds(transactions));

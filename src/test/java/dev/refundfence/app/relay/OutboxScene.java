@@ -10,7 +10,7 @@ import dev.refundfence.core.Scope;
 import dev.refundfence.http.webhook.Receiver;
 import dev.refundfence.http.webhook.Relay;
 import dev.refundfence.http.webhook.WebhookSender;
-import dev.refundfence.provider.ledger.LedgerGateway;
+import dev.refundfence.provider.ledger.LedgerContract;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Transactions;
@@ -49,7 +49,7 @@ final class OutboxScene implements AutoCloseable {
                 .register(new Payment(
                         SHOP, "pay-" + key, new Payment.At("ledger", "default", "w/" + key), new Money(1500, "TWD")));
         RefundKey refund = new RefundKey(SHOP, new OperationKey(key));
-        new RefundIntake(transactions, provider -> LedgerGateway.CONTRACT)
+        new RefundIntake(transactions, provider -> LedgerContract.USUAL)
                 .accept(new RefundRequest(
                         refund,
                         "pay-" + key,

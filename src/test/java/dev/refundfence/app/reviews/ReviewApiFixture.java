@@ -19,20 +19,20 @@ import dev.refundfence.core.Scope;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReviewReason;
-import dev.refundfence.provider.ledger.LedgerGateway;
-import dev.refundfence.provider.ledger.LedgerSettings;
+import dev.refundfence.provider.ledger.LedgerContract;
+import dev.refundfence.provider.ledger.LedgerProvider;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.StackOperators;
-import dev.refundfence.signature.Signer;
-import dev.refundfence.signature.SigningSecret;
 import dev.refundfence.store.database.DatabaseLogin;
 import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Schema;
@@ -83,8 +83,13 @@ final class ReviewApiFixture implements AutoCloseable {
     static final Scope SHOP = new Scope("desk-shop");
 
     private static final AtomicInteger NUMBER = new AtomicInteger();
-    private static final LedgerGateway LEDGER = new LedgerGateway(new LedgerSettings(
-            URI.create("http://127.0.0.1:1"), "default", new Signer("refunds", SigningSecret.of(SECRET))));
+    private static final ProviderGateway LEDGER = new LedgerProvider()
+            .open(new ProviderSettings(
+                    URI.create("http://127.0.0.1:1"),
+                    "default",
+                    LedgerContract.USUAL,
+                    List.of(),
+                    Map.of("secret", SECRET)));
     private static final ProviderContract CONTRACT = LEDGER.contract();
     private static final Set<Staff.Role> BOTH_ROLES = Set.of(Staff.Role.values());
     private static final Staff STAFF = new Staff(

@@ -3,7 +3,7 @@ package dev.refundfence.app.reviews;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import dev.refundfence.app.reports.SettlementFormat;
+import dev.refundfence.app.settlement.SampleFormat;
 import dev.refundfence.app.settlement.SeededBooks;
 import dev.refundfence.app.settlement.SeededDay;
 import dev.refundfence.app.settlement.Settlements;
@@ -51,7 +51,7 @@ class StatementTest {
     @ParameterizedTest
     @CsvSource({"STRIPE,acct_1/test", "ADYEN,ShopEU", "PAYPAL,SHOPPAYPAL123"})
     void each_seeded_fault_is_found_by_its_name_and_lines_that_agree_are_no_evidence(
-            SettlementFormat format, String account, @TempDir Path folder) throws IOException, SQLException {
+            SampleFormat format, String account, @TempDir Path folder) throws IOException, SQLException {
         SeededDay day = new SeededDay(format, format.word(), account);
         Path file = folder.resolve("report.csv");
         day.write(fixture.access, file, 1_200, 24);

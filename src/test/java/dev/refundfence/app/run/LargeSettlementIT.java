@@ -3,7 +3,7 @@ package dev.refundfence.app.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.cli.Commands;
-import dev.refundfence.app.reports.SettlementFormat;
+import dev.refundfence.app.settlement.SampleFormat;
 import dev.refundfence.app.settlement.SeededDay;
 import dev.refundfence.app.startup.DatabaseStart;
 import dev.refundfence.services.Folders;
@@ -64,18 +64,18 @@ class LargeSettlementIT {
 
     @ParameterizedTest
     @EnumSource(names = {"STRIPE", "ADYEN", "PAYPAL"})
-    void each_of_500_faults_is_found_by_its_name_and_none_is_invented(SettlementFormat format) throws Exception {
+    void each_of_500_faults_is_found_by_its_name_and_none_is_invented(SampleFormat format) throws Exception {
         reconcile(format, format.word(), REFUNDS);
     }
 
     @Test
     @Tag("full-size-only")
     void half_a_million_lines_are_compared_with_progress_in_bounded_memory() throws Exception {
-        assertThat(reconcile(SettlementFormat.STRIPE, "large", 500_000)).contains("storing: ", "comparing: ");
+        assertThat(reconcile(SampleFormat.STRIPE, "large", 500_000)).contains("storing: ", "comparing: ");
     }
 
     /** Returns the command's progress. */
-    private static String reconcile(SettlementFormat format, String provider, int refunds) throws Exception {
+    private static String reconcile(SampleFormat format, String provider, int refunds) throws Exception {
         Path file = FOLDER.resolve(provider + ".csv");
         Path output = FOLDER.resolve(provider + ".out");
         SeededDay day = new SeededDay(format, provider, ACCOUNT);

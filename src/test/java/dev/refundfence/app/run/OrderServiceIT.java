@@ -9,7 +9,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Scope;
-import dev.refundfence.provider.ledger.LedgerGateway;
+import dev.refundfence.provider.ledger.LedgerContract;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.Stack;
@@ -157,7 +157,7 @@ class OrderServiceIT {
                     "sale-withdrawn",
                     new Money(600, "TWD"),
                     RefundRequest.Extras.NONE);
-            new RefundIntake(new Transactions(pool), provider -> LedgerGateway.CONTRACT).accept(request, "ann");
+            new RefundIntake(new Transactions(pool), provider -> LedgerContract.USUAL).accept(request, "ann");
             new Cancellations(new Transactions(pool)).cancel(request.key());
         }
 

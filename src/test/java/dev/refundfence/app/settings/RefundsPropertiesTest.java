@@ -5,9 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.app.startup.ProvidersConfiguration;
 import dev.refundfence.http.webhook.Webhook;
 import dev.refundfence.provider.ProviderGateway;
-import dev.refundfence.provider.ledger.LedgerGateway;
+import dev.refundfence.provider.ledger.LedgerContract;
 import dev.refundfence.provider.stripe.StripeContract;
-import dev.refundfence.workflow.contract.RefundActivities.CallLimits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +44,13 @@ class RefundsPropertiesTest {
         assertThat(properties.lease()).isEqualTo(Duration.ofSeconds(30));
         assertThat(properties.sweepEvery()).isEqualTo(Duration.ofSeconds(5));
         assertThat(properties.sweepAfter()).isEqualTo(Duration.ofSeconds(30));
-        assertThat(properties.providers().get("ledger").readTimeoutOr(LedgerGateway.CONTRACT))
+        assertThat(properties
+                        .providers()
+                        .get("ledger")
+                        .settings()
+                        .contract()
+                        .wire()
+                        .read())
                 .isEqualTo(Duration.ofSeconds(3));
         assertThat(properties.providers().get("ledger").account()).isEqualTo("default");
     }
@@ -59,26 +64,22 @@ class RefundsPropertiesTest {
                 "refunds.db.url|mysql://h/refunds",
                 "refunds.db.url|jdbc:mysql://h:3306",
                 "refunds.db.migration-password|any",
-                "refunds.lease|45s",
-                "refunds.lease|9s",
                 "refunds.sweep-every|0s",
                 "refunds.sweep-after|-1s",
                 "refunds.providers.ledger.type|paypal",
                 "refunds.providers.ledger.base-url|ledger:8090",
+                "refunds.providers.ledger.settlement-format|excel",
                 "refunds.providers.ledger.client|Not A Scope",
                 "refunds.providers.ledger.secret|too short",
                 "refunds.providers.ledger.webhook-secrets|too short",
                 "refunds.providers.ledger.connect-timeout|0s",
-                "refunds.providers.ledger.connect-timeout|27s",
                 "refunds.providers.ledger.read-timeout|0s",
-                "refunds.providers.ledger.read-timeout|10s",
                 "refunds.providers.ledger.calls-per-second|0",
                 "refunds.providers.ledger.contract.key-life|-1s",
                 "refunds.providers.ledger.contract.visibility-delay|-1s",
                 "refunds.providers.ledger.contract.not-found-times|0",
                 "refunds.providers.ledger.contract.not-found-span|-1s",
                 "refunds.providers.ledger.contract.max-requests-per-lookup|0",
-                "refunds.providers.ledger.contract.max-requests-per-lookup|9",
                 "refunds.providers.ledger.contract.polling|0s",
                 "refunds.providers.ledger.contract.pending-for|-1s",
                 "refunds.providers.ledger.contract.unknown-for|-1s",
@@ -172,8 +173,8 @@ class RefundsPropertiesTest {
         Map<String, Object> variables =
                 new HashMap<>(Map.of("REFUNDS_DB_URL", "jdbc:mysql://h/refunds", "REFUNDS_DB_USER", "app"));
         Pattern.compile("export (REFUNDS_PROVIDERS_\\w+)=(\\S+)")
-                .matcher(
-                        Files.readString(Path.of(System.getProperty("refunds.home", ".."), "docs/providers/stripe.md")))
+                .matcher(Files.readString(
+                        Path.of(System.getProperty("refunds.home", ".."), "providers/stripe/README.md")))
                 .results()
                 .forEach(line -> variables.put(line.group(1), line.group(2).replace("…", "hidden".repeat(6))));
         RefundsProperties properties = new Binder(ConfigurationPropertySources.from(List.of(
@@ -207,7 +208,7 @@ class RefundsPropertiesTest {
 
     @Test
     void all_faults_are_reported_at_once() {
-        assertThat(faults(Map.of("refunds.lease", "60s", "refunds.sweep-every", "0s")))
+        assertThat(faults(Map.of("refunds.lease", "0s", "refunds.sweep-every", "0s")))
                 .hasSize(2);
     }
 
@@ -256,7 +257,7 @@ class RefundsPropertiesTest {
 
     @Test
     void agreement_changes_what_it_names_and_nothing_else() {
-        var usual = bind(Map.of()).providers().get("ledger").contract().on(LedgerGateway.CONTRACT);
+        var usual = bind(Map.of()).providers().get("ledger").contract().on(LedgerContract.USUAL);
         var agreed = bind(Map.of(
                         "refunds.providers.ledger.contract.key-life", "0s",
                         "refunds.providers.ledger.contract.polling", "7s,9s",
@@ -264,9 +265,9 @@ class RefundsPropertiesTest {
                 .providers()
                 .get("ledger")
                 .contract()
-                .on(LedgerGateway.CONTRACT);
+                .on(LedgerContract.USUAL);
 
-        assertThat(usual).isEqualTo(LedgerGateway.CONTRACT);
+        assertThat(usual).isEqualTo(LedgerContract.USUAL);
         assertThat(agreed.key().life()).isZero();
         assertThat(agreed.timeLimits().polling()).containsExactly(Duration.ofSeconds(7), Duration.ofSeconds(9));
         assertThat(agreed.terms().webhookIsProof()).isTrue();
@@ -335,11 +336,16 @@ class RefundsPropertiesTest {
                 .startsWith("TEMPORAL_ADDRESS");
     }
 
-    @Test
-    void documentation_names_the_longest_lease() {
-        assertThat(Path.of(System.getProperty("refunds.home", ".."), "docs/configuration.md"))
-                .content()
-                .contains("at most " + CallLimits.LONGEST_LEASE.toSeconds() + "s");
+    @ParameterizedTest
+    @CsvSource({"3s, PT30S", "30s, PT38S"})
+    void lease_grows_with_the_time_outs(String readTimeout, Duration lease) {
+        Map<String, String> slow = Map.of("refunds.providers.ledger.read-timeout", readTimeout);
+
+        assertThat(faults(slow)).isEmpty();
+        assertThat(new ProvidersConfiguration()
+                        .providers(bind(slow))
+                        .lease("ledger", bind(slow).lease()))
+                .isEqualTo(lease);
     }
 
     @Test

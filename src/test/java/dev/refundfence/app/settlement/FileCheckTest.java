@@ -3,7 +3,7 @@ package dev.refundfence.app.settlement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.refundfence.app.reports.SettlementFormat;
+import dev.refundfence.app.settings.InstalledProviders;
 import dev.refundfence.csv.CsvFile;
 import dev.refundfence.csv.TextFiles;
 import java.io.ByteArrayInputStream;
@@ -26,24 +26,24 @@ class FileCheckTest {
 
     private static final String KEY = "abcdefgh23456789";
 
-    private static final Map<SettlementFormat, String> FILES = Map.of(
-            SettlementFormat.PLAIN, """
+    private static final Map<SampleFormat, String> FILES = Map.of(
+            SampleFormat.PLAIN, """
             provider_refund_id,amount_minor,currency,status
             re_1,2500,EUR,succeeded
             """,
-            SettlementFormat.STRIPE, """
+            SampleFormat.STRIPE, """
             "balance_transaction_id","created_utc","currency","gross","fee","reporting_category","source_id","charge_id","account_id"
             "txn_1","2026-12-20 08:26:29","eur","119.00","1.92","charge","ch_1","ch_1","Shop"
             "txn_2","2026-12-23 09:26:31","eur","-25.00","0.00","refund","re_1","ch_1","Shop"
             "txn_3","2026-12-24 09:26:31","jpy","700","0","refund_failure","re_2","ch_2","Shop"
             """,
-            SettlementFormat.ADYEN, """
+            SampleFormat.ADYEN, """
             Merchant Account,Psp Reference,Creation Date,TimeZone,Type,Modification Reference,Gross Currency,Gross Debit (GC),Gross Credit (GC),Net Debit (NC),Modification Merchant Reference,Batch Number
             Shop,8800000000000001,2026-12-23 10:00:00,CET,Refunded,8800000000000002,KWD,1.250,,3.81,abcdefgh23456789,7
             Shop,8800000000000001,2026-12-23 11:00:00,CET,RefundFailed,8800000000000003,JPY,,700.00,,order 12,7
             Shop,,2026-12-24 02:00:00,CET,MerchantPayout,"batch 7, Shop",,,,9.00,,7
             """,
-            SettlementFormat.PAYPAL, """
+            SampleFormat.PAYPAL, """
             "RH",2026/12/24 02:00:00 -0800,"A","Shop",011
             "FH",01
             "SH",2026/12/23 00:00:00 -0800,2026/12/23 23:59:59 -0800,"Shop",""
@@ -56,7 +56,7 @@ class FileCheckTest {
 
     @Test
     void stripes_refunds_are_negative_and_its_period_is_that_of_all_rows() throws IOException {
-        FileCheck check = check(SettlementFormat.STRIPE);
+        FileCheck check = check(SampleFormat.STRIPE);
 
         assertThat(lines(check))
                 .containsExactly("3 re_1 succeeded 25.00 EUR [ch_1] null", "4 re_2 returned 700 JPY [ch_2] null");
@@ -65,7 +65,7 @@ class FileCheckTest {
 
     @Test
     void adyens_refund_is_the_modification_with_its_gross_amount() throws IOException {
-        FileCheck check = check(SettlementFormat.ADYEN);
+        FileCheck check = check(SampleFormat.ADYEN);
 
         assertThat(lines(check))
                 .containsExactly(
@@ -82,7 +82,7 @@ class FileCheckTest {
                 + row.formatted("ChargebackReversed", ",47.00")
                 + row.formatted("SecondChargeback", "47.00,");
 
-        assertThat(lines(check(SettlementFormat.ADYEN, FILES.get(SettlementFormat.ADYEN) + rows)))
+        assertThat(lines(check(SampleFormat.ADYEN, FILES.get(SampleFormat.ADYEN) + rows)))
                 .endsWith(
                         "5 8809 chargeback 47.00 EUR [8801] null",
                         "6 8809 chargeback_reversed 47.00 EUR [8801] null",
@@ -97,8 +97,7 @@ class FileCheckTest {
                 + row.formatted("7CB3", "5PAY", "T1106", "DR");
 
         assertThat(lines(check(
-                        SettlementFormat.PAYPAL,
-                        FILES.get(SettlementFormat.PAYPAL).replace("\"FF\",3", rows + "\"FF\",6"))))
+                        SampleFormat.PAYPAL, FILES.get(SampleFormat.PAYPAL).replace("\"FF\",3", rows + "\"FF\",6"))))
                 .endsWith(
                         "8 7CB1 chargeback 47.00 EUR [5PAY] null",
                         "9 7CB1 chargeback_reversed 47.00 EUR [] null",
@@ -107,7 +106,7 @@ class FileCheckTest {
 
     @Test
     void paypals_amounts_are_hundredths_even_of_yen_and_a_refund_that_we_received_is_none_of_ours() throws IOException {
-        FileCheck check = check(SettlementFormat.PAYPAL);
+        FileCheck check = check(SampleFormat.PAYPAL);
 
         assertThat(lines(check)).containsExactly("5 7RE1 succeeded 700 JPY [5PAY] " + KEY);
         assertThat(period(check)).isEqualTo("2026-12-23T08:00:00Z 2026-12-24T07:59:59Z");
@@ -149,7 +148,7 @@ class FileCheckTest {
             PLAIN  | provider_refund_id  | id                  | its first row is that of no settlement file
             """)
     void changed_value_is_refused_with_its_line_and_column(
-            SettlementFormat format, String right, String wrong, String refusal) {
+            SampleFormat format, String right, String wrong, String refusal) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> check(format, FILES.get(format).replace(right, wrong)))
                 .withMessageContaining(refusal);
@@ -157,7 +156,7 @@ class FileCheckTest {
 
     @ParameterizedTest
     @CsvSource({"STRIPE,2", "ADYEN,1", "PAYPAL,4", "PLAIN,1"})
-    void line_that_is_there_twice_is_refused(SettlementFormat format, int index) {
+    void line_that_is_there_twice_is_refused(SampleFormat format, int index) {
         String line = FILES.get(format).lines().toList().get(index) + "\n";
 
         assertThatIllegalArgumentException()
@@ -167,19 +166,19 @@ class FileCheckTest {
 
     @ParameterizedTest
     @EnumSource(names = {"STRIPE", "ADYEN", "PAYPAL"})
-    void report_of_another_provider_is_refused_and_the_plain_form_is_taken_by_all(SettlementFormat format)
+    void report_of_another_provider_is_refused_and_the_plain_form_is_taken_by_all(SampleFormat format)
             throws IOException {
-        SettlementFormat other = format == SettlementFormat.ADYEN ? SettlementFormat.STRIPE : SettlementFormat.ADYEN;
+        SampleFormat other = format == SampleFormat.ADYEN ? SampleFormat.STRIPE : SampleFormat.ADYEN;
 
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> check(other, FILES.get(format)))
-                .withMessageContaining("it is " + format.title() + ", and cards takes " + other.title());
-        assertThat(check(format, FILES.get(SettlementFormat.PLAIN)).sample()).hasSize(1);
+                .withMessageContaining("it is " + format.installed().title() + ", and cards takes " + other.installed().title());
+        assertThat(check(format, FILES.get(SampleFormat.PLAIN)).sample()).hasSize(1);
     }
 
     @ParameterizedTest
     @EnumSource
-    void file_that_ends_within_a_row_is_refused(SettlementFormat format) {
+    void file_that_ends_within_a_row_is_refused(SampleFormat format) {
         String whole = FILES.get(format);
 
         assertThatIllegalArgumentException().isThrownBy(() -> check(format, whole.substring(0, whole.length() - 12)));
@@ -187,31 +186,30 @@ class FileCheckTest {
 
     @Test
     void totals_row_must_match_the_rows_above_it() throws IOException {
-        String stripe = FILES.get(SettlementFormat.STRIPE);
+        String stripe = FILES.get(SampleFormat.STRIPE);
 
-        assertThat(check(SettlementFormat.STRIPE, stripe + "Total,,eur,94.00").sample())
+        assertThat(check(SampleFormat.STRIPE, stripe + "Total,,eur,94.00").sample())
                 .hasSize(2);
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> check(SettlementFormat.STRIPE, stripe + "Total,,eur,69.00"))
+                .isThrownBy(() -> check(SampleFormat.STRIPE, stripe + "Total,,eur,69.00"))
                 .withMessageContaining("the total of gross is 69.00, and the rows above add up to 94.00");
     }
 
     @Test
     void damaged_character_matters_only_in_a_value_that_is_read() throws IOException {
-        String stripe = FILES.get(SettlementFormat.STRIPE);
+        String stripe = FILES.get(SampleFormat.STRIPE);
 
-        assertThat(check(SettlementFormat.STRIPE, stripe.replace("1.92", "\uFFFD"))
-                        .sample())
+        assertThat(check(SampleFormat.STRIPE, stripe.replace("1.92", "\uFFFD")).sample())
                 .hasSize(2);
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> check(SettlementFormat.STRIPE, stripe.replace("re_1", "re_\uFFFD")));
+                .isThrownBy(() -> check(SampleFormat.STRIPE, stripe.replace("re_1", "re_\uFFFD")));
     }
 
     @Test
     void adyens_report_without_its_closing_row_is_doubted() throws IOException {
-        String cut = FILES.get(SettlementFormat.ADYEN).replaceFirst(".*MerchantPayout.*", "");
+        String cut = FILES.get(SampleFormat.ADYEN).replaceFirst(".*MerchantPayout.*", "");
 
-        assertThat(check(SettlementFormat.ADYEN, cut).doubt()).contains("cut off");
+        assertThat(check(SampleFormat.ADYEN, cut).doubt()).contains("cut off");
     }
 
     @Test
@@ -222,7 +220,7 @@ class FileCheckTest {
 
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> check(
-                        SettlementFormat.STRIPE,
+                        SampleFormat.STRIPE,
                         "balance_transaction_id,reporting_category,source_id,gross,currency\n" + lines))
                 .withMessageContaining("line 12: the refund of line 2 is on more than 10 lines");
     }
@@ -231,17 +229,20 @@ class FileCheckTest {
     void example_of_the_documentation_is_a_settlement_file() throws IOException {
         String example = Files.readString(Path.of(System.getProperty("refunds.home"), "examples/settlement.csv"));
 
-        assertThat(check(SettlementFormat.PLAIN, example).sample()).hasSize(58);
+        assertThat(check(SampleFormat.PLAIN, example).sample()).hasSize(58);
     }
 
-    private static FileCheck check(SettlementFormat format) throws IOException {
+    private static FileCheck check(SampleFormat format) throws IOException {
         return check(format, FILES.get(format));
     }
 
-    private static FileCheck check(SettlementFormat configured, String text) throws IOException {
+    private static FileCheck check(SampleFormat configured, String text) throws IOException {
         try (CsvFile csv =
                 new CsvFile(TextFiles.open(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8))))) {
-            return new FileCheck(csv, new SettlementAccount("cards", "Shop/live", configured, Duration.ZERO));
+            return new FileCheck(
+                    csv,
+                    new SettlementAccount(
+                            "cards", "Shop/live", configured.installed(), Duration.ZERO));
         }
     }
 

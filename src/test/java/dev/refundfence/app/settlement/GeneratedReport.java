@@ -1,6 +1,5 @@
 package dev.refundfence.app.settlement;
 
-import dev.refundfence.app.reports.SettlementFormat;
 import dev.refundfence.core.Money;
 import java.io.IOException;
 import java.io.Writer;
@@ -17,7 +16,7 @@ final class GeneratedReport {
     private static final DateTimeFormatter CET = format("uuuu-MM-dd HH:mm:ss", 1);
     private static final DateTimeFormatter PACIFIC = format("uuuu/MM/dd HH:mm:ss Z", -8);
 
-    private final SettlementFormat format;
+    private final SampleFormat format;
     private final String account;
     private final Writer out;
     private long transactions;
@@ -26,7 +25,7 @@ final class GeneratedReport {
     /** A payout or a return. {@code entry} tells two payouts of one refund apart. */
     record Movement(String id, String key, String payment, Money amount, Instant at, int entry) {}
 
-    GeneratedReport(SettlementFormat format, String account, Writer out) {
+    GeneratedReport(SampleFormat format, String account, Writer out) {
         this.format = format;
         this.account = account;
         this.out = out;

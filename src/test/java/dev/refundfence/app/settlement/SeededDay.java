@@ -2,7 +2,6 @@ package dev.refundfence.app.settlement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.reports.SettlementFormat;
 import dev.refundfence.app.settlement.GeneratedReport.Movement;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.Sha256;
@@ -42,7 +41,7 @@ public final class SeededDay {
         REPLY_LOST
     }
 
-    private final SettlementFormat format;
+    private final SampleFormat format;
     private final String provider;
     private final String account;
     private final Random random;
@@ -51,7 +50,7 @@ public final class SeededDay {
     private final Map<String, Long> sums = new TreeMap<>();
 
     /** {@code account}: as it is configured. */
-    public SeededDay(SettlementFormat format, String provider, String account) {
+    public SeededDay(SampleFormat format, String provider, String account) {
         this.format = format;
         this.provider = provider;
         this.account = account;
@@ -68,8 +67,7 @@ public final class SeededDay {
                     random.nextInt(refunds), Fault.values()[1 + places.size() % (Fault.values().length - 1)]);
         }
         Instant from = now.minus(Duration.ofDays(20));
-        List<String> currencies =
-                List.of("EUR", "EUR", "USD", "JPY", format == SettlementFormat.PAYPAL ? "HUF" : "KWD");
+        List<String> currencies = List.of("EUR", "EUR", "USD", "JPY", format == SampleFormat.PAYPAL ? "HUF" : "KWD");
         try (Writer out = Files.newBufferedWriter(file);
                 SeededBooks books = new SeededBooks(schema, provider, account)) {
             GeneratedReport report = new GeneratedReport(format, account, out);
@@ -125,8 +123,7 @@ public final class SeededDay {
             default -> write(report, refund, false);
         }
         // PayPal has no second entry under the same id.
-        boolean secondId =
-                fault == Fault.SECOND_ID || (fault == Fault.SECOND_ENTRY && format == SettlementFormat.PAYPAL);
+        boolean secondId = fault == Fault.SECOND_ID || (fault == Fault.SECOND_ENTRY && format == SampleFormat.PAYPAL);
         String id = secondId ? id(refund.id()) : refund.id();
         switch (fault) {
             case SECOND_ID, SECOND_ENTRY -> write(report, with(refund, id, amount, 2), false);
@@ -191,6 +188,6 @@ public final class SeededDay {
 
     /** In no order, like a provider's. */
     private String id(String of) {
-        return (format == SettlementFormat.STRIPE ? "re_" : "") + Sha256.hex(of).substring(0, 20);
+        return (format == SampleFormat.STRIPE ? "re_" : "") + Sha256.hex(of).substring(0, 20);
     }
 }

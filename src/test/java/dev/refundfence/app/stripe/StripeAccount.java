@@ -41,7 +41,7 @@ public final class StripeAccount {
         return RestClient.create(applicationUrl)
                 .post()
                 .uri("/webhooks/stripe")
-                .header("Stripe-Signature", "t=" + now + ",v1=" + hmac(now + "." + event))
+                .header("Stripe-Signature", "t=" + now + ",v1=" + hmac(WEBHOOK_SECRET, now + "." + event))
                 .contentType(MediaType.APPLICATION_JSON)
                 .body(event)
                 .retrieve()
@@ -50,10 +50,11 @@ public final class StripeAccount {
                 .value();
     }
 
-    private static String hmac(String text) {
+    /** HMAC-SHA256 in hex. */
+    public static String hmac(String secret, String text) {
         try {
             Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(WEBHOOK_SECRET.getBytes(StandardCharsets.UTF_8), "HmacSHA256"));
+            mac.init(new SecretKeySpec(secret.getBytes(StandardCharsets.UTF_8), "HmacSHA256"));
             return HexFormat.of().formatHex(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)));
         } catch (GeneralSecurityException broken) {
             throw new IllegalStateException(broken);

@@ -2,7 +2,7 @@ package dev.refundfence.app.temporal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.provider.ledger.LedgerGateway;
+import dev.refundfence.provider.ledger.LedgerContract;
 import io.temporal.spring.boot.WorkerOptionsCustomizer;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
@@ -14,8 +14,8 @@ class SlotsTest {
     @Test
     void provider_that_answers_nothing_fills_its_own_slots_and_no_more() {
         // Three seconds to connect, three to read, and the burst.
-        assertThat(TemporalConfiguration.inFlight(LedgerGateway.CONTRACT, 100)).isEqualTo(700);
-        assertThat(TemporalConfiguration.inFlight(LedgerGateway.CONTRACT, 0.5)).isEqualTo(4);
+        assertThat(TemporalConfiguration.inFlight(LedgerContract.USUAL, 100)).isEqualTo(700);
+        assertThat(TemporalConfiguration.inFlight(LedgerContract.USUAL, 0.5)).isEqualTo(4);
     }
 
     /** Without this, all providers would share the SDK's default of 200 slots. */

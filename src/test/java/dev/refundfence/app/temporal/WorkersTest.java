@@ -9,7 +9,7 @@ import dev.refundfence.activity.ProviderCall;
 import dev.refundfence.activity.Providers;
 import dev.refundfence.activity.RefundActivitiesImpl;
 import dev.refundfence.app.metrics.RefundScene;
-import dev.refundfence.provider.ledger.LedgerGateway;
+import dev.refundfence.provider.ledger.LedgerContract;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.services.TemporalServer;
 import dev.refundfence.store.database.Transactions;
@@ -68,7 +68,7 @@ class WorkersTest {
     // It needs no provider, because a claim whose task was lost is too old to begin its call.
     private final ProviderCall calls = new ProviderCall(
             new FencedCalls(
-                    transactions, provider -> LedgerGateway.CONTRACT, provider -> "default", CallLimits.BEGIN_WITHIN),
+                    transactions, provider -> LedgerContract.USUAL, provider -> "default", CallLimits.BEGIN_WITHIN),
             new Providers(Map.of()),
             new ProviderControls(transactions),
             new EvidenceInbox(transactions),
@@ -161,11 +161,11 @@ class WorkersTest {
         worker.registerActivitiesImplementations(new RefundActivitiesImpl(
                 new OrderSteps(
                         new OrderVerifier(Map.of(), false),
-                        new RefundIntake(transactions, provider -> LedgerGateway.CONTRACT),
+                        new RefundIntake(transactions, provider -> LedgerContract.USUAL),
                         new Cancellations(transactions)),
                 lanes,
                 calls,
-                new FencedWrites(transactions, "last", provider -> LedgerGateway.CONTRACT)));
+                new FencedWrites(transactions, "last", provider -> LedgerContract.USUAL)));
         return factory;
     }
 }

@@ -50,9 +50,9 @@ final class RefundSteps {
     }
 
     /** The claim's one call, never retried. If the activity fails, the write reads from the database how far it got. */
-    static CallReport call(String summary, Function<RefundActivities, CallReport> call) {
+    static CallReport call(String summary, Duration lease, Function<RefundActivities, CallReport> call) {
         try {
-            return call.apply(local(summary, CallLimits.START_TO_CLOSE, ONCE));
+            return call.apply(local(summary, CallLimits.startToClose(lease), ONCE));
         } catch (ActivityFailure failed) {
             return new CallReport(CallReport.Verdict.RESCHEDULE, "unknown: the call broke off");
         }

@@ -76,7 +76,10 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
 
     private RefundStatus callAndWrite(Fence fence, RefundStatus refund) {
         boolean send = refund.nextAction() == NextAction.SEND;
-        CallReport report = call(view.calling(refund), steps -> send ? steps.send(fence) : steps.reconcile(fence));
+        // A claimed refund is due again when its lease ends.
+        Duration lease = Objects.requireNonNullElse(refund.dueIn(), Duration.ZERO);
+        CallReport report =
+                call(view.calling(refund), lease, steps -> send ? steps.send(fence) : steps.reconcile(fence));
         RefundActivities steps = step(view.called(report));
         WriteAnswer written = switch (report.verdict()) {
             case COMPLETE -> steps.complete(fence);

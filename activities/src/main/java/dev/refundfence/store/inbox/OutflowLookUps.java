@@ -149,7 +149,10 @@ public final class OutflowLookUps {
             boolean polled = job != null
                     && Jobs.dueAt(job) != null
                     && !locked.outflow().status().isInDoubt();
-            locked.claim(polled ? contract.timeLimits().polling().getLast() : lease);
+            locked.claim(
+                    polled
+                            ? contract.timeLimits().polling().getLast()
+                            : Collections.max(List.of(lease, contract.longestCall())));
             locked.save();
             if (polled) {
                 return TransactionResult.commit(Optional.empty());

@@ -40,9 +40,15 @@ public final class Claims {
      * The process that claims.
      *
      * @param worker its name in the history; at most 128 characters
-     * @param lease how long no other claim can take the refund over, by the database's clock
+     * @param leases by provider, how long no other claim can take a refund over, by the database's clock
      */
-    public record Holder(String worker, Duration lease) {}
+    public record Holder(String worker, Function<String, Duration> leases) {
+
+        /** With the same lease for all providers. */
+        public Holder(String worker, Duration lease) {
+            this(worker, provider -> lease);
+        }
+    }
 
     /** {@code accounts}: the merchant account that this process is configured for, by provider; null where it has none. */
     public Claims(Transactions transactions, Holder holder, Function<String, @Nullable String> accounts) {
@@ -139,7 +145,7 @@ public final class Claims {
         row.setNextAction(action(refund).word());
         row.setAttempt(row.getAttempt() + 1);
         row.setClaimId(claimId.toString());
-        row.setLeaseUntil(refund.now().plus(holder.lease()));
+        row.setLeaseUntil(refund.now().plus(holder.leases().apply(row.getProvider())));
         Transitions.apply(refund, takeover ? Cause.TAKEN_OVER : Cause.CLAIMED, holder.worker(), row.getNextAction());
         PlainSql.execute(
                 refund.sql,

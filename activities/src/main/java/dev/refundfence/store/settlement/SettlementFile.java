@@ -34,7 +34,7 @@ public record SettlementFile(
      * @param provider the provider's configured name
      * @param account the merchant account
      * @param sha256 of its bytes, in hexadecimal digits
-     * @param format {@code plain}, {@code stripe}, {@code adyen} or {@code paypal}
+     * @param format the name of its format, such as {@code plain}
      * @param name for display, at most 200 characters
      * @param refundLines how many of its lines are about refunds
      * @param periodFrom the start of the time that it covers; null if it has no dates

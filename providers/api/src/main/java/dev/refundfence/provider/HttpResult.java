@@ -1,6 +1,7 @@
 package dev.refundfence.provider;
 
 import java.time.Duration;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** How one HTTP request ended, before an adapter interprets it. */
@@ -9,15 +10,20 @@ public sealed interface HttpResult {
     /**
      * A complete reply arrived in time.
      *
-     * @param status the HTTP status
-     * @param retryAfter the header {@code Retry-After}; null if it is missing or a date, which would depend on two clocks
+     * @param headers by name in lower case; of a repeated header, the first
      * @param body read as UTF-8; its size is bounded by {@link SingleAttemptHttpClient}
-     * @param replayed whether the header {@code Idempotent-Replayed} marks it as the stored reply to an earlier request
      */
-    record Replied(int status, @Nullable Duration retryAfter, String body, boolean replayed) implements HttpResult {
-        /** Not replayed. */
-        public Replied(int status, @Nullable Duration retryAfter, String body) {
-            this(status, retryAfter, body, false);
+    record Replied(int status, Map<String, String> headers, String body) implements HttpResult {
+
+        /** Takes a copy. */
+        public Replied {
+            headers = Map.copyOf(headers);
+        }
+
+        /** The header {@code Retry-After}; null if it is missing, implausibly long, or a date, which would depend on two clocks. */
+        public @Nullable Duration retryAfter() {
+            String seconds = headers.getOrDefault("retry-after", "").strip();
+            return seconds.matches("[0-9]{1,9}") ? Duration.ofSeconds(Long.parseLong(seconds)) : null;
         }
     }
 

@@ -14,8 +14,8 @@ import java.util.UUID;
  * What a provider guarantees, as data. Where its documentation is silent, use the safe values of {@link #SILENT}.
  *
  * <p>Each part throws {@link IllegalArgumentException} for an impossible value, and names the field by its key under
- * {@code refunds.providers.<name>.contract}. The values of the shipped providers are in {@code LedgerContract},
- * {@code StripeContract} and {@code docs/provider-contracts.md}.
+ * {@code refunds.providers.<name>.contract}. The values of the shipped providers are in
+ * {@code docs/provider-contracts.md}.
  *
  * @param key how the provider treats our idempotency key
  * @param lookup how a refund can be looked up
@@ -278,6 +278,11 @@ public record ProviderContract(KeyPromise key, LookupPromise lookup, TimeLimits 
         return wire.connect().plus(wire.read()).multipliedBy(requests);
     }
 
+    /** The longest that a look-up, or a send with the read before it, can take. A claim's lease is always longer. */
+    public Duration longestCall() {
+        return exchangeTimeout(Math.max(requestsPerSend(), lookup.maxRequests()));
+    }
+
     /** How many requests a send usually takes. Each call takes that many permits from the rate limit. */
     public int requestsPerSend() {
         return terms.readsPayment() ? 2 : 1;
@@ -369,7 +374,9 @@ public record ProviderContract(KeyPromise key, LookupPromise lookup, TimeLimits 
         }
 
         private static IllegalArgumentException invalid(String field, String rule, Object value) {
-            return new IllegalArgumentException("contract." + field + " " + rule + ", not " + value);
+            // These three are set beside the contract's overrides, not among them.
+            String group = field.matches("(connect|read)-timeout|calls-per-second") ? "" : "contract.";
+            return new IllegalArgumentException(group + field + " " + rule + ", not " + value);
         }
     }
 }

@@ -38,6 +38,12 @@ public record ProviderEvent(
                 new ReportedRefund(providerRefundId, List.of(), null, ReportedRefund.Status.UNKNOWN));
     }
 
+    /** An authentic webhook that cannot be read. It says nothing, and {@code payload} is kept for people. */
+    public static ProviderEvent unreadable(String id, String payload) {
+        var nothing = new ProviderOutcome.Unknown("unreadable_event");
+        return new ProviderEvent(id, About.NONE, order -> nothing, new Reply(nothing.why(), null, payload));
+    }
+
     /** Whether it was made by {@link #changed}. */
     public boolean onlyNamesItsRefund() {
         return reply.statusWord().equals(CHANGED.why());

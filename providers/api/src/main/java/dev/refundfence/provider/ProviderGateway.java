@@ -3,11 +3,12 @@ package dev.refundfence.provider;
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.ProviderContract.Way;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The adapter for one provider. To add a provider, implement this interface in a new sub-package, define its
- * {@link ProviderContract}, and follow {@code docs/adding-a-provider.md}.
+ * The adapter for one account at a provider, as {@link ProviderType#open} makes it. It must render and send; the rest is needed only where
+ * the contract promises it.
  *
  * <p>A send is one HTTP request; a look-up by list may need several. Implementations are thread-safe, never retry or follow
  * redirects (see {@link SingleAttemptHttpClient}), and never throw for a network failure or a bad reply: they return an outcome.
@@ -45,7 +46,9 @@ public interface ProviderGateway {
      *
      * @param way one of the contract's; {@code PROVIDER_ID} only where {@code order.providerRefundId()} is not null
      */
-    ProviderResult lookUp(CallOrder order, Way way);
+    default ProviderResult lookUp(CallOrder order, Way way) {
+        return new ProviderResult(ProviderOutcome.Unknown.NO_WAY, null);
+    }
 
     /**
      * Looks up any refund of the account by the provider's id. If it is found, it is the one element of the
@@ -112,6 +115,15 @@ public interface ProviderGateway {
         /** Without other refunds. */
         public ProviderResult(ProviderOutcome outcome, @Nullable Reply reply) {
             this(outcome, reply, List.of());
+        }
+
+        /** The result of one request: {@code reading} interprets a reply, and a missing reply means the same at every provider. */
+        public static ProviderResult of(HttpResult http, Function<HttpResult.Replied, ProviderResult> reading) {
+            return switch (http) {
+                case HttpResult.NeverSent none -> new ProviderResult(new ProviderOutcome.NotSent(none.why()), null);
+                case HttpResult.NoReply missing -> new ProviderResult(new ProviderOutcome.Unknown(missing.why()), null);
+                case HttpResult.Replied reply -> reading.apply(reply);
+            };
         }
 
         /** The result of {@link ProviderGateway#find} for a reply with status 200; {@code shown} is null if it is unreadable. */

@@ -16,7 +16,10 @@ import java.net.http.HttpResponse.BodySubscriber;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -36,9 +39,6 @@ public final class SingleAttemptHttpClient {
 
     /** Far larger than any reply about one refund. */
     public static final int MAX_BODY_BYTES = 64 * 1024;
-
-    // A longer number is not a plausible wait, and could overflow.
-    private static final int MAX_RETRY_AFTER_DIGITS = 9;
 
     private final HttpClient client;
     private final Duration connectTimeout;
@@ -82,11 +82,11 @@ public final class SingleAttemptHttpClient {
             CompletableFuture.anyOf(reply, onceBody.sending()).get(connectTimeout.toNanos(), TimeUnit.NANOSECONDS);
             HttpResponse<byte[]> response = reply.get(readTimeout.toNanos(), TimeUnit.NANOSECONDS);
             String text = new String(response.body(), StandardCharsets.UTF_8);
-            return new Replied(
-                    response.statusCode(),
-                    retryAfter(response),
-                    text,
-                    response.headers().allValues("Idempotent-Replayed").contains("true"));
+            Map<String, String> headers = new HashMap<>();
+            response.headers()
+                    .map()
+                    .forEach((name, values) -> headers.put(name.toLowerCase(Locale.ROOT), values.getFirst()));
+            return new Replied(response.statusCode(), headers, text);
         } catch (TimeoutException late) {
             return stop(reply, onceBody, "connect_timeout", "read_timeout");
         } catch (InterruptedException stopped) {
@@ -113,14 +113,6 @@ public final class SingleAttemptHttpClient {
 
     private static String codeAfterSending(@Nullable Throwable failure) {
         return failure instanceof BoundedBody.TooLarge ? "body_too_large" : "connection_lost";
-    }
-
-    private static @Nullable Duration retryAfter(HttpResponse<?> response) {
-        String seconds = response.headers().firstValue("Retry-After").orElse("").strip();
-        boolean isNumber = !seconds.isEmpty()
-                && seconds.length() <= MAX_RETRY_AFTER_DIGITS
-                && seconds.chars().allMatch(c -> c >= '0' && c <= '9');
-        return isNumber ? Duration.ofSeconds(Long.parseLong(seconds)) : null;
     }
 
     /**

@@ -1,5 +1,7 @@
 package dev.refundfence.provider;
 
+import java.util.List;
+
 /** The result of reading an incoming webhook. */
 public sealed interface WebhookMessage {
 
@@ -18,6 +20,18 @@ public sealed interface WebhookMessage {
 
     /** Authentic. It says that money may have left a payment, but names no refund or dispute. */
     record Hinted(PaymentHint hint) implements WebhookMessage {}
+
+    /** Authentic, with several messages, which are stored in this order. If one of them is forged, the reader must refuse the whole. */
+    record Batch(List<WebhookMessage> messages) implements WebhookMessage {
+
+        /** Takes a copy. Throws {@link IllegalArgumentException} for a forged message. */
+        public Batch {
+            messages = List.copyOf(messages);
+            if (messages.stream().anyMatch(Forged.class::isInstance)) {
+                throw new IllegalArgumentException("a batch must hold only authentic messages");
+            }
+        }
+    }
 
     /** Authentic, but irrelevant to refunds. It is not stored. */
     record Ignored() implements WebhookMessage {}

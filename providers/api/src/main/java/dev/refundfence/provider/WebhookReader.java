@@ -2,6 +2,7 @@ package dev.refundfence.provider;
 
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Verifies and parses a provider's webhooks, without database or network access. Thread-safe. */
 @FunctionalInterface
@@ -14,4 +15,9 @@ public interface WebhookReader {
      * @param body the raw bytes, which is what is signed
      */
     WebhookMessage read(Map<String, List<String>> headers, byte[] body);
+
+    /** The text that the provider expects with status 200 once its webhook is stored; null if it takes a 204. */
+    default @Nullable String acknowledgement() {
+        return null;
+    }
 }

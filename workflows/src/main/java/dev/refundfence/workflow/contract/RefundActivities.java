@@ -10,6 +10,8 @@ import dev.refundfence.refund.WriteAnswer;
 import io.temporal.activity.ActivityInterface;
 import io.temporal.activity.ActivityMethod;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.UUID;
 
 /**
@@ -73,11 +75,10 @@ public interface RefundActivities {
         /** A call must begin this soon after its claim, so that a stalled worker cannot exceed the rate limit with a burst. */
         public static final Duration BEGIN_WITHIN = Duration.ofSeconds(5);
 
-        /** After this the workflow continues without the call's result. */
-        public static final Duration START_TO_CLOSE = Duration.ofSeconds(60);
-
-        /** The longest lease that may be configured: a call ends within its lease, storing the reply may take 20 s more, and 5 s are spare. */
-        public static final Duration LONGEST_LEASE = START_TO_CLOSE.minusSeconds(25);
+        /** When the workflow continues without the call's result. A call ends within its lease, and storing the reply may take 20 s more. */
+        public static Duration startToClose(Duration lease) {
+            return Collections.max(List.of(Duration.ofSeconds(60), lease.plusSeconds(25)));
+        }
 
         private CallLimits() {}
     }

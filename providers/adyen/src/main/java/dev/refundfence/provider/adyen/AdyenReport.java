@@ -9,6 +9,7 @@ import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.provider.SettlementLine.Status;
 import dev.refundfence.provider.report.Fields;
 import dev.refundfence.provider.report.Report;
+import dev.refundfence.provider.report.ReportFormat;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -47,7 +48,7 @@ public final class AdyenReport extends Report {
 
     private boolean hasClosingRow;
 
-    public AdyenReport(CsvFile csv, String account) {
+    private AdyenReport(CsvFile csv, String account) {
         super(csv, account);
         requireColumns(
                 COLUMNS, "In Adyen's Customer Area, download the settlement details report with its standard columns");
@@ -99,5 +100,33 @@ public final class AdyenReport extends Report {
                 row.text("type").equalsIgnoreCase("secondchargeback") ? "second " + batch : batch,
                 false,
                 at);
+    }
+
+    /** Recognises and opens such a file. */
+    public static final class Format implements ReportFormat {
+        @Override
+        public String name() {
+            return "adyen";
+        }
+
+        @Override
+        public String title() {
+            return "Adyen's settlement details report";
+        }
+
+        @Override
+        public boolean recognises(List<String> header) {
+            return header.contains("psp reference");
+        }
+
+        @Override
+        public boolean marksItsEnd() {
+            return true;
+        }
+
+        @Override
+        public Report open(CsvFile csv, String account) {
+            return new AdyenReport(csv, account);
+        }
     }
 }

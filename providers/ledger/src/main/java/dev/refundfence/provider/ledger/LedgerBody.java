@@ -9,10 +9,10 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.refundfence.core.Bounded;
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.CallOrder;
-import dev.refundfence.provider.OrderComparison;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ShownRefund;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -199,15 +199,10 @@ final class LedgerBody {
             return new Money(amountMinor, currency);
         }
 
-        /** The fields that differ from the order, with their values; empty if none does. */
-        String differenceFrom(CallOrder order) {
-            return new OrderComparison()
-                    .field("op", op, "REFUND")
-                    .field("tx_id", txId, order.providerKey().value())
-                    .field("payment", accountId + "/" + refTx, order.providerPaymentId())
-                    .field("amount_minor", amountMinor, order.amount().minor())
-                    .field("currency", currency, order.amount().currency())
-                    .differences();
+        /** Our key is the entry's id. */
+        ShownRefund shown(ReportedRefund.Status state, String reason) {
+            Money requested = Money.isCurrency(currency) ? amount() : null;
+            return new ShownRefund(txId, txId, accountId + "/" + refTx, requested, state, reason);
         }
     }
 }

@@ -14,14 +14,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** What the ledger guarantees. {@code docs/providers/ledger.md} explains each value. */
+/** What the ledger guarantees. {@code providers/ledger/README.md} explains each value. */
 public final class LedgerContract {
 
     /** Both sides are in one network, where a connection takes milliseconds or fails. */
-    static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
 
     /** A request is one short transaction, whose lock waits end sooner than this. */
-    static final Duration READ_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(3);
 
     // Ledger entries are never pruned. The contract needs a number, so ten years stand for that.
     private static final Duration KEPT_FOR_EVER = Duration.ofDays(3650);
@@ -60,15 +60,10 @@ public final class LedgerContract {
     private LedgerContract() {}
 
     /** The contract with the default time-outs. */
-    static final ProviderContract USUAL = ProviderContract.SILENT
+    public static final ProviderContract USUAL = ProviderContract.SILENT
             .with(KEY)
             .with(LOOKUP)
             .with(new TimeLimits(MAX_IN_FLIGHT, POLLING, PENDING_FOR, UNKNOWN_FOR))
             .with(new Wire(CONNECT_TIMEOUT, READ_TIMEOUT, CALLS_PER_SECOND))
             .with(TERMS);
-
-    /** The contract, with the timeouts of {@code settings}. */
-    static ProviderContract with(LedgerSettings settings) {
-        return USUAL.with(new Wire(settings.connectTimeout(), settings.readTimeout(), CALLS_PER_SECOND));
-    }
 }

@@ -14,17 +14,18 @@ import dev.refundfence.provider.ProviderContract.Way;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.SingleAttemptHttpClient;
 import dev.refundfence.provider.ledger.LedgerBody.LedgerEntry;
 import dev.refundfence.signature.Signable;
+import dev.refundfence.signature.Signer;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -32,29 +33,22 @@ import java.util.stream.Stream;
 /** The ledger's adapter. It refunds a debit to its wallet, and looks a refund up by our key or in the debit's list. Thread-safe. */
 public final class LedgerGateway implements ProviderGateway {
 
-    /** The ledger's contract with the default time-outs. */
-    public static final ProviderContract CONTRACT = LedgerContract.USUAL;
-
     // An entry's id becomes a path segment, so "." and ".." are excluded.
     private static final Pattern TX_ID = Pattern.compile("(?!\\.\\.?$)[A-Za-z0-9._:@-]{1,128}");
 
     private static final byte[] NO_BODY = {};
     private static final int LARGEST_PAGE = 500;
 
-    private final LedgerSettings settings;
+    private final ProviderSettings settings;
+    private final Signer signer;
     private final ProviderContract contract;
     private final SingleAttemptHttpClient http;
 
-    /** A gateway with its own connections and the default contract. */
-    public LedgerGateway(LedgerSettings settings) {
-        this(settings, UnaryOperator.identity());
-    }
-
-    /** The same, with {@code overrides} applied to the contract. */
-    public LedgerGateway(LedgerSettings settings, UnaryOperator<ProviderContract> overrides) {
+    LedgerGateway(ProviderSettings settings, Signer signer) {
         this.settings = settings;
-        this.contract = overrides.apply(LedgerContract.with(settings));
-        this.http = new SingleAttemptHttpClient(settings.connectTimeout(), settings.readTimeout());
+        this.signer = signer;
+        this.contract = settings.contract();
+        this.http = settings.http(SingleAttemptHttpClient.MAX_BODY_BYTES);
     }
 
     @Override
@@ -94,7 +88,7 @@ public final class LedgerGateway implements ProviderGateway {
     public ProviderResult send(CallOrder order) {
         String request = Objects.requireNonNull(order.sentRequest(), "sent_request must be stored before a send");
         byte[] body = request.getBytes(StandardCharsets.UTF_8);
-        URI refunds = settings.at("refunds");
+        URI refunds = at("refunds");
         String key = order.providerKey().value();
         HttpRequest.Builder refund = signed(refunds, Signable.of("POST", refunds, body, key))
                 .header("Content-Type", "application/json")
@@ -108,15 +102,14 @@ public final class LedgerGateway implements ProviderGateway {
             // Our key is the ledger's own id of the entry.
             case PROVIDER_ID, MERCHANT_REFERENCE ->
                 LedgerReplies.toLookUp(
-                        order,
-                        get(settings.at("transactions/" + order.providerKey().value())));
+                        order, get(at("transactions/" + order.providerKey().value())));
             case LIST_BY_PAYMENT -> {
                 String debit = LedgerPayment.of(order.providerPaymentId()).debitTx();
                 String list = "debits/" + debit + "/refunds?limit=" + LARGEST_PAGE;
                 yield LedgerReplies.fromList(
                         order,
                         contract.lookup().maxRequests(),
-                        cursor -> get(settings.at(list
+                        cursor -> get(at(list
                                 + cursor.map(after -> "&cursor=" + URLEncoder.encode(after, StandardCharsets.UTF_8))
                                         .orElse(""))));
             }
@@ -126,7 +119,7 @@ public final class LedgerGateway implements ProviderGateway {
     @Override
     public ProviderResult find(String providerRefundId) {
         return isTxId(providerRefundId)
-                ? LedgerReplies.toFind(providerRefundId, get(settings.at("transactions/" + providerRefundId)))
+                ? LedgerReplies.toFind(providerRefundId, get(at("transactions/" + providerRefundId)))
                 : new ProviderResult(new ProviderOutcome.NotFound("no id of the ledger's"), null);
     }
 
@@ -134,7 +127,7 @@ public final class LedgerGateway implements ProviderGateway {
     @Override
     public PaymentResult readPayment(PaymentQuery query) {
         LedgerPayment payment = LedgerPayment.of(query.providerPaymentId());
-        Replied reply = get(settings.at("transactions/" + payment.debitTx())) instanceof Replied any ? any : null;
+        Replied reply = get(at("transactions/" + payment.debitTx())) instanceof Replied any ? any : null;
         LedgerBody body = LedgerBody.of(reply == null ? "" : reply.body());
         LedgerEntry debit = reply != null && reply.status() == 200 ? body.entry() : null;
         if (debit == null
@@ -172,6 +165,10 @@ public final class LedgerGateway implements ProviderGateway {
         return TX_ID.matcher(text).matches();
     }
 
+    private URI at(String path) {
+        return URI.create(settings.baseUrl() + "/ledger/v1/" + path);
+    }
+
     private HttpResult get(URI what) {
         return http.exchange(signed(what, Signable.of("GET", what, NO_BODY, null)), "GET", NO_BODY);
     }
@@ -180,7 +177,7 @@ public final class LedgerGateway implements ProviderGateway {
     private HttpRequest.Builder signed(URI address, Signable signable) {
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(address).header("Accept", "application/json, application/problem+json");
-        settings.signer().sign(signable).forEach(request::header);
+        signer.sign(signable).forEach(request::header);
         return request;
     }
 

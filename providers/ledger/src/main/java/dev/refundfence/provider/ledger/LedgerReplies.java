@@ -5,8 +5,6 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.HttpResult;
-import dev.refundfence.provider.HttpResult.NeverSent;
-import dev.refundfence.provider.HttpResult.NoReply;
 import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.Listing;
 import dev.refundfence.provider.Listing.ListedRefund;
@@ -19,7 +17,6 @@ import dev.refundfence.provider.ProviderOutcome.Failed;
 import dev.refundfence.provider.ProviderOutcome.Mismatch;
 import dev.refundfence.provider.ProviderOutcome.NotFound;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
-import dev.refundfence.provider.ProviderOutcome.Pending;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.Reply;
@@ -106,13 +103,7 @@ final class LedgerReplies {
         if (!entry.op().equals("REFUND") || !LedgerGateway.isTxId(entry.txId())) {
             return null;
         }
-        ReportedRefund.Status status = switch (entry.status()) {
-            case "OK" -> entry.refundedMinor() == 0 ? ReportedRefund.Status.FAILED : ReportedRefund.Status.SUCCEEDED;
-            case "PENDING" -> ReportedRefund.Status.PENDING;
-            case "FAILED", "RETURNED" -> ReportedRefund.Status.FAILED;
-            default ->
-                REFUSED_ENTRIES.contains(entry.status()) ? ReportedRefund.Status.FAILED : ReportedRefund.Status.UNKNOWN;
-        };
+        ReportedRefund.Status status = status(entry);
         long minor = status == ReportedRefund.Status.SUCCEEDED ? entry.refundedMinor() : entry.amountMinor();
         String payment = entry.accountId() + "/" + entry.refTx();
         return new ReportedRefund(
@@ -121,6 +112,16 @@ final class LedgerReplies {
                 Money.isCurrency(entry.currency()) ? new Money(minor, entry.currency()) : null,
                 status,
                 madeBy);
+    }
+
+    private static ReportedRefund.Status status(LedgerEntry entry) {
+        return switch (entry.status()) {
+            case "OK" -> entry.refundedMinor() == 0 ? ReportedRefund.Status.FAILED : ReportedRefund.Status.SUCCEEDED;
+            case "PENDING" -> ReportedRefund.Status.PENDING;
+            case "FAILED", "RETURNED" -> ReportedRefund.Status.FAILED;
+            default ->
+                REFUSED_ENTRIES.contains(entry.status()) ? ReportedRefund.Status.FAILED : ReportedRefund.Status.UNKNOWN;
+        };
     }
 
     /** Interprets the reply to a request for any refund by its id. */
@@ -186,18 +187,14 @@ final class LedgerReplies {
     }
 
     private ProviderResult read(HttpResult http) {
-        return switch (http) {
-            case NeverSent none -> new ProviderResult(new NotSent(none.why()), null);
-            case NoReply missing -> new ProviderResult(new Unknown(missing.why()), null);
-            case Replied reply -> {
-                LedgerBody body = LedgerBody.of(reply.body());
-                // The refusal does not say how much has left, and the debit may have taken nothing. Its list will tell.
-                PaymentHint hint = SAY_MONEY_LEFT.contains(body.string("status"))
-                        ? new PaymentHint(List.of(), new Money(0, order.amount().currency()))
-                        : null;
-                yield new ProviderResult(outcome(reply, body), body.reply(reply.status(), hint));
-            }
-        };
+        return ProviderResult.of(http, reply -> {
+            LedgerBody body = LedgerBody.of(reply.body());
+            // The refusal does not say how much has left, and the debit may have taken nothing. Its list will tell.
+            PaymentHint hint = SAY_MONEY_LEFT.contains(body.string("status"))
+                    ? new PaymentHint(List.of(), new Money(0, order.amount().currency()))
+                    : null;
+            return new ProviderResult(outcome(reply, body), body.reply(reply.status(), hint));
+        });
     }
 
     private ProviderOutcome outcome(Replied reply, LedgerBody body) {
@@ -239,52 +236,27 @@ final class LedgerReplies {
         if (entry == null) {
             return new Unknown("unreadable_answer");
         }
-        String difference = entry.differenceFrom(order);
-        if (!difference.isEmpty()) {
-            return new Mismatch(difference);
+        if (!entry.op().equals("REFUND")) {
+            return new Mismatch("op " + Bounded.code(entry.op()));
         }
-        return switch (entry.status()) {
-            case "OK" -> ofBooked(entry);
-            case "PENDING" -> new Pending(entry.txId(), "pending");
-            case "FAILED", "RETURNED" -> ofEndedEntry(entry);
-            default ->
-                REFUSED_ENTRIES.contains(entry.status())
-                        ? ofRefusedEntry(entry)
-                        : new Unknown("unknown_status_" + Bounded.code(entry.status()));
+        ReportedRefund.Status status = status(entry);
+        boolean isOk = entry.status().equals("OK");
+        String code = isOk ? "nothing_to_refund" : entry.status().toLowerCase(Locale.ROOT);
+        ProviderOutcome outcome = entry.shown(status, status == ReportedRefund.Status.UNKNOWN ? entry.status() : code)
+                .comparedWith(order);
+        // A refund that the ledger had accepted is Failed and not Declined, even in the reply to a resend.
+        boolean isRefusal = action == NextAction.SEND && (isOk || REFUSED_ENTRIES.contains(entry.status()));
+        return switch (outcome) {
+            case Succeeded done when entry.refundedMinor() != entry.amountMinor() -> contradiction(entry);
+            case Failed ended when entry.refundedMinor() != 0 -> contradiction(entry);
+            case Failed ended when isRefusal -> new Declined(code);
+            default -> outcome;
         };
-    }
-
-    private ProviderOutcome ofBooked(LedgerEntry entry) {
-        if (entry.refundedMinor() == 0) {
-            return nothingMoved(entry, "nothing_to_refund");
-        }
-        return entry.refundedMinor() == entry.amountMinor() ? new Succeeded(entry.txId()) : contradiction(entry);
-    }
-
-    private ProviderOutcome ofRefusedEntry(LedgerEntry entry) {
-        return entry.refundedMinor() == 0 ? nothingMoved(entry, code(entry)) : contradiction(entry);
-    }
-
-    /** The ledger had accepted this refund, so it is Failed and not Declined, even in the reply to a resend. */
-    private static ProviderOutcome ofEndedEntry(LedgerEntry entry) {
-        return entry.refundedMinor() == 0 ? new Failed(entry.txId(), code(entry)) : contradiction(entry);
     }
 
     /** For an entry whose refunded amount contradicts its status. */
     private static Mismatch contradiction(LedgerEntry entry) {
         return new Mismatch("refunded_minor " + entry.refundedMinor());
-    }
-
-    private static String code(LedgerEntry entry) {
-        return entry.status().toLowerCase(Locale.ROOT);
-    }
-
-    /** In reply to a send this declines the request; in a look-up it means that our refund failed. */
-    private ProviderOutcome nothingMoved(LedgerEntry entry, String code) {
-        return switch (action) {
-            case SEND -> new Declined(code);
-            case RECONCILE -> new Failed(entry.txId(), code);
-        };
     }
 
     private static Unknown unexplained(int status, LedgerBody body) {

@@ -4,8 +4,6 @@ import com.standardwebhooks.Webhook;
 import com.standardwebhooks.exceptions.EmptyWebhookSecretException;
 import com.standardwebhooks.exceptions.WebhookVerificationException;
 import dev.refundfence.provider.ProviderEvent;
-import dev.refundfence.provider.ProviderEvent.About;
-import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.provider.WebhookMessage.Authentic;
 import dev.refundfence.provider.WebhookMessage.Forged;
@@ -80,9 +78,6 @@ public final class LedgerWebhooks implements WebhookReader {
     private static WebhookMessage authentic(String id, LedgerBody body) {
         ProviderEvent event = LedgerReplies.report(id, body);
         return new Authentic(
-                event == null
-                        ? new ProviderEvent(
-                                id, About.NONE, order -> new Unknown("unreadable_event"), body.webhookReply())
-                        : event);
+                event == null ? ProviderEvent.unreadable(id, body.webhookReply().payload()) : event);
     }
 }

@@ -25,16 +25,16 @@ import dev.refundfence.provider.ProviderOutcome.NotFound;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ledger.LedgerGateway.LedgerPayment;
 import dev.refundfence.provider.testkit.RawServer;
 import dev.refundfence.provider.testkit.RawServer.Reaction;
-import dev.refundfence.signature.Signer;
-import dev.refundfence.signature.SigningSecret;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,11 +47,11 @@ class LedgerGatewayTest {
 
     private static final URI UNREACHABLE = URI.create("http://127.0.0.1:9");
 
-    private static final Signer SIGNER = new Signer("refunds", SigningSecret.of("s".repeat(32)));
-
     private static ProviderGateway gateway(URI address) {
-        return new LedgerGateway(
-                new LedgerSettings(address, "default", SIGNER, Duration.ofSeconds(20), Duration.ofMillis(500)));
+        return LedgerOrders.gateway(
+                address,
+                LedgerContract.USUAL.with(
+                        new ProviderContract.Wire(Duration.ofSeconds(20), Duration.ofMillis(500), 1)));
     }
 
     private static ProviderOutcome sent(Reaction reaction) throws IOException {
@@ -179,7 +179,7 @@ class LedgerGatewayTest {
 
     @Test
     void the_contract_allows_a_resend_and_takes_one_not_found_for_what_it_is() {
-        ProviderContract contract = new LedgerGateway(new LedgerSettings(UNREACHABLE, "default", SIGNER)).contract();
+        ProviderContract contract = LedgerContract.USUAL;
 
         assertThat(contract.key().resend()).isEqualTo(Resend.REPLAYS_EVERY_ANSWER);
         assertThat(contract.resendWindow()).isGreaterThan(Duration.ofDays(3000));
@@ -203,7 +203,7 @@ class LedgerGatewayTest {
 
     @Test
     void a_nameless_account_is_refused() {
-        assertThatThrownBy(() -> new LedgerSettings(UNREACHABLE, " ", SIGNER))
+        assertThatThrownBy(() -> new ProviderSettings(UNREACHABLE, " ", LedgerContract.USUAL, List.of(), Map.of()))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("account");
     }

@@ -8,6 +8,7 @@ import static dev.refundfence.provider.ledger.LedgerOrders.problem;
 import static dev.refundfence.provider.testkit.RawServer.answering;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
 import dev.refundfence.provider.ProviderContract.Way;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
@@ -17,8 +18,6 @@ import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.testkit.RawServer;
 import dev.refundfence.provider.testkit.RawServer.Reaction;
-import dev.refundfence.signature.Signer;
-import dev.refundfence.signature.SigningSecret;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -91,15 +90,11 @@ class LedgerListingTest {
 
     private static Asked lookUp(Reaction... reactions) throws IOException {
         try (RawServer server = new RawServer(reactions)) {
-            LedgerSettings settings = new LedgerSettings(
-                    server.address(),
-                    "default",
-                    new Signer("refunds", SigningSecret.of("s".repeat(32))),
-                    Duration.ofSeconds(20),
-                    Duration.ofSeconds(20));
+            var patient = new ProviderContract.Wire(Duration.ofSeconds(20), Duration.ofSeconds(20), 1);
             LookupPromise byList =
                     new LookupPromise(List.of(Way.LIST_BY_PAYMENT), Duration.ZERO, 1, Duration.ZERO, REQUESTS);
-            ProviderResult reply = new LedgerGateway(settings, usual -> usual.with(byList))
+            ProviderResult reply = LedgerOrders.gateway(
+                            server.address(), LedgerContract.USUAL.with(patient).with(byList))
                     .lookUp(order(REQUEST), Way.LIST_BY_PAYMENT);
             return new Asked(reply, server.requests());
         }

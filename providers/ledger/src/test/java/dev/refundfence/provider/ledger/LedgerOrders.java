@@ -6,6 +6,12 @@ import dev.refundfence.core.ProviderKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Scope;
 import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ProviderSettings;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** One order and the entry that the ledger makes of it. */
@@ -17,6 +23,11 @@ final class LedgerOrders {
             "{\"ref_tx\":\"debit-1\",\"account_id\":\"wallet-1\",\"amount_minor\":1500,\"currency\":\"TWD\"}";
 
     private LedgerOrders() {}
+
+    static ProviderGateway gateway(URI address, ProviderContract contract) {
+        return new LedgerProvider()
+                .open(new ProviderSettings(address, "default", contract, List.of(), Map.of("secret", "s".repeat(32))));
+    }
 
     static CallOrder order(@Nullable String sentRequest) {
         return new CallOrder(

@@ -23,6 +23,7 @@ import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.StopReason;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,7 +43,7 @@ class LedgerRepliesTest {
     }
 
     private static HttpResult answered(int status, String body) {
-        return new Replied(status, null, body);
+        return new Replied(status, Map.of(), body);
     }
 
     @Test
@@ -123,21 +124,21 @@ class LedgerRepliesTest {
         "REFUND, DEBIT, op DEBIT",
         "wallet-1, wallet-2, payment wallet-2/debit-1",
         "debit-1, debit-2, payment wallet-1/debit-2",
-        "TWD, USD, currency USD",
-        "\"amount_minor\":1500, \"amount_minor\":15, amount_minor 15"
+        "TWD, USD, amount 15.00 USD",
+        "\"amount_minor\":1500, \"amount_minor\":15, amount 0.15 TWD"
     })
     void an_entry_that_is_not_as_ordered_is_a_mismatch(String ordered, String reported, String what) {
         String body = entry("OK", 1500).replace(ordered, reported);
 
-        assertThat(sent(200, body)).isEqualTo(new Mismatch(what));
-        assertThat(lookedUp(200, body)).isEqualTo(new Mismatch(what));
+        assertThat(((Mismatch) sent(200, body)).what()).startsWith(what);
+        assertThat(lookedUp(200, body)).isEqualTo(sent(200, body));
     }
 
     @Test
     void an_entry_under_another_key_is_a_mismatch_even_if_refused() {
         String body = entry("NOTHING_TO_REFUND", 0).replace(ID, "other");
 
-        assertThat(sent(200, body)).isEqualTo(new Mismatch("tx_id other"));
+        assertThat(sent(200, body)).isEqualTo(new Mismatch("key other (other, failed)"));
     }
 
     @ParameterizedTest
@@ -221,7 +222,7 @@ class LedgerRepliesTest {
 
     @Test
     void too_many_requests_were_not_sent_and_say_when_to_come_again() {
-        HttpResult answer = new Replied(429, Duration.ofSeconds(7), problem(429, "rate_limited"));
+        HttpResult answer = new Replied(429, Map.of("retry-after", "7"), problem(429, "rate_limited"));
 
         assertThat(LedgerReplies.toSend(order(null), answer).outcome())
                 .isEqualTo(new NotSent("rate_limited", Duration.ofSeconds(7)));

@@ -7,6 +7,7 @@ import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.provider.SettlementLine.Status;
 import dev.refundfence.provider.report.Fields;
 import dev.refundfence.provider.report.Report;
+import dev.refundfence.provider.report.ReportFormat;
 import java.time.ZoneOffset;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +33,7 @@ public final class PayPalReport extends Report {
     private long transactions;
     private @Nullable String footerCount;
 
-    public PayPalReport(CsvFile csv, String account) {
+    private PayPalReport(CsvFile csv, String account) {
         super(csv, account);
     }
 
@@ -107,5 +108,33 @@ public final class PayPalReport extends Report {
             throw new IllegalArgumentException("the row CH, which names the columns, is missing. Download it again");
         }
         return null;
+    }
+
+    /** Recognises and opens such a file. */
+    public static final class Format implements ReportFormat {
+        @Override
+        public String name() {
+            return "paypal";
+        }
+
+        @Override
+        public String title() {
+            return "PayPal's settlement report";
+        }
+
+        @Override
+        public boolean recognises(List<String> header) {
+            return header.indexOf("rh") == 0;
+        }
+
+        @Override
+        public boolean marksItsEnd() {
+            return true;
+        }
+
+        @Override
+        public Report open(CsvFile csv, String account) {
+            return new PayPalReport(csv, account);
+        }
     }
 }

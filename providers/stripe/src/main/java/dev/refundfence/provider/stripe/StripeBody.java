@@ -10,18 +10,16 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.refundfence.core.Bounded;
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.BankDetailsWait;
-import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.Dispute;
-import dev.refundfence.provider.OrderComparison;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ShownRefund;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -373,17 +371,9 @@ final class StripeBody {
             return StripeAmounts.fromWire(wireAmount, currency);
         }
 
-        /** The fields that differ from the order, with their values; empty if none does. */
-        String differenceFrom(CallOrder order) {
-            OrderComparison comparison = new OrderComparison()
-                    .field("payment_intent", paymentIntent, order.providerPaymentId())
-                    .field("amount", wireAmount, StripeAmounts.toWire(order.amount()))
-                    .field("currency", currency, order.amount().currency().toLowerCase(Locale.ROOT));
-            if (providerKey != null) {
-                comparison.field(
-                        "provider_key", providerKey, order.providerKey().value());
-            }
-            return comparison.differences();
+        ShownRefund shown() {
+            String why = state() == ReportedRefund.Status.UNKNOWN ? status : reason;
+            return new ShownRefund(id, providerKey, paymentIntent, amount(), state(), why);
         }
     }
 }

@@ -13,7 +13,7 @@ import dev.refundfence.provider.ProviderContract.Wire;
 import java.time.Duration;
 import java.util.List;
 
-/** What Stripe's documentation guarantees. {@code docs/providers/stripe.md} names the source of each value. */
+/** What Stripe's documentation guarantees. {@code providers/stripe/README.md} names the source of each value. */
 public final class StripeContract {
 
     // A key may expire after a day. Replies are stored once a request starts executing. A request refused before that
@@ -56,9 +56,4 @@ public final class StripeContract {
             .with(new TimeLimits(MAX_IN_FLIGHT, POLLING, PENDING_FOR, UNKNOWN_FOR))
             .with(WIRE)
             .with(TERMS);
-
-    /** The contract, with the timeouts of {@code settings}. */
-    static ProviderContract with(StripeSettings settings) {
-        return USUAL.with(new Wire(settings.connectTimeout(), settings.readTimeout(), WIRE.callsPerSecond()));
-    }
 }

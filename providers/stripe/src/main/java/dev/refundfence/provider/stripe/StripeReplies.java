@@ -5,8 +5,6 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.HttpResult;
-import dev.refundfence.provider.HttpResult.NeverSent;
-import dev.refundfence.provider.HttpResult.NoReply;
 import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.Listing;
 import dev.refundfence.provider.Listing.ListedRefund;
@@ -15,11 +13,7 @@ import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Declined;
-import dev.refundfence.provider.ProviderOutcome.Failed;
-import dev.refundfence.provider.ProviderOutcome.Mismatch;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
-import dev.refundfence.provider.ProviderOutcome.Pending;
-import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReviewReason;
@@ -77,11 +71,6 @@ final class StripeReplies {
         return new StripeReplies(order, NextAction.RECONCILE).read(http);
     }
 
-    /** A Stripe event or a list item is interpreted like the reply to a look-up. */
-    static ProviderOutcome toEvent(CallOrder order, StripeEntry refund) {
-        return new StripeReplies(order, NextAction.RECONCILE).ofEntry(refund);
-    }
-
     /** The refund in {@code object} as an event with that id; null if it is no readable refund. */
     static @Nullable ProviderEvent report(String id, StripeBody object) {
         return report(id, object, object.hint());
@@ -98,7 +87,7 @@ final class StripeReplies {
         return new ProviderEvent(
                 id,
                 new ProviderEvent.About(refund.providerKey(), refund.id()),
-                order -> toEvent(order, refund),
+                refund.shown()::comparedWith,
                 object.reply("no_status", hint),
                 new ReportedRefund(refund.id(), object.paymentIds(), refund.amount(), refund.state(), madeBy));
     }
@@ -145,7 +134,7 @@ final class StripeReplies {
                     refund.providerKey(),
                     amount,
                     refund.madeAt(),
-                    toEvent(order, refund),
+                    refund.shown().comparedWith(order),
                     item.reply(LISTED),
                     report(refund.id(), item)));
         }
@@ -156,18 +145,14 @@ final class StripeReplies {
     }
 
     private ProviderResult read(HttpResult http) {
-        return switch (http) {
-            case NeverSent none -> new ProviderResult(new NotSent(none.why()), null);
-            case NoReply missing -> new ProviderResult(new Unknown(missing.why()), null);
-            case Replied reply -> {
-                StripeBody body = StripeBody.of(reply.body());
-                ProviderOutcome outcome = outcome(reply, body);
-                PaymentHint hint = outcome instanceof Declined && StripeRefusals.saysMoneyLeft(body)
-                        ? new PaymentHint(List.of(order.providerPaymentId()), null)
-                        : body.hint();
-                yield new ProviderResult(outcome, body.reply("http_" + reply.status(), hint));
-            }
-        };
+        return ProviderResult.of(http, reply -> {
+            StripeBody body = StripeBody.of(reply.body());
+            ProviderOutcome outcome = outcome(reply, body);
+            PaymentHint hint = outcome instanceof Declined && StripeRefusals.saysMoneyLeft(body)
+                    ? new PaymentHint(List.of(order.providerPaymentId()), null)
+                    : body.hint();
+            return new ProviderResult(outcome, body.reply("http_" + reply.status(), hint));
+        });
     }
 
     private ProviderOutcome outcome(Replied reply, StripeBody body) {
@@ -175,7 +160,9 @@ final class StripeReplies {
         return switch (reply.status()) {
             case 200, 201 -> {
                 StripeEntry refund = body.entry();
-                yield refund == null ? new Unknown("unreadable_answer") : ofEntry(refund);
+                yield refund == null
+                        ? new Unknown("unreadable_answer")
+                        : refund.shown().comparedWith(order);
             }
             case 401, 403 ->
                 isFromStripe(body) ? new NotSent(StopReason.CREDENTIALS_REFUSED) : unexplained(reply, code);
@@ -203,26 +190,11 @@ final class StripeReplies {
         return ERRORS.contains(body.string("error", "type"));
     }
 
-    private ProviderOutcome ofEntry(StripeEntry refund) {
-        String difference = refund.differenceFrom(order);
-        if (!difference.isEmpty()) {
-            return new Mismatch(
-                    difference + " (" + refund.id() + (refund.amount() == null ? "" : ", " + refund.amount()) + ", "
-                            + Bounded.code(refund.status()) + ")");
-        }
-        return switch (refund.state()) {
-            case SUCCEEDED -> new Succeeded(refund.id());
-            case PENDING -> new Pending(refund.id(), refund.reason());
-            case FAILED -> new Failed(refund.id(), refund.reason());
-            case UNKNOWN -> new Unknown("unknown_status_" + Bounded.code(refund.status()));
-        };
-    }
-
     private static Unknown unexplained(Replied reply, String code) {
         return new Unknown("http_" + reply.status() + (code.isEmpty() ? "" : "_" + Bounded.code(code)));
     }
 
-    /** Decides which Stripe errors decline a refund, and with what code. docs/providers/stripe.md lists them. */
+    /** Decides which Stripe errors decline a refund, and with what code. providers/stripe/README.md lists them. */
     private static final class StripeRefusals {
         private static final Set<String> REFUSING_TYPES = Set.of("invalid_request_error", "card_error");
 
@@ -279,12 +251,13 @@ final class StripeReplies {
                     || message(body).contains("idempoten")) {
                 return Optional.empty();
             }
+            boolean replayed = "true".equals(reply.headers().get("idempotent-replayed"));
             if (NO_MONEY.matcher(code).matches()) {
-                return Optional.of(new Declined(code, ReviewReason.INSUFFICIENT_BALANCE, reply.replayed()));
+                return Optional.of(new Declined(code, ReviewReason.INSUFFICIENT_BALANCE, replayed));
             }
             return Optional.of(
                     reply.status() == 404 || FIXABLE.matcher(code).matches()
-                            ? new Declined(code, ReviewReason.REFUSED_FOR_NOW, reply.replayed())
+                            ? new Declined(code, ReviewReason.REFUSED_FOR_NOW, replayed)
                             : new Declined(code));
         }
 

@@ -8,6 +8,7 @@ import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.provider.SettlementLine.Status;
 import dev.refundfence.provider.report.Fields;
 import dev.refundfence.provider.report.Report;
+import dev.refundfence.provider.report.ReportFormat;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -37,7 +38,7 @@ public final class StripeReport extends Report {
     // Of all rows so far, by currency in small letters; under the empty name, of all currencies.
     private final Map<String, BigDecimal> gross = new HashMap<>();
 
-    public StripeReport(CsvFile csv, String account) {
+    private StripeReport(CsvFile csv, String account) {
         super(csv, account);
         requireColumns(COLUMNS, "In Stripe's dashboard, download the itemized report with all columns");
     }
@@ -112,5 +113,28 @@ public final class StripeReport extends Report {
                 String.join("", Fields.ids(row, "balance_transaction_id")),
                 onlySettled,
                 at);
+    }
+
+    /** Recognises and opens such a file. */
+    public static final class Format implements ReportFormat {
+        @Override
+        public String name() {
+            return "stripe";
+        }
+
+        @Override
+        public String title() {
+            return "Stripe's itemized report";
+        }
+
+        @Override
+        public boolean recognises(List<String> header) {
+            return header.contains("reporting_category");
+        }
+
+        @Override
+        public Report open(CsvFile csv, String account) {
+            return new StripeReport(csv, account);
+        }
     }
 }

@@ -45,7 +45,7 @@ public final class StripeWebhooks implements WebhookReader {
     /**
      * A reader that accepts any of these secrets.
      *
-     * @param account as in {@link StripeSettings}; events of another account or mode are ignored
+     * @param account such as {@code acct_1/live}; events of another account or mode are ignored
      * @param secrets {@code whsec_…}: one per endpoint, two during a rotation
      * @throws IllegalArgumentException if a secret is malformed; the message does not contain it
      */

@@ -2,6 +2,7 @@ package dev.refundfence.provider.stripe;
 
 import static dev.refundfence.provider.stripe.StripeOrders.PROVIDER_KEY;
 import static dev.refundfence.provider.stripe.StripeOrders.error;
+import static dev.refundfence.provider.stripe.StripeOrders.gateway;
 import static dev.refundfence.provider.stripe.StripeOrders.known;
 import static dev.refundfence.provider.stripe.StripeOrders.order;
 import static dev.refundfence.provider.stripe.StripeOrders.page;
@@ -18,6 +19,7 @@ import com.stripe.exception.ApiConnectionException;
 import com.stripe.net.ApiResource.RequestMethod;
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
@@ -34,17 +36,13 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the library sends for us, how often, and where it looks for a refund. */
+/** What is sent to Stripe, how often, and where it looks for a refund. */
 @Timeout(30)
 class StripeGatewayTest {
 
     private static final URI UNREACHABLE = URI.create("http://127.0.0.1:9");
     private static final String FORM = "amount=1500&metadata[operation_key]=refund-1&metadata[provider_key]="
             + PROVIDER_KEY + "&payment_intent=pi_1";
-
-    private static StripeGateway gateway(URI address) {
-        return new StripeGateway(new StripeSettings(address, "acct_1/test", "sk_test_secret"));
-    }
 
     @Test
     void the_request_names_the_version_the_payment_the_amount_and_our_keys() {
@@ -84,11 +82,6 @@ class StripeGatewayTest {
     }
 
     @Test
-    void a_connection_that_closes_without_an_answer_carried_one_request() throws IOException {
-        assertThat(requestsOf(silence())).hasSize(2);
-    }
-
-    @Test
     void an_answer_that_asks_the_library_to_repeat_is_not_obeyed() throws IOException {
         for (int status : List.of(409, 429, 500, 503)) {
             assertThat(requestsOf(answering(status, error("api_error", "x", ""), "Stripe-Should-Retry: true")))
@@ -96,7 +89,7 @@ class StripeGatewayTest {
         }
     }
 
-    /** Shows why we replace the library's HTTP client: even with retries off, it sends this request twice. */
+    /** Shows why we do not use the library's HTTP client: even with retries off, it sends this request twice. */
     @Test
     void left_to_its_own_client_the_library_repeats_a_request() throws IOException {
         try (RawServer server = new RawServer(silence())) {
@@ -115,7 +108,7 @@ class StripeGatewayTest {
     /** Of one send and one look-up. */
     private static List<String> requestsOf(Reaction reaction) throws IOException {
         RawServer server = new RawServer(reaction);
-        StripeGateway gateway = gateway(server.address());
+        ProviderGateway gateway = gateway(server.address());
         ProviderOutcome sent = gateway.send(order(gateway.render(order(null)))).outcome();
         ProviderOutcome lookedUp =
                 gateway.lookUp(order(null), Way.LIST_BY_PAYMENT).outcome();
@@ -174,21 +167,8 @@ class StripeGatewayTest {
     }
 
     @Test
-    void settings_that_cannot_work_are_refused_without_telling_the_key() {
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> new StripeSettings(UNREACHABLE, "acct_1/test", "pk_test_publishable"))
-                .withMessageStartingWith("api-key")
-                .withMessageNotContaining("publishable");
-        assertThatIllegalArgumentException().isThrownBy(() -> new StripeSettings(UNREACHABLE, " ", "sk_test_1"));
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> new StripeSettings(URI.create("http:/x"), "acct_1/test", "sk_test_1"));
-        assertThat(new StripeSettings(UNREACHABLE, "acct_1/test", "sk_test_1").toString())
-                .doesNotContain("sk_test_1");
-    }
-
-    @Test
     void stored_request_may_have_an_older_version_and_no_other_parameters() {
-        StripeGateway stripe = gateway(UNREACHABLE);
+        ProviderGateway stripe = gateway(UNREACHABLE);
         String stored = "Stripe-Version: 2020-08-27\n\n" + FORM;
 
         assertThat(List.of(stored, stripe.render(order(null))))
@@ -222,7 +202,7 @@ class StripeGatewayTest {
                 answering(200, refund("succeeded")),
                 answering(404, StripeOrders.error("invalid_request_error", "resource_missing", "id")),
                 answering(404, "<html>"))) {
-            StripeGateway stripe = gateway(server.address());
+            ProviderGateway stripe = gateway(server.address());
 
             assertThat(stripe.find("re_1").reports().getFirst().refund())
                     .isEqualTo(new ReportedRefund(

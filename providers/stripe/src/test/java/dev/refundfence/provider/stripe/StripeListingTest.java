@@ -16,6 +16,7 @@ import dev.refundfence.provider.ProviderOutcome.Unknown;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,7 +32,7 @@ class StripeListingTest {
 
     private static ProviderResult read(String... pages) {
         Deque<String> left = new ArrayDeque<>(List.of(pages));
-        return StripeReplies.fromList(order(null), pages.length, last -> new Replied(200, null, left.remove()));
+        return StripeReplies.fromList(order(null), pages.length, last -> new Replied(200, Map.of(), left.remove()));
     }
 
     @Test

@@ -7,6 +7,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome.Mismatch;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
@@ -37,7 +38,7 @@ class StripeMockTest {
     private static final String LISTENS = "Listening for HTTP ";
 
     private static Process mock;
-    private static StripeGateway gateway;
+    private static ProviderGateway gateway;
 
     static boolean isInstalled() {
         return Stream.of(System.getenv("PATH").split(File.pathSeparator))
@@ -57,8 +58,7 @@ class StripeMockTest {
                 .map(line -> line.substring(line.lastIndexOf(':') + 1).strip())
                 .findFirst()
                 .orElseThrow();
-        gateway = new StripeGateway(
-                new StripeSettings(URI.create("http://127.0.0.1:" + port), "acct_1/test", "sk_test_123"));
+        gateway = StripeOrders.gateway(URI.create("http://127.0.0.1:" + port));
     }
 
     @AfterAll

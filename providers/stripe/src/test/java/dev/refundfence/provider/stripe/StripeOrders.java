@@ -7,7 +7,12 @@ import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Scope;
 import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ProviderSettings;
+import java.net.URI;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** One order and the refund that Stripe makes of it. */
@@ -20,6 +25,11 @@ final class StripeOrders {
     static final Instant ACCEPTED_AT = Instant.ofEpochSecond(1_699_999_999);
 
     private StripeOrders() {}
+
+    static ProviderGateway gateway(URI address) {
+        return new StripeGateway(new ProviderSettings(
+                address, "acct_1/test", StripeContract.USUAL, List.of(), Map.of("api-key", "sk_test_secret")));
+    }
 
     static CallOrder order(@Nullable String sentRequest) {
         return order("pi_1", new Money(1500, "EUR"), sentRequest);

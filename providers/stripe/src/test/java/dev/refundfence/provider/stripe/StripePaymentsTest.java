@@ -22,6 +22,7 @@ import dev.refundfence.provider.StopReason;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -147,8 +148,8 @@ class StripePaymentsTest {
 
         for (int answered = 1; answered <= bodies.size(); answered++) {
             List<HttpResult> replies = new ArrayList<>();
-            bodies.subList(0, answered).forEach(body -> replies.add(new Replied(200, null, body)));
-            replies.add(new Replied(500, null, error("api_error", "", "")));
+            bodies.subList(0, answered).forEach(body -> replies.add(new Replied(200, Map.of(), body)));
+            replies.add(new Replied(500, Map.of(), error("api_error", "", "")));
 
             ProviderResult result = StripePayments.find("re_1000", 2, answering(replies));
 
@@ -279,7 +280,7 @@ class StripePaymentsTest {
         "500, api_error, '', UNREACHABLE, http_500"
     })
     void an_error_says_why_nothing_is_sent(int status, String type, String code, StopReason reason, String why) {
-        NotSent notSent = notSent(readFrom(0, List.of(new Replied(status, null, error(type, code, "")))));
+        NotSent notSent = notSent(readFrom(0, List.of(new Replied(status, Map.of(), error(type, code, "")))));
 
         assertThat(notSent.reason()).isEqualTo(reason);
         assertThat(notSent.why()).contains(why);
@@ -288,8 +289,8 @@ class StripePaymentsTest {
     @Test
     void a_later_request_names_its_own_permission() {
         List<HttpResult> replies = List.of(
-                new Replied(200, null, intent(9000, 0, true)),
-                new Replied(403, null, error("invalid_request_error", "", "")));
+                new Replied(200, Map.of(), intent(9000, 0, true)),
+                new Replied(403, Map.of(), error("invalid_request_error", "", "")));
 
         assertThat(notSent(readFrom(0, replies)).why()).endsWith("read access to Disputes");
     }
@@ -300,7 +301,8 @@ class StripePaymentsTest {
 
         assertThat(notSent(readFrom(0, List.of(new HttpResult.NoReply("timeout")))))
                 .isEqualTo(new NotSent("the payment could not be read: timeout"));
-        assertThat(notSent(readFrom(0, List.of(new Replied(429, wait, "")))).retryAfter())
+        assertThat(notSent(readFrom(0, List.of(new Replied(429, Map.of("retry-after", "" + wait.toSeconds()), ""))))
+                        .retryAfter())
                 .isEqualTo(wait);
     }
 
@@ -326,8 +328,8 @@ class StripePaymentsTest {
     private Function<String, HttpResult> answering(String... bodies) {
         return answering(Stream.of(bodies)
                 .<HttpResult>map(body -> body == null
-                        ? new Replied(403, null, error("invalid_request_error", "", ""))
-                        : new Replied(200, null, body))
+                        ? new Replied(403, Map.of(), error("invalid_request_error", "", ""))
+                        : new Replied(200, Map.of(), body))
                 .toList());
     }
 

@@ -21,6 +21,7 @@ import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,12 +31,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StripeRepliesTest {
 
     private static ProviderOutcome sent(int status, String body) {
-        return StripeReplies.toSend(order(null), new Replied(status, null, body))
+        return StripeReplies.toSend(order(null), new Replied(status, Map.of(), body))
                 .outcome();
     }
 
     private static ProviderOutcome lookedUp(int status, String body) {
-        return StripeReplies.toLookUp(order(null), new Replied(status, null, body))
+        return StripeReplies.toLookUp(order(null), new Replied(status, Map.of(), body))
                 .outcome();
     }
 
@@ -58,7 +59,7 @@ class StripeRepliesTest {
             "next_action":{"type":"display_details","display_details":{"expires_at":1800000000,\
             "email_sent":{"email_sent_to":"private@example.org"}}},"created"\
             """);
-        ProviderResult result = StripeReplies.toSend(order(null), new Replied(200, null, body));
+        ProviderResult result = StripeReplies.toSend(order(null), new Replied(200, Map.of(), body));
 
         assertThat(result.outcome())
                 .isEqualTo(new Pending("re_1", "waits for the customer's bank details until 2027-01-15T08:00:00Z"));
@@ -83,7 +84,7 @@ class StripeRepliesTest {
     void a_refusal_that_says_that_money_has_left_is_a_hint(int status, String code, String message, boolean hint) {
         String body = error("invalid_request_error", code, "").replace("private", message);
 
-        assertThat(StripeReplies.toSend(order(null), new Replied(status, null, body))
+        assertThat(StripeReplies.toSend(order(null), new Replied(status, Map.of(), body))
                         .reply()
                         .hint())
                 .isEqualTo(hint ? new PaymentHint(List.of("pi_1"), null) : null);
@@ -92,7 +93,7 @@ class StripeRepliesTest {
     @ParameterizedTest
     @CsvSource({"charge_for_pending_refund_disputed, true", "declined, false"})
     void a_failure_because_of_a_dispute_is_a_hint(String reason, boolean hint) {
-        Replied failed = new Replied(200, null, StripeOrders.failed(reason));
+        Replied failed = new Replied(200, Map.of(), StripeOrders.failed(reason));
 
         assertThat(StripeReplies.toLookUp(order(null), failed).reply().hint())
                 .isEqualTo(hint ? new PaymentHint(List.of("pi_1", "ch_1"), null) : null);
@@ -108,10 +109,10 @@ class StripeRepliesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "pi_1, pi_2, payment_intent pi_2",
-        "eur, usd, currency usd",
-        "1500, 1499, amount 1499",
-        "\"provider_key\":\", \"provider_key\":\"x, provider_key x"
+        "pi_1, pi_2, payment pi_2",
+        "eur, usd, amount 15.00 USD",
+        "1500, 1499, amount 14.99 EUR",
+        "\"provider_key\":\", \"provider_key\":\"x, key x"
     })
     void a_refund_that_is_not_as_ordered_is_a_mismatch(String ordered, String reported, String what) {
         String body = refund("succeeded").replace(ordered, reported);
@@ -159,7 +160,8 @@ class StripeRepliesTest {
 
     @Test
     void a_request_rejected_before_processing_was_not_sent() {
-        Replied limited = new Replied(429, Duration.ofSeconds(7), error("invalid_request_error", "rate_limit", ""));
+        Replied limited =
+                new Replied(429, Map.of("retry-after", "7"), error("invalid_request_error", "rate_limit", ""));
 
         assertThat(StripeReplies.toSend(order(null), limited).outcome())
                 .isEqualTo(new NotSent("rate_limited", Duration.ofSeconds(7)));
@@ -200,9 +202,9 @@ class StripeRepliesTest {
 
     @Test
     void evidence_names_the_refund_and_has_no_personal_data() {
-        ProviderResult done = StripeReplies.toSend(order(null), new Replied(200, null, refund("succeeded")));
+        ProviderResult done = StripeReplies.toSend(order(null), new Replied(200, Map.of(), refund("succeeded")));
         ProviderResult refused = StripeReplies.toSend(
-                order(null), new Replied(400, null, error("invalid_request_error", "charge_disputed", "charge")));
+                order(null), new Replied(400, Map.of(), error("invalid_request_error", "charge_disputed", "charge")));
 
         assertThat(done.reply().amount()).isEqualTo(new Money(1500, "EUR"));
         assertThat(done.reply().statusWord()).isEqualTo("succeeded");

@@ -1,23 +1,30 @@
 package dev.refundfence.provider.testkit;
 
+import dev.refundfence.core.Money;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Scope;
 import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.ProviderContract.Way;
-import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ProviderSettings;
+import dev.refundfence.provider.ProviderType;
 import dev.refundfence.provider.testkit.RawServer.Reaction;
-import java.net.URI;
-import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
- * One provider's replies for the cases that {@link ProviderSuite} tests. Every message about a refund must also carry
- * {@link #PRIVATE} in a field that the provider really has.
+ * One provider's messages for the cases that {@link ProviderSuite} tests. Every message about a refund must also carry {@link #PRIVATE} in
+ * a field that the provider really has. Override the methods about look-ups and webhooks only if it has them.
  */
-public interface ProviderFixture {
+public abstract class ProviderFixture {
 
     /** Stands for personal data, such as a customer's name, address or balance. */
-    String PRIVATE = "Ms Private";
+    protected static final String PRIVATE = "Ms Private";
 
     /** What a message reports about our refund. */
-    enum RefundCase {
+    public enum RefundCase {
         /** Done, as ordered. */
         DONE,
         /** Accepted, not done. */
@@ -36,30 +43,65 @@ public interface ProviderFixture {
         OTHER_PAYMENT
     }
 
-    /** The adapter, for a provider at that address. */
-    ProviderGateway gateway(URI address, Duration readTimeout);
+    /** What is tested. */
+    protected abstract ProviderType type();
 
-    /** An order whose request is not rendered yet and whose refund has no id yet. */
-    CallOrder order();
+    /** Its own settings by key. No value may appear in anything that is stored. */
+    protected abstract Map<String, String> credentials();
 
-    /** The credential that must not appear in anything stored. */
-    String secret();
+    /** The setting {@code account}. */
+    protected String account() {
+        return ProviderSettings.NO_ACCOUNT;
+    }
 
-    /** The way of a look-up after a lost reply. */
-    Way way();
+    /** The payment of {@link #order}, as it is registered. */
+    protected abstract String paymentId();
 
-    /** The reply to a send. */
-    Reaction reply(RefundCase reported);
+    /** The amount of {@link #order}: 15.00 EUR unless overridden. */
+    protected Money amount() {
+        return new Money(1500, "EUR");
+    }
 
-    /** The reply to that look-up. */
-    Reaction found(RefundCase reported);
+    /** The order that all messages are about. */
+    protected final CallOrder order() {
+        var key = new RefundKey(new Scope("shop"), new OperationKey("refund-1"));
+        return new CallOrder(
+                key, type().name(), type().contract().key().keyOf(key), paymentId(), amount(), null, null, null);
+    }
 
-    /** The reply to that look-up if the provider has no such refund. */
-    Reaction nothing();
-
-    /** The body of the provider's own 401, 403 or 429. */
-    String rejectionBody();
+    /** The reply to a send; null if no reply of this provider can report that. */
+    protected abstract @Nullable Reaction reply(RefundCase reported);
 
     /** A final refusal of a send, because of the payment or the amount. */
-    Reaction refusal();
+    protected abstract Reaction refusal();
+
+    /** The body of the provider's own 401, 403 and 429; null if it has none that a proxy could not have sent. */
+    protected @Nullable String rejectionBody() {
+        return null;
+    }
+
+    /** The reply to a look-up in one of the contract's ways. */
+    protected Reaction found(Way way, RefundCase reported) {
+        throw new AssertionError("the contract promises a look-up by " + way + ": override found");
+    }
+
+    /** The same if the provider has no such refund. */
+    protected Reaction nothing(Way way) {
+        throw new AssertionError("the contract promises a look-up by " + way + ": override nothing");
+    }
+
+    /** What {@link #signed} signs with; null if the provider sends no webhooks. */
+    protected @Nullable String webhookSecret() {
+        return null;
+    }
+
+    /** The body of a webhook about our refund. */
+    protected String event(RefundCase reported) {
+        throw new AssertionError("there is a webhook secret: override event");
+    }
+
+    /** The headers, by name in lower case, with which the provider sends that body at that moment. */
+    protected Map<String, List<String>> signed(String body, Instant at) {
+        throw new AssertionError("there is a webhook secret: override signed");
+    }
 }

@@ -5,9 +5,12 @@ import static dev.refundfence.provider.testkit.RawServer.hangingAfter;
 import static dev.refundfence.provider.testkit.RawServer.silence;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.core.NextAction;
 import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
@@ -19,230 +22,301 @@ import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ProviderOutcome.Pending;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.ProviderSettings;
+import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.StopReason;
-import dev.refundfence.provider.testkit.ProviderFixture.RefundCase;
+import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.provider.testkit.RawServer.Reaction;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.function.Executable;
 
 /**
- * The tests that every adapter must pass. A new provider subclasses this with its {@link ProviderFixture}, or {@link WebhookSuite}
- * if it has webhooks ({@code docs/adding-a-provider.md}).
+ * The tests that every provider must pass. Extend it, and supply the provider's messages. The contract chooses the cases: each way to look
+ * a refund up is tested, and a provider is not asked for what it does not promise.
  */
-@Timeout(30)
-@ExtendWith(SuiteTable.class)
-public abstract class ProviderSuite {
+public abstract class ProviderSuite extends ProviderFixture {
 
     private static final URI UNREACHABLE = URI.create("http://127.0.0.1:9");
-    private static final Duration LONG = Duration.ofSeconds(5);
+    private static final Duration LONG = Duration.ofSeconds(20);
     private static final Duration SHORT = Duration.ofMillis(200);
 
-    private final ProviderFixture fixture;
-
-    protected ProviderSuite(ProviderFixture fixture) {
-        this.fixture = fixture;
-    }
+    /** A send or a look-up. */
+    private interface Call extends BiFunction<ProviderGateway, CallOrder, ProviderResult> {}
 
     /** The result of one call, and the requests that the provider received. */
-    record Exchange(ProviderResult result, List<String> requests) {
+    private record Exchange(ProviderResult result, List<String> requests) {
         ProviderOutcome outcome() {
             return result.outcome();
         }
     }
 
-    private Exchange send(Reaction reaction) throws IOException {
-        return exchange(reaction, LONG, NextAction.SEND);
+    /** All cases that apply to this provider. */
+    @TestFactory
+    public final List<DynamicTest> keeps_its_contract() {
+        Map<String, Executable> cases = new LinkedHashMap<>();
+        cases.put("its settings have no fault, and missing credentials are one", this::checkSettings);
+        cases.put("a request is rendered the same each time, without secrets", this::checkRendering);
+        cases.put("a success can be proven", this::checkSuccessIsProvable);
+        addSends(cases);
+        addCalls(cases, "a send", ProviderGateway::send, this::reply);
+        type().contract().lookup().ways().forEach(way -> addLookUps(cases, way));
+        if (type().contract().showsOutflows()) {
+            cases.put("a payment that cannot be read is not shown", this::checkUnreadablePayment);
+        }
+        if (webhookSecret() != null || type().contract().terms().webhookIsProof()) {
+            addWebhooks(cases);
+        }
+        return cases.entrySet().stream()
+                .map(test -> DynamicTest.dynamicTest(test.getKey(), test.getValue()))
+                .toList();
     }
 
-    final Exchange lookUp(Reaction reaction) throws IOException {
-        return exchange(reaction, LONG, NextAction.RECONCILE);
+    private void checkSettings() {
+        assertThat(type().faults(settings(UNREACHABLE, LONG))).isEmpty();
+        assertThat(type().faults(new ProviderSettings(UNREACHABLE, account(), type().contract(), List.of(), Map.of())))
+                .isNotEmpty();
     }
 
-    private Exchange exchange(Reaction reaction, Duration readTimeout, NextAction kind) throws IOException {
-        RawServer server = new RawServer(reaction);
-        ProviderGateway gateway = fixture.gateway(server.address(), readTimeout);
-        CallOrder order = rendered(gateway);
-        ProviderResult result = switch (kind) {
-            case SEND -> gateway.send(order);
-            case RECONCILE -> gateway.lookUp(order, fixture.way());
-        };
-        server.close();
-        return new Exchange(result, server.requests());
+    private void checkRendering() {
+        assertThat(gateway(UNREACHABLE, SHORT).render(order()))
+                .isEqualTo(gateway(UNREACHABLE, LONG).render(order()))
+                .doesNotContain(credentials().values());
     }
 
-    private CallOrder rendered(ProviderGateway gateway) {
-        CallOrder order = fixture.order();
-        return new CallOrder(
-                order.key(),
-                order.provider(),
-                order.providerKey(),
-                order.providerPaymentId(),
-                order.amount(),
-                null,
-                gateway.render(order),
-                null);
+    private void checkSuccessIsProvable() {
+        ProviderContract contract = type().contract();
+        assertThat(reply(RefundCase.DONE) != null
+                        || !contract.lookup().ways().isEmpty()
+                        || contract.terms().webhookIsProof())
+                .as("by a reply, a look-up or a webhook that is proof")
+                .isTrue();
     }
 
-    @Test
-    void a_request_is_rendered_the_same_each_time_and_holds_no_secret() {
-        String first = fixture.gateway(UNREACHABLE, LONG).render(fixture.order());
-
-        assertThat(fixture.gateway(UNREACHABLE, SHORT).render(fixture.order()))
-                .isEqualTo(first)
-                .doesNotContain(fixture.secret());
+    private void addSends(Map<String, Executable> cases) {
+        if (type().contract().key().resend() != ProviderContract.Resend.NO_KEY) {
+            cases.put(
+                    "a send has our key",
+                    () -> assertThat(send(refusal()).requests().getFirst())
+                            .contains(order().providerKey().value()));
+        }
+        cases.put(
+                "a final refusal is declined",
+                () -> assertThat(send(refusal()).outcome())
+                        .isInstanceOfSatisfying(
+                                Declined.class,
+                                declined ->
+                                        assertThat(declined.temporaryReason()).isNull()));
+        cases.put("a provider that is not there got nothing", () -> {
+            ProviderGateway gateway = gateway(UNREACHABLE, LONG);
+            assertThat(gateway.send(rendered(gateway, null)).outcome()).isEqualTo(new NotSent("connect_refused"));
+        });
+        cases.put("a request that a proxy rejects may have been executed", () -> {
+            String json = "{\"code\":%1$s,\"error\":%1$s}";
+            for (String body : List.of(
+                    "<html>Forbidden</html>",
+                    json.formatted("\"forbidden\""),
+                    json.formatted("403"),
+                    json.formatted("null"),
+                    json.formatted("{\"type\":\"forbidden\"}"))) {
+                for (int status : List.of(401, 403, 429)) {
+                    assertThat(send(answering(status, body)).outcome())
+                            .as("%d %s", status, body)
+                            .isInstanceOf(Unknown.class);
+                }
+            }
+        });
+        String rejection = rejectionBody();
+        if (rejection != null) {
+            cases.put(
+                    "a rate-limited request was not sent, and keeps its wait",
+                    () -> assertThat(send(answering(429, rejection, "Retry-After: 12"))
+                                    .outcome())
+                            .isEqualTo(new NotSent("rate_limited", Duration.ofSeconds(12))));
+            cases.put(
+                    "refused credentials are no refused refund",
+                    () -> assertThat(List.of(
+                                    send(answering(401, rejection)).outcome(),
+                                    send(answering(403, rejection)).outcome()))
+                            .containsOnly(new NotSent(StopReason.CREDENTIALS_REFUSED)));
+        }
     }
 
-    @Test
-    void a_send_is_one_request_with_our_key() throws IOException {
-        assertThat(send(fixture.reply(RefundCase.DONE)).requests())
-                .singleElement()
-                .asString()
-                .contains(fixture.order().providerKey().value());
+    private void addLookUps(Map<String, Executable> cases, Way way) {
+        String name = "a look-up by " + way;
+        Call lookUp =
+                (gateway, order) -> gateway.lookUp(way == Way.PROVIDER_ID ? rendered(gateway, refundId()) : order, way);
+        addCalls(cases, name, lookUp, reported -> found(way, reported));
+        if (way != Way.PROVIDER_ID) {
+            cases.put(
+                    name + " that finds nothing says so",
+                    () -> assertThat(exchange(lookUp, nothing(way), LONG).outcome())
+                            .isInstanceOf(NotFound.class));
+        }
     }
 
-    @Test
-    void a_refund_that_is_done_succeeded_and_has_a_name() throws IOException {
-        assertThat(send(fixture.reply(RefundCase.DONE)).outcome()).isInstanceOf(Succeeded.class);
-        assertThat(lookUp(fixture.found(RefundCase.DONE)).outcome())
-                .isEqualTo(send(fixture.reply(RefundCase.DONE)).outcome());
+    private void addCalls(
+            Map<String, Executable> cases, String name, Call call, Function<RefundCase, @Nullable Reaction> replies) {
+        for (RefundCase reported : RefundCase.values()) {
+            Reaction reply = replies.apply(reported);
+            if (reply != null) {
+                cases.put(name + " shows " + reported, () -> {
+                    Exchange exchange = exchange(call, reply, LONG);
+                    check(reported, exchange.outcome(), exchange.result().reply());
+                });
+            }
+        }
+        cases.put(name + " with an unreadable reply is unknown, and not repeated", () -> {
+            for (Reaction unreadable : unreadable()) {
+                Exchange exchange = exchange(call, unreadable, LONG);
+                assertThat(exchange.outcome()).isInstanceOf(Unknown.class);
+                assertThat(exchange.requests()).hasSize(1);
+            }
+        });
+        cases.put(name + " with a late reply is unknown", () -> {
+            for (String part : List.of("", "HTTP/1.1 200 OK\r\nContent-Length: 99\r\n\r\n{")) {
+                assertThat(exchange(call, hangingAfter(part), SHORT).outcome()).isEqualTo(new Unknown("read_timeout"));
+            }
+        });
     }
 
-    @Test
-    void a_refund_that_is_under_way_is_pending() throws IOException {
-        assertThat(send(fixture.reply(RefundCase.PENDING)).outcome()).isInstanceOf(Pending.class);
-        assertThat(lookUp(fixture.found(RefundCase.PENDING)).outcome()).isInstanceOf(Pending.class);
+    private void checkUnreadablePayment() throws IOException {
+        var query = new PaymentQuery(type().name(), account(), paymentId(), amount(), order().providerKey(), 0L);
+        for (Reaction unreadable : unreadable()) {
+            try (RawServer server = new RawServer(unreadable)) {
+                assertThat(gateway(server.address(), LONG).readPayment(query).read())
+                        .isInstanceOf(PaymentRead.NoAnswer.class);
+            }
+        }
     }
 
-    @Test
-    void a_refund_that_ended_without_money_failed() throws IOException {
-        assertThat(lookUp(fixture.found(RefundCase.ENDED)).outcome()).isInstanceOf(Failed.class);
+    private void addWebhooks(Map<String, Executable> cases) {
+        for (RefundCase reported : RefundCase.values()) {
+            cases.put("a webhook shows " + reported, () -> {
+                ProviderEvent event = authentic(event(reported));
+                check(reported, event.meaning().apply(order()), event.reply());
+                if (reported == RefundCase.DONE) {
+                    assertThat(event.about().providerKey())
+                            .isEqualTo(order().providerKey().value());
+                }
+            });
+        }
+        cases.put("a webhook that is changed, unsigned or signed for another time is forged", () -> {
+            String body = event(RefundCase.DONE);
+            Map<String, List<String>> now = signed(body, Instant.now());
+            assertThat(List.of(read(now, body + " "), read(Map.of(), body)))
+                    .hasOnlyElementsOfType(WebhookMessage.Forged.class);
+            // Not every provider signs the time.
+            Stream.of(-10, 10)
+                    .map(minutes -> signed(body, Instant.now().plus(Duration.ofMinutes(minutes))))
+                    .filter(then -> !then.equals(now))
+                    .forEach(then -> assertThat(read(then, body)).isInstanceOf(WebhookMessage.Forged.class));
+        });
+        cases.put("an authentic webhook that cannot be read is kept, and says nothing", () -> {
+            for (String body : List.of("", "[]", "{}", "no JSON")) {
+                assertThat(authentic(body).id()).isNotEmpty();
+                assertThat(authentic(body).meaning().apply(order())).isInstanceOf(Unknown.class);
+            }
+        });
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"OTHER_AMOUNT", "OTHER_CURRENCY", "OTHER_PAYMENT"})
-    void a_refund_that_is_not_as_ordered_is_a_mismatch(RefundCase reported) throws IOException {
-        assertThat(send(fixture.reply(reported)).outcome()).isInstanceOf(Mismatch.class);
-        assertThat(lookUp(fixture.found(reported)).outcome()).isInstanceOf(Mismatch.class);
+    private void check(RefundCase reported, ProviderOutcome outcome, @Nullable Reply evidence) {
+        assertThat(outcome)
+                .isInstanceOf(
+                        switch (reported) {
+                            case DONE -> Succeeded.class;
+                            case PENDING -> Pending.class;
+                            case ENDED -> Failed.class;
+                            case IN_A_NEW_STATE, HALF_A_CENT_MORE -> Unknown.class;
+                            case OTHER_AMOUNT, OTHER_CURRENCY, OTHER_PAYMENT -> Mismatch.class;
+                        });
+        assertThat(Objects.requireNonNull(evidence, "the reply must be kept as evidence")
+                        .payload())
+                .doesNotContain(PRIVATE)
+                .doesNotContain(credentials().values());
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"IN_A_NEW_STATE", "HALF_A_CENT_MORE"})
-    void an_unknown_status_or_invalid_amount_is_unknown(RefundCase reported) throws IOException {
-        assertThat(send(fixture.reply(reported)).outcome()).isInstanceOf(Unknown.class);
-        assertThat(lookUp(fixture.found(reported)).outcome()).isInstanceOf(Unknown.class);
-    }
-
-    static Stream<Reaction> unreadable() {
+    private static List<Reaction> unreadable() {
         Stream<Reaction> bodies = Stream.of("", "null", "[]", "{\"id\":", "<html>Bad Gateway</html>")
                 .flatMap(body -> Stream.of(answering(200, body), answering(400, body)));
         Stream<Reaction> statuses = Stream.of(200, 302, 400, 404, 409, 422, 500, 503)
                 .map(status -> answering(status, "{}", "Location: /elsewhere"));
-        return Stream.concat(bodies, statuses);
+        return Stream.concat(Stream.concat(bodies, statuses), Stream.of(silence()))
+                .toList();
     }
 
-    @ParameterizedTest(name = "{index}")
-    @MethodSource("unreadable")
-    void an_answer_that_cannot_be_read_is_unknown_whatever_its_status(Reaction reaction) throws IOException {
-        Exchange sent = send(reaction);
-
-        assertThat(sent.outcome()).isInstanceOf(Unknown.class);
-        assertThat(sent.requests()).hasSize(1);
-        assertThat(lookUp(reaction).outcome()).isInstanceOf(Unknown.class);
+    /** The id that the reply to a send gives our refund. */
+    private String refundId() {
+        Reaction accepted = Objects.requireNonNullElseGet(
+                reply(RefundCase.DONE), () -> Objects.requireNonNull(reply(RefundCase.PENDING)));
+        return Objects.requireNonNull(
+                send(accepted).outcome().namedRefundId(), "a look-up by id needs a reply that has the id");
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void a_request_without_a_reply_is_unknown_and_not_repeated(NextAction kind) throws IOException {
-        Exchange cut = exchange(silence(), LONG, kind);
-
-        assertThat(cut.result()).isEqualTo(new ProviderResult(new Unknown("connection_lost"), null));
-        assertThat(cut.requests()).hasSize(1);
+    private ProviderEvent authentic(String body) {
+        WebhookMessage message = read(signed(body, Instant.now()), body);
+        WebhookMessage first =
+                message instanceof WebhookMessage.Batch batch ? batch.messages().getFirst() : message;
+        assertThat(first).isInstanceOf(WebhookMessage.Authentic.class);
+        return ((WebhookMessage.Authentic) first).event();
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void an_answer_that_is_late_is_unknown_and_not_waited_for(NextAction kind) throws IOException {
-        assertThat(exchange(hangingAfter(""), SHORT, kind).outcome()).isEqualTo(new Unknown("read_timeout"));
-        assertThat(exchange(hangingAfter("HTTP/1.1 200 OK\r\nContent-Length: 99\r\n\r\n{"), SHORT, kind)
-                        .outcome())
-                .isEqualTo(new Unknown("read_timeout"));
+    private WebhookMessage read(Map<String, List<String>> headers, String body) {
+        return type().webhooks(settings(UNREACHABLE, LONG)).read(headers, body.getBytes(StandardCharsets.UTF_8));
     }
 
-    @Test
-    void a_provider_that_is_not_there_got_nothing() {
-        ProviderGateway gateway = fixture.gateway(UNREACHABLE, LONG);
-
-        assertThat(gateway.send(rendered(gateway)).outcome()).isEqualTo(new NotSent("connect_refused"));
+    private Exchange send(Reaction reaction) {
+        return exchange(ProviderGateway::send, reaction, LONG);
     }
 
-    @Test
-    void a_rate_limited_request_was_not_sent_and_keeps_its_retry_after() throws IOException {
-        assertThat(send(answering(429, fixture.rejectionBody(), "Retry-After: 12"))
-                        .outcome())
-                .isEqualTo(new NotSent("rate_limited", Duration.ofSeconds(12)));
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {401, 403})
-    void refused_credentials_are_no_refused_refund(int status) throws IOException {
-        assertThat(send(answering(status, fixture.rejectionBody())).outcome())
-                .isEqualTo(new NotSent(StopReason.CREDENTIALS_REFUSED));
-    }
-
-    /** A proxy may have forwarded the request and rejected the reply. */
-    @ParameterizedTest
-    @ValueSource(ints = {401, 403, 429})
-    void a_request_that_a_proxy_rejects_may_have_been_executed(int status) throws IOException {
-        assertThat(send(answering(status, "<html>Forbidden</html>")).outcome()).isInstanceOf(Unknown.class);
-        for (String code : List.of("\"forbidden\"", "403", "null", "{\"type\":\"forbidden\"}")) {
-            assertThat(send(answering(status, "{\"code\":" + code + ",\"error\":" + code + "}"))
-                            .outcome())
-                    .isInstanceOf(Unknown.class);
+    private Exchange exchange(Call call, Reaction reaction, Duration readTimeout) {
+        try {
+            RawServer server = new RawServer(reaction);
+            ProviderGateway gateway = gateway(server.address(), readTimeout);
+            ProviderResult result;
+            try (server) {
+                result = call.apply(gateway, rendered(gateway, null));
+            }
+            return new Exchange(result, server.requests());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
-    @Test
-    void a_final_refusal_is_declined() throws IOException {
-        assertThat(send(fixture.refusal()).outcome())
-                .isInstanceOfSatisfying(
-                        Declined.class,
-                        declined -> assertThat(declined.temporaryReason()).isNull());
+    private CallOrder rendered(ProviderGateway gateway, @Nullable String refundId) {
+        CallOrder order = order();
+        return new CallOrder(
+                order.key(),
+                order.provider(),
+                order.providerKey(),
+                paymentId(),
+                amount(),
+                refundId,
+                gateway.render(order),
+                null);
     }
 
-    @Test
-    void a_look_up_that_finds_nothing_says_so_and_no_more() throws IOException {
-        assertThat(lookUp(fixture.nothing()).outcome()).isInstanceOf(NotFound.class);
+    private ProviderGateway gateway(URI address, Duration readTimeout) {
+        return type().open(settings(address, readTimeout));
     }
 
-    @ParameterizedTest
-    @CsvSource({"DONE", "PENDING", "ENDED", "OTHER_AMOUNT"})
-    void evidence_has_no_secret_or_personal_data(RefundCase reported) throws IOException {
-        for (Exchange exchange : List.of(send(fixture.reply(reported)), lookUp(fixture.found(reported)))) {
-            assertThat(Objects.requireNonNull(exchange.result().reply()).payload())
-                    .isNotEmpty()
-                    .doesNotContain(ProviderFixture.PRIVATE, fixture.secret());
-        }
-    }
-
-    @Test
-    void a_whole_look_up_fits_into_the_usual_lease() {
-        ProviderContract contract =
-                fixture.gateway(UNREACHABLE, Duration.ofSeconds(3)).contract();
-
-        assertThat(contract.exchangeTimeout(contract.lookup().maxRequests()).plus(ProviderContract.SLACK))
-                .isLessThan(Duration.ofSeconds(30));
-        assertThat(contract.lookup().way(false)).contains(fixture.way());
+    private ProviderSettings settings(URI address, Duration readTimeout) {
+        ProviderContract contract = type().contract().with(new ProviderContract.Wire(LONG, readTimeout, 1));
+        return new ProviderSettings(
+                address, account(), contract, Stream.ofNullable(webhookSecret()).toList(), credentials());
     }
 }

@@ -1,4 +1,4 @@
-package dev.refundfence.app.reports;
+package dev.refundfence.provider.report;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.csv.Columns;
@@ -6,18 +6,19 @@ import dev.refundfence.csv.CsvFile;
 import dev.refundfence.csv.CsvRow;
 import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.provider.SettlementLine.Status;
-import dev.refundfence.provider.report.Fields;
-import dev.refundfence.provider.report.Report;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Our own form, for a provider whose reports have no reader. */
-final class PlainReport extends Report {
+public final class PlainReport extends Report {
 
-    static final Columns COLUMNS =
+    /** The name of its format, which every provider takes. */
+    public static final String NAME = "plain";
+
+    private static final Columns COLUMNS =
             new Columns(List.of("provider_refund_id", "amount_minor", "currency", "status"), List.of("provider_key"));
 
-    PlainReport(CsvFile csv, String account) {
+    private PlainReport(CsvFile csv, String account) {
         super(csv, account);
         List<String> faults = COLUMNS.faults(csv.header());
         if (!faults.isEmpty()) {
@@ -48,6 +49,29 @@ final class PlainReport extends Report {
             return row.whole("amount_minor");
         } catch (IllegalArgumentException wrong) {
             throw new IllegalArgumentException(wrong.getMessage() + Fields.AS_DOWNLOADED, wrong);
+        }
+    }
+
+    /** Recognises and opens such a file. */
+    public static final class Format implements ReportFormat {
+        @Override
+        public String name() {
+            return NAME;
+        }
+
+        @Override
+        public String title() {
+            return "a CSV file with the header " + COLUMNS;
+        }
+
+        @Override
+        public boolean recognises(List<String> header) {
+            return header.contains("provider_refund_id");
+        }
+
+        @Override
+        public Report open(CsvFile csv, String account) {
+            return new PlainReport(csv, account);
         }
     }
 }

@@ -1,0 +1,71 @@
+package dev.refundfence.provider;
+
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * The settings under {@code refunds.providers.<name>}. Immutable.
+ *
+ * @param baseUrl the address of the provider's API, without a slash at its end
+ * @param account the merchant account, mode and region, as stored with payments
+ * @param contract the type's contract with the operator's overrides and time-outs
+ * @param webhookSecrets what signs its webhooks; two during a rotation, none if they are not set up
+ * @param values all settings as text, by key; read them with {@link #get}
+ */
+public record ProviderSettings(
+        URI baseUrl,
+        String account,
+        ProviderContract contract,
+        List<String> webhookSecrets,
+        Map<String, String> values) {
+
+    /** The account of a provider for which none is set. */
+    public static final String NO_ACCOUNT = "default";
+
+    /** Takes copies. Throws an {@link IllegalArgumentException} that begins with the key of an invalid address or account. */
+    public ProviderSettings {
+        if (baseUrl.getHost() == null || !baseUrl.toString().matches("https?://[^@?#]*")) {
+            throw new IllegalArgumentException(
+                    "base-url must be like https://host or http://host:port, without user, query or fragment");
+        }
+        if (account.isBlank()) {
+            throw new IllegalArgumentException("account must not be blank");
+        }
+        baseUrl = URI.create(baseUrl.toString().replaceFirst("/+$", ""));
+        webhookSecrets = List.copyOf(webhookSecrets);
+        values = values.entrySet().stream()
+                .collect(Collectors.toUnmodifiableMap(
+                        setting -> letters(setting.getKey()), Map.Entry::getValue, (first, later) -> first));
+    }
+
+    /** The setting with a key such as {@code api-key}, however its source spells that; empty if it is not set. */
+    public String get(String key) {
+        return values.getOrDefault(letters(key), "");
+    }
+
+    /** A request to the provider. {@code path} begins with a slash, and must be encoded already. */
+    public HttpRequest.Builder request(String path) {
+        return HttpRequest.newBuilder(URI.create(baseUrl + path));
+    }
+
+    /** A new client with the contract's time-outs, for replies of up to that many bytes. */
+    public SingleAttemptHttpClient http(int maxBodyBytes) {
+        return new SingleAttemptHttpClient(
+                contract.wire().connect(), contract.wire().read(), maxBodyBytes);
+    }
+
+    // An environment variable cannot tell a hyphen from a dot.
+    private static String letters(String key) {
+        return key.replaceAll("[-._]", "").toLowerCase(Locale.ROOT);
+    }
+
+    /** Omits the secrets. */
+    @Override
+    public String toString() {
+        return "ProviderSettings[baseUrl=" + baseUrl + ", account=" + account + "]";
+    }
+}

@@ -1,0 +1,46 @@
+package dev.refundfence.provider;
+
+import java.net.URI;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A kind of provider, such as Stripe. The application finds implementations with {@link java.util.ServiceLoader}, so one needs a public
+ * constructor without parameters and a line in {@code META-INF/services}. See {@code docs/adding-a-provider.md}. Thread-safe.
+ */
+public interface ProviderType {
+
+    /** The value of {@code refunds.providers.<name>.type} that selects it, in lower case. */
+    String name();
+
+    /** What its documentation guarantees, before an operator's overrides. */
+    ProviderContract contract();
+
+    /** The address of its API; null if {@code base-url} must be set. */
+    default @Nullable URI address() {
+        return null;
+    }
+
+    /**
+     * Checks the settings that only this type knows. Each fault begins with its key and says the fix, such as
+     * {@code "api-key must be a secret key"}, and contains no value. Empty if there is none.
+     */
+    List<String> faults(ProviderSettings settings);
+
+    /** Makes the adapter from settings without faults. It must not use the network yet. */
+    ProviderGateway open(ProviderSettings settings);
+
+    /**
+     * Makes the reader of its webhooks. Called only if {@link ProviderSettings#webhookSecrets} has any.
+     *
+     * @throws IllegalArgumentException with what the secrets must be, and without them
+     */
+    default WebhookReader webhooks(ProviderSettings settings) {
+        throw new IllegalArgumentException("must not be set, because this provider sends no webhooks");
+    }
+
+    /** The address of a payment in its dashboard, with {@code {payment}} for the payment's id; null if it has none. */
+    default @Nullable String dashboard(ProviderSettings settings) {
+        return null;
+    }
+}

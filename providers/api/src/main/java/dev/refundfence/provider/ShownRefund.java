@@ -1,0 +1,75 @@
+package dev.refundfence.provider;
+
+import dev.refundfence.core.Bounded;
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.ProviderOutcome.Failed;
+import dev.refundfence.provider.ProviderOutcome.Mismatch;
+import dev.refundfence.provider.ProviderOutcome.Pending;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import dev.refundfence.provider.ProviderOutcome.Unknown;
+import java.util.List;
+import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A refund as an adapter has read it in a reply, a list or a webhook. Adapters only describe it; {@link #comparedWith} is the one place
+ * where it is compared with our order.
+ *
+ * @param id the provider's id, of at most 255 characters; null if the provider gives refunds none
+ * @param providerKey our key as the provider shows it; null if it shows none
+ * @param providerPaymentId its payment, in the form in which a payment is registered
+ * @param amount in ISO 4217 minor units; null if the provider's amount is none in a known currency
+ * @param reason the provider's code of why it is pending or has failed, or its word for a status that is unknown
+ */
+public record ShownRefund(
+        @Nullable String id,
+        @Nullable String providerKey,
+        String providerPaymentId,
+        @Nullable Money amount,
+        ReportedRefund.Status status,
+        String reason) {
+
+    /** What it means for that order. Any difference is a mismatch. Without an id it is booked as {@code local:} and our key. */
+    public ProviderOutcome comparedWith(CallOrder order) {
+        StringJoiner differences = new StringJoiner(", ");
+        if (!providerPaymentId.equals(order.providerPaymentId())) {
+            differences.add("payment " + Bounded.code(providerPaymentId));
+        }
+        if (!order.amount().equals(amount)) {
+            differences.add("amount " + (amount == null ? "invalid" : amount));
+        }
+        if (providerKey != null && !providerKey.equals(order.providerKey().value())) {
+            differences.add("key " + Bounded.code(providerKey));
+        }
+        String name = id == null ? "local:" + order.providerKey().value() : id;
+        String code = Bounded.code(reason);
+        if (differences.length() > 0) {
+            return new Mismatch(differences + " (" + Bounded.code(name) + ", " + status.word() + ")");
+        }
+        return switch (status) {
+            case SUCCEEDED -> new Succeeded(name);
+            case PENDING -> new Pending(id, code);
+            case FAILED -> new Failed(name, code);
+            case UNKNOWN -> new Unknown("unknown_status_" + code);
+        };
+    }
+
+    /** The result of a send or a look-up whose reply shows it. {@code payload}: the evidence, without secrets and personal data. */
+    public ProviderGateway.ProviderResult result(CallOrder order, String payload) {
+        return new ProviderGateway.ProviderResult(comparedWith(order), reply(payload));
+    }
+
+    /** It as the content of the webhook with that id. */
+    public ProviderEvent event(String eventId, String payload) {
+        return new ProviderEvent(
+                eventId,
+                new ProviderEvent.About(providerKey, id),
+                this::comparedWith,
+                reply(payload),
+                id == null ? null : new ReportedRefund(id, List.of(providerPaymentId), amount, status));
+    }
+
+    private Reply reply(String payload) {
+        return new Reply(status.word(), amount, Bounded.excerpt(payload), id, null);
+    }
+}

@@ -1,0 +1,63 @@
+package dev.refundfence.provider.ledger;
+
+import dev.refundfence.core.Scope;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ProviderSettings;
+import dev.refundfence.provider.ProviderType;
+import dev.refundfence.provider.WebhookReader;
+import dev.refundfence.signature.Signer;
+import dev.refundfence.signature.SigningSecret;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The ledger as a provider. Its own settings are {@code client} and {@code secret}. The ledger scopes keys by client, so another address
+ * or client is another account: a refund sent to one cannot be looked up at the other.
+ */
+public final class LedgerProvider implements ProviderType {
+
+    @Override
+    public String name() {
+        return "ledger";
+    }
+
+    @Override
+    public ProviderContract contract() {
+        return LedgerContract.USUAL;
+    }
+
+    @Override
+    public URI address() {
+        return URI.create("http://127.0.0.1:8090");
+    }
+
+    @Override
+    public List<String> faults(ProviderSettings settings) {
+        List<String> faults = new ArrayList<>();
+        if (settings.get("secret").getBytes(StandardCharsets.UTF_8).length < SigningSecret.MIN_BYTES) {
+            faults.add("secret must be the secret shared with the provider, of at least " + SigningSecret.MIN_BYTES
+                    + " bytes; make one with: openssl rand -hex 32");
+        }
+        if (!Scope.isValid(client(settings))) {
+            faults.add("client must be 1 to 64 characters of a-z 0-9 -");
+        }
+        return faults;
+    }
+
+    @Override
+    public ProviderGateway open(ProviderSettings settings) {
+        return new LedgerGateway(settings, new Signer(client(settings), SigningSecret.of(settings.get("secret"))));
+    }
+
+    @Override
+    public WebhookReader webhooks(ProviderSettings settings) {
+        return new LedgerWebhooks(settings.webhookSecrets());
+    }
+
+    private static String client(ProviderSettings settings) {
+        return settings.get("client").isEmpty() ? "refunds" : settings.get("client");
+    }
+}

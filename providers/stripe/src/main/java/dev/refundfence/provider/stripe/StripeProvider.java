@@ -1,0 +1,69 @@
+package dev.refundfence.provider.stripe;
+
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ProviderSettings;
+import dev.refundfence.provider.ProviderType;
+import dev.refundfence.provider.WebhookReader;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Stripe as a provider. Its own setting is {@code api-key}. */
+public final class StripeProvider implements ProviderType {
+
+    // A publishable key (pk_) cannot refund, and a line break would corrupt the header.
+    private static final Pattern KEY = Pattern.compile("(sk|rk)_[A-Za-z0-9_]{3,250}");
+
+    @Override
+    public String name() {
+        return "stripe";
+    }
+
+    @Override
+    public ProviderContract contract() {
+        return StripeContract.USUAL;
+    }
+
+    @Override
+    public URI address() {
+        return URI.create("https://api.stripe.com");
+    }
+
+    @Override
+    public List<String> faults(ProviderSettings settings) {
+        List<String> faults = new ArrayList<>();
+        boolean isKey = KEY.matcher(settings.get("api-key")).matches();
+        if (!isKey) {
+            faults.add("api-key must be a secret (sk_…) or restricted (rk_…) key from Stripe's dashboard");
+        }
+        // A key of the other mode finds none of the account's payments.
+        if (isKey
+                ? !settings.account().endsWith(isTest(settings) ? "/test" : "/live")
+                : settings.account().equals(ProviderSettings.NO_ACCOUNT)) {
+            faults.add("account must name the merchant account and end with the key's mode, for example"
+                    + " acct_1A2b3C/live or acct_1A2b3C/test");
+        }
+        return faults;
+    }
+
+    @Override
+    public ProviderGateway open(ProviderSettings settings) {
+        return new StripeGateway(settings);
+    }
+
+    @Override
+    public WebhookReader webhooks(ProviderSettings settings) {
+        return new StripeWebhooks(settings.account(), settings.webhookSecrets());
+    }
+
+    @Override
+    public String dashboard(ProviderSettings settings) {
+        return "https://dashboard.stripe.com" + (isTest(settings) ? "/test" : "") + "/payments/{payment}";
+    }
+
+    private static boolean isTest(ProviderSettings settings) {
+        return settings.get("api-key").matches("[sr]k_test_.*");
+    }
+}

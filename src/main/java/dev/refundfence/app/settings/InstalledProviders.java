@@ -1,0 +1,78 @@
+package dev.refundfence.app.settings;
+
+import dev.refundfence.provider.ProviderType;
+import dev.refundfence.provider.report.ReportFormat;
+import java.io.File;
+import java.io.UncheckedIOException;
+import java.net.MalformedURLException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.util.Collections;
+import java.util.Map;
+import java.util.ServiceLoader;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.springframework.boot.system.ApplicationHome;
+
+/**
+ * The provider types and report formats that this process has: ours, and those in the jars of the folder {@code REFUNDS_PLUGINS}, which is
+ * {@code plugins} beside the application's jar by default. They are loaded once. Thread-safe.
+ */
+public final class InstalledProviders {
+
+    private static final ClassLoader LOADER = loader();
+    private static final Map<String, ProviderType> TYPES = load(ProviderType.class, ProviderType::name);
+    private static final Map<String, ReportFormat> FORMATS = load(ReportFormat.class, ReportFormat::name);
+
+    private InstalledProviders() {}
+
+    /** By name, sorted. */
+    public static Map<String, ProviderType> types() {
+        return TYPES;
+    }
+
+    /** By name, sorted. */
+    public static Map<String, ReportFormat> formats() {
+        return FORMATS;
+    }
+
+    /** Whether files of that format show that their end is missing; false if it is not installed here. */
+    public static boolean marksItsEnd(String format) {
+        return FORMATS.containsKey(format) && FORMATS.get(format).marksItsEnd();
+    }
+
+    private static <T> Map<String, T> load(Class<T> service, Function<T, String> name) {
+        Map<String, T> byName = new TreeMap<>();
+        for (T found : ServiceLoader.load(service, LOADER)) {
+            if (byName.put(name.apply(found), found) != null) {
+                throw new IllegalStateException("two jars bring a " + service.getSimpleName() + " named "
+                        + name.apply(found) + "; remove one from the folder of plugins");
+            }
+        }
+        return Collections.unmodifiableMap(byName);
+    }
+
+    private static ClassLoader loader() {
+        String configured = System.getenv("REFUNDS_PLUGINS");
+        // Without a jar, the application's home would be whatever folder it was started in.
+        File jar = new ApplicationHome(InstalledProviders.class).getSource();
+        File folder =
+                configured != null ? new File(configured) : jar == null ? null : new File(jar.getParent(), "plugins");
+        File[] jars = folder == null ? null : folder.listFiles((parent, name) -> name.endsWith(".jar"));
+        URL[] addresses = Stream.ofNullable(jars)
+                .flatMap(Stream::of)
+                .sorted()
+                .map(InstalledProviders::address)
+                .toArray(URL[]::new);
+        return new URLClassLoader(addresses, InstalledProviders.class.getClassLoader());
+    }
+
+    private static URL address(File jar) {
+        try {
+            return jar.toURI().toURL();
+        } catch (MalformedURLException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

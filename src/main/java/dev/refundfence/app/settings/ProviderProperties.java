@@ -1,0 +1,121 @@
+package dev.refundfence.app.settings;
+
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderSettings;
+import dev.refundfence.provider.ProviderType;
+import dev.refundfence.provider.report.PlainReport;
+import dev.refundfence.provider.report.ReportFormat;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.boot.context.properties.bind.Name;
+
+/**
+ * The settings under {@code refunds.providers.<name>}. Immutable. The methods other than {@link #faults} need settings without faults.
+ *
+ * @param type the name of its {@link ProviderType}; defaults to the provider's name
+ * @param enabled whether this process calls it
+ * @param baseUrl its API address; null for the type's
+ * @param account the merchant account, mode and region that the payments were taken with
+ * @param webhookSecrets the secrets that sign its webhooks; two during a rotation; if empty, its webhooks are refused
+ * @param connectTimeout the connect time-out; null for the contract's
+ * @param readTimeout the time-out for one complete reply; null for the contract's
+ * @param callsPerSecond the rate limit for sends and look-ups together; null for the contract's
+ * @param settlementFormat the report that {@code ./refunds reconcile} takes besides the plain form; null for the type's own
+ * @param settlementDelay how long after its booking a refund may be in no settlement file before it is missing
+ * @param contract overrides for the provider's contract
+ * @param values all of the provider's settings as text, for those that only its type knows; the empty name binds them
+ */
+public record ProviderProperties(
+        @DefaultValue("") String type,
+        @DefaultValue("true") boolean enabled,
+        @Nullable URI baseUrl,
+        @DefaultValue(ProviderSettings.NO_ACCOUNT) String account,
+        @DefaultValue List<String> webhookSecrets,
+        @Nullable Duration connectTimeout,
+        @Nullable Duration readTimeout,
+        @Nullable Double callsPerSecond,
+        @Nullable String settlementFormat,
+        @DefaultValue("7d") Duration settlementDelay,
+        @DefaultValue ContractSettings contract,
+        @Name("") @DefaultValue Map<String, String> values) {
+
+    ProviderProperties named(String name) {
+        return new ProviderProperties(
+                type.isEmpty() ? name : type,
+                enabled,
+                baseUrl,
+                account,
+                webhookSecrets,
+                connectTimeout,
+                readTimeout,
+                callsPerSecond,
+                settlementFormat,
+                settlementDelay,
+                contract,
+                values);
+    }
+
+    public ProviderType installedType() {
+        return Objects.requireNonNull(InstalledProviders.types().get(type));
+    }
+
+    /** What its type gets. Throws an {@link IllegalArgumentException} that begins with the key of an impossible value. */
+    public ProviderSettings settings() {
+        URI address = baseUrl == null ? installedType().address() : baseUrl;
+        if (address == null) {
+            throw new IllegalArgumentException("base-url is not set: give the provider's API address");
+        }
+        ProviderContract usual = installedType().contract();
+        var wire = new ProviderContract.Wire(
+                Objects.requireNonNullElse(connectTimeout, usual.wire().connect()),
+                Objects.requireNonNullElse(readTimeout, usual.wire().read()),
+                Objects.requireNonNullElse(callsPerSecond, usual.wire().callsPerSecond()));
+        return new ProviderSettings(address, account, contract.on(usual.with(wire)), webhookSecrets, values);
+    }
+
+    /** The report that it takes besides the plain form. */
+    public ReportFormat report() {
+        Map<String, ReportFormat> formats = InstalledProviders.formats();
+        return Objects.requireNonNull(formats.getOrDefault(
+                settlementFormat == null ? type : settlementFormat, formats.get(PlainReport.NAME)));
+    }
+
+    /** Each begins with its key below the provider's name. */
+    List<String> faults() {
+        if (!InstalledProviders.types().containsKey(type)) {
+            return List.of("type must be one of " + InstalledProviders.types().keySet()
+                    + ", or the jar that brings it must be in the folder REFUNDS_PLUGINS");
+        }
+        List<String> faults = new ArrayList<>();
+        if (settlementFormat != null && !InstalledProviders.formats().containsKey(settlementFormat)) {
+            faults.add("settlement-format must be one of "
+                    + InstalledProviders.formats().keySet());
+        }
+        if (settlementDelay.isNegative()) {
+            faults.add("settlement-delay must not be negative, for example 7d");
+        }
+        try {
+            ProviderSettings settings = settings();
+            faults.addAll(installedType().faults(settings));
+            if (!webhookSecrets.isEmpty()) {
+                SettingsRules.read(
+                        faults, "webhook-secrets", () -> installedType().webhooks(settings));
+            }
+        } catch (IllegalArgumentException impossible) {
+            faults.add(String.valueOf(impossible.getMessage()));
+        }
+        return faults;
+    }
+
+    /** Omits the secrets. */
+    @Override
+    public String toString() {
+        return "Provider[type=" + type + ", account=" + account + "]";
+    }
+}
