@@ -1,0 +1,31 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>com.example</groupId>
+  <artifactId>paper</artifactId>
+  <version>1.0</version>
+  <description>An invented provider, built as a third party would: copy this folder to begin your own.</description>
+
+  <properties>
+    <maven.compiler.release>21</maven.compiler.release>
+    <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <refundfence.version>0.1.0-SNAPSHOT</refundfence.version>
+  </properties>
+
+  <dependencies>
+    <!-- The application has these two. The jar of any other library goes into the folder of plugins. -->
+    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-api</artifactId><version>${refundfence.version}</version><scope>provided</scope></dependency>
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>2.21.7</version><scope>provided</scope></dependency>
+    <!-- Brings JUnit and AssertJ. -->
+    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-testkit</artifactId><version>${refundfence.version}</version><scope>test</scope></dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <!-- The defaults of Maven 3.8 know neither Java 21 nor this JUnit. -->
+      <plugin><artifactId>maven-compiler-plugin</artifactId><version>3.15.0</version></plugin>
+      <plugin><artifactId>maven-surefire-plugin</artifactId><version>3.5.6</version></plugin>
+    </plugins>
+  </build>
+</project>

@@ -1,0 +1,67 @@
+package com.example.paper;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.refundfence.core.Sha256;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ShownRefund;
+import dev.refundfence.provider.WebhookMessage;
+import dev.refundfence.provider.WebhookReader;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+
+/** Reads Paper's webhooks. Each has a list of refunds, is signed with an HMAC of its bytes, and must be answered with "received". */
+final class PaperWebhooks implements WebhookReader {
+
+    private final List<String> secrets;
+
+    PaperWebhooks(List<String> secrets) {
+        this.secrets = secrets;
+    }
+
+    @Override
+    public WebhookMessage read(Map<String, List<String>> headers, byte[] body) {
+        byte[] given = String.join(",", headers.getOrDefault("paper-signature", List.of()))
+                .getBytes(StandardCharsets.UTF_8);
+        if (secrets.stream()
+                .noneMatch(secret ->
+                        MessageDigest.isEqual(given, sign(secret, body).getBytes(StandardCharsets.UTF_8)))) {
+            return new WebhookMessage.Forged("the signature is wrong");
+        }
+        // Paper gives its events no id. A redelivery has the same bytes.
+        String id = Sha256.hex(body);
+        List<WebhookMessage> messages = new ArrayList<>();
+        for (JsonNode item :
+                PaperJson.parse(new String(body, StandardCharsets.UTF_8)).path("refunds")) {
+            ShownRefund refund = PaperJson.refund(item);
+            String itemId = id + "/" + messages.size();
+            String evidence = PaperJson.evidence(item);
+            messages.add(new WebhookMessage.Authentic(
+                    refund == null ? ProviderEvent.unreadable(itemId, evidence) : refund.event(itemId, evidence)));
+        }
+        return messages.isEmpty()
+                ? new WebhookMessage.Authentic(ProviderEvent.unreadable(id, ""))
+                : new WebhookMessage.Batch(messages);
+    }
+
+    @Override
+    public String acknowledgement() {
+        return "received";
+    }
+
+    static String sign(String secret, byte[] body) {
+        try {
+            Mac mac = Mac.getInstance("HmacSHA256");
+            mac.init(new SecretKeySpec(secret.getBytes(StandardCharsets.UTF_8), "HmacSHA256"));
+            return HexFormat.of().formatHex(mac.doFinal(body));
+        } catch (GeneralSecurityException everyJdkHasIt) {
+            throw new IllegalStateException(everyJdkHasIt);
+        }
+    }
+}
