@@ -31,6 +31,9 @@ final class SharedStack {
     /** The provider {@code stripe}. */
     static final StandInStripe STRIPE;
 
+    /** The provider {@code paper}. */
+    static final PaperPlugin PAPER = new PaperPlugin();
+
     /** Receives the events of all refunds. */
     static final Receiver RECEIVER;
 
@@ -51,7 +54,7 @@ final class SharedStack {
         }
         STACK = Stack.start(
                 Progress.to(System.out),
-                StripeAccount.at(STRIPE, StackPlan.passing(FOLDER))
+                StripeAccount.at(STRIPE, PAPER.install(HOME, StackPlan.passing(FOLDER)))
                         .with(
                                 "SPRING_APPLICATION_JSON",
                                 clients(
@@ -69,6 +72,7 @@ final class SharedStack {
                                         "approvals",
                                         "between",
                                         "limited",
+                                        "plugin",
                                         "desk-shop",
                                         "thief"))
                         .with("REFUNDS_OPERATORS_2_NAME", VIEWER.name())
