@@ -382,6 +382,7 @@ CREATE TABLE settlement_files (
     period_from      DATETIME(6)  NULL,
     period_until     DATETIME(6)  NULL,
     overruled        VARCHAR(300) NULL,
+    passed_over      VARCHAR(300) NULL,
     brought_by       VARCHAR(128) NOT NULL,
     brought_at       DATETIME(6)  NOT NULL,
     lines_done       BIGINT       NOT NULL DEFAULT 0,

@@ -81,7 +81,7 @@ class WrongLinesTest extends ReadablePayment {
         var files = new SettlementFiles(books.transactions);
         SettlementFile file = files.begin(
                 new SettlementFile.Content(
-                        LEDGER, provider.name, "0".repeat(64), "plain", "day.csv", 1, null, null, null),
+                        LEDGER, provider.name, "0".repeat(64), "plain", "day.csv", 1, null, null, null, null),
                 "ann");
         files.add(
                 file.id(),

@@ -247,7 +247,7 @@ final class Desk {
         String hash = Sha256.hex("file " + ++commands);
         SettlementFile stored = files.begin(
                 new SettlementFile.Content(
-                        PROVIDER, Stage.ACCOUNT, hash, "plain", "file", lines.size(), null, null, null),
+                        PROVIDER, Stage.ACCOUNT, hash, "plain", "file", lines.size(), null, null, null, null),
                 FIRST);
         files.add(stored.id(), 0, lines);
         files.markStored(stored.id());

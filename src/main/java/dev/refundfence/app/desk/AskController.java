@@ -3,6 +3,7 @@ package dev.refundfence.app.desk;
 import dev.refundfence.app.operator.ApprovalService;
 import dev.refundfence.app.operator.ApprovalService.Line;
 import dev.refundfence.app.operator.ApprovalService.LineResult;
+import dev.refundfence.core.Money;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.store.payment.Payment;
@@ -179,7 +180,7 @@ class AskController {
 
     private static Line line(Form form, Payment payment) {
         String currency = payment.captured().currency();
-        long minor = Asking.minor(form.amount(), currency);
+        long minor = Money.typed(form.amount(), currency).minor();
         if (form.reason().isEmpty()) {
             throw new IllegalArgumentException("Give a reason, for the person who approves it.");
         }

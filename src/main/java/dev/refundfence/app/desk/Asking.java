@@ -1,32 +1,11 @@
 package dev.refundfence.app.desk;
 
 import dev.refundfence.app.operator.ApprovalService.LineResult;
-import dev.refundfence.core.Money;
-import java.math.BigDecimal;
-import java.util.Currency;
 
-/** The words of asking for a refund: amounts as people type them, and refusals as they read them. */
+/** The refusals of a request for a refund, as people read them. */
 final class Asking {
 
     private Asking() {}
-
-    /** In minor units. Throws {@link IllegalArgumentException} rather than guess or round: "1,500" is no amount of euros. */
-    static long minor(String typed, String currency) {
-        int decimals = Math.max(0, Currency.getInstance(currency).getDefaultFractionDigits());
-        String form = "\\d{1,12}" + (decimals == 0 ? "" : "([.,]\\d{1," + decimals + "})?");
-        long minor = typed.matches(form)
-                ? new BigDecimal(typed.replace(',', '.'))
-                        .movePointRight(decimals)
-                        .longValueExact()
-                : 0;
-        if (minor == 0) {
-            throw new IllegalArgumentException("The amount must be more than zero and look like "
-                    + Downloads.amount(
-                            new Money(1_500 * BigDecimal.TEN.pow(decimals).longValue(), currency))
-                    + ", without a sign or a separator for thousands.");
-        }
-        return minor;
-    }
 
     static boolean isRefused(LineResult result) {
         return result.status().equals("refused");

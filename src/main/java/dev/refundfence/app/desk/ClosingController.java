@@ -43,10 +43,8 @@ class ClosingController {
     private static final int ROWS_OF_ONE_KIND = 100;
 
     private final Settlements settlements;
-    private final SlowPages slow;
 
-    ClosingController(Settlements settlements, SlowPages slow) {
-        this.slow = slow;
+    ClosingController(Settlements settlements) {
         this.settlements = settlements;
     }
 
@@ -122,11 +120,7 @@ class ClosingController {
     }
 
     @GetMapping(STATEMENT)
-    ModelAndView statement(View view, HttpServletRequest request, Reader reader) {
-        return slow.show(request, reader, "Comparing the file with the books", () -> statement(view));
-    }
-
-    private ModelAndView statement(View view) {
+    ModelAndView statement(View view) {
         ModelMap model = new ModelMap();
         SettlementFile file = settlements.file(view.id());
         model.addAttribute("file", file).addAttribute("view", view).addAttribute("here", view.link());

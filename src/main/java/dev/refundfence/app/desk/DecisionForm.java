@@ -7,8 +7,6 @@ import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.StrictJson;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.Standing;
-import java.math.BigDecimal;
-import java.util.Currency;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -101,16 +99,11 @@ record DecisionForm(
         return Long.parseLong(named);
     }
 
-    // No separators: "1,500" is 1500 to some readers and 1.5 to others.
     private long minor(String paidIn) {
-        if (!Money.isCurrency(paidIn)) {
-            throw StrictJson.invalid("the currency must be a code such as EUR");
+        try {
+            return Money.typed(amount, paidIn).minor();
+        } catch (IllegalArgumentException wrong) {
+            throw StrictJson.invalid(String.valueOf(wrong.getMessage()));
         }
-        int decimals = Math.max(0, Currency.getInstance(paidIn).getDefaultFractionDigits());
-        if (!amount.matches("(?=.*[1-9])\\d{1,11}" + (decimals == 0 ? "" : "(\\.\\d{1," + decimals + "})?"))) {
-            throw StrictJson.invalid("enter the amount paid like "
-                    + new Money(123_450, paidIn).toString().replaceFirst(" .*", "") + ", without commas");
-        }
-        return new BigDecimal(amount).movePointRight(decimals).longValueExact();
     }
 }

@@ -8,7 +8,6 @@ import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.query.RefundFilter;
 import dev.refundfence.store.query.RefundSearch;
 import dev.refundfence.store.query.RefundSearch.Sum;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.math.BigInteger;
 import java.time.LocalDate;
@@ -55,10 +54,8 @@ class FindController {
     private final RefundSearch search;
     private final Providers providers;
     private final Downloads downloads;
-    private final SlowPages slow;
 
-    FindController(RefundSearch search, Providers providers, Downloads downloads, SlowPages slow) {
-        this.slow = slow;
+    FindController(RefundSearch search, Providers providers, Downloads downloads) {
         this.search = search;
         this.providers = providers;
         this.downloads = downloads;
@@ -94,14 +91,8 @@ class FindController {
     }
 
     @GetMapping(PATH)
-    ModelAndView find(@RequestParam Map<String, String> parameters, HttpServletRequest request, Reader reader) {
+    ModelAndView find(@RequestParam Map<String, String> parameters, Reader reader) {
         Query given = Query.of(parameters, FILTERS);
-        return given.get("sums") == null
-                ? page(given, reader)
-                : slow.show(request, reader, "Adding up", () -> page(given, reader));
-    }
-
-    private ModelAndView page(Query given, Reader reader) {
         ModelMap model = new ModelMap();
         Days days = Days.of(given, reader.zone());
         Query query = days.in(given).with("after", "").with("sums", "");

@@ -32,7 +32,6 @@ final class Notices implements HandlerInterceptor {
             DeskCookie.NOTICE.write(request, response, value + "." + seal(request, value));
         } else if (page != null
                 && !String.valueOf(page.getViewName()).startsWith("redirect:")
-                && !SlowPages.WAITING.equals(page.getViewName())
                 && !DeskSecurity.isPolling(request)) {
             show(request, response, page);
         }

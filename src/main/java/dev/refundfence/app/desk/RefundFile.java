@@ -61,7 +61,9 @@ final class RefundFile {
             if (!Money.isCurrency(currency)) {
                 throw new IllegalArgumentException("the currency must be a code of three letters, such as EUR");
             }
-            long minor = inMinor ? row.whole("amount_minor") : Asking.minor(row.text("amount"), currency);
+            long minor = inMinor
+                    ? row.whole("amount_minor")
+                    : Money.typed(row.text("amount"), currency).minor();
             Line line = new Line(scope, key, row.text("payment_id"), minor, currency, row.optional("reason"));
             Long earlier = keys.putIfAbsent(key, row.number());
             return new Row(

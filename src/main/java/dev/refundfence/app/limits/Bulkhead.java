@@ -32,8 +32,6 @@ public final class Bulkhead implements ServletRequestListener {
         READ(Databases.READ_CONNECTIONS * 2 / 3, "requests that read"),
         /** As for reads. */
         WRITE(Databases.WRITE_CONNECTIONS * 2 / 3, "requests that write"),
-        /** A page of the desk that is computed in the background, on one of two threads. */
-        SLOW_PAGE(1, "slow page"),
         /** A settlement file that is checked or stored; an instance has room for two. */
         FILE(1, "settlement file");
 
@@ -126,7 +124,7 @@ public final class Bulkhead implements ServletRequestListener {
 
     /** Waits for a permit, in the order of arrival. Throws a {@link ProblemException} if none comes free in time. */
     public Permit acquire(Principal who, Work work) {
-        Permit permit = tryAcquire(who, work, wait);
+        Permit permit = tryAcquire(who, work);
         if (permit == null) {
             throw new ProblemException(
                     Refusal.TOO_MANY_AT_ONCE,
@@ -137,11 +135,11 @@ public final class Bulkhead implements ServletRequestListener {
         return permit;
     }
 
-    /** Null if no permit comes free within that time. */
-    public @Nullable Permit tryAcquire(Principal who, Work work, Duration within) {
+    /** Null if no permit comes free in time. */
+    private @Nullable Permit tryAcquire(Principal who, Work work) {
         Semaphore share = shares.computeIfAbsent(new Key(who, work), key -> new Semaphore(work.share, true));
         try {
-            return share.tryAcquire(within.toNanos(), TimeUnit.NANOSECONDS) ? new Permit(share) : null;
+            return share.tryAcquire(wait.toNanos(), TimeUnit.NANOSECONDS) ? new Permit(share) : null;
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
             return null;

@@ -49,10 +49,7 @@ final class FileCheck {
             throw new IllegalArgumentException(faults.count() + " of " + report.rows() + " lines are wrong:\n  "
                     + String.join("\n  ", faults.first()));
         }
-        doubt = report.end();
-        if (report.rows() == 0) {
-            throw new IllegalArgumentException("it has no lines below its header");
-        }
+        doubt = report.doubt();
     }
 
     Content content(String sha256, String name, @Nullable String overruled) {
@@ -65,7 +62,8 @@ final class FileCheck {
                 lines,
                 report.from(),
                 report.until(),
-                overruled);
+                overruled,
+                report.passedOver());
     }
 
     /** How many refunds it has, without returns. */
@@ -78,7 +76,7 @@ final class FileCheck {
         return sample;
     }
 
-    /** Why the file may be incomplete; null if there is no sign of that. */
+    /** Why the file may be incomplete or of another account; null if there is no sign of that. */
     @Nullable
     String doubt() {
         return doubt;

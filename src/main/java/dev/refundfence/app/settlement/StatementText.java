@@ -49,6 +49,10 @@ public record StatementText(PrintWriter out, JsonNode statement) {
         if (content.hasNonNull("overruled")) {
             line("  forced   although " + text(content, "overruled"));
         }
+        if (content.hasNonNull("passed_over")) {
+            line("  not read " + text(content, "passed_over")
+                    + ": these rows may be refunds or disputes, so look at them in the file");
+        }
         if (!InstalledProviders.marksItsEnd(text(content, "format"))) {
             line(
                     "  This kind of file does not show whether it is complete; --refunds N checks it against the provider's summary.");

@@ -128,9 +128,9 @@ class DecisionPagesTest {
         String entry = "payment " + desk.payment(refund);
         assertThat(desk.as("vera").open(page).offered()).isEmpty();
         assertThat(ann.open(page)
-                        .decide(CORRECT, "record_transfer", "amount", "9,0")
+                        .decide(CORRECT, "record_transfer", "amount", "9,000")
                         .text())
-                .contains("Nothing was saved. Enter the amount");
+                .contains("Nothing was saved. The amount must be");
 
         assertThat(ann.open(page)
                         .decide(CORRECT, "record_transfer", "amount", "90")

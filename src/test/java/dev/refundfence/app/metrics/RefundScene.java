@@ -56,8 +56,8 @@ public final class RefundScene {
     final SimpleMeterRegistry registry = new SimpleMeterRegistry();
     final JdbcClient sql = SharedTables.SQL;
     public final Transactions transactions = new Transactions(database, new RefundMetrics(registry));
-    final FencedCalls calls =
-            new FencedCalls(transactions, provider -> LedgerContract.USUAL, provider -> "default", Duration.ofSeconds(30));
+    final FencedCalls calls = new FencedCalls(
+            transactions, provider -> LedgerContract.USUAL, provider -> "default", Duration.ofSeconds(30));
     final FencedWrites writes = new FencedWrites(transactions, "worker-1", provider -> LedgerContract.USUAL);
     final ForcedWrites forced = new ForcedWrites(writes);
     private final RateLimitedClaims lanes = new RateLimitedClaims(

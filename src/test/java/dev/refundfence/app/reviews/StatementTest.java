@@ -270,7 +270,7 @@ class StatementTest {
 
     private long crashAfterFirstLine(String text, int lines, String firstId) {
         var content = new SettlementFile.Content(
-                "cards", ACCOUNT, Sha256.hex(text), "stripe", "", lines, ago(11), ago(11), null);
+                "cards", ACCOUNT, Sha256.hex(text), "stripe", "", lines, ago(11), ago(11), null, null);
         long id = files.begin(content, "ann").id();
         files.add(id, 0, List.of(new SettlementLine(2, null, firstId, TEN_EUROS, SettlementLine.Status.SUCCEEDED)));
         fixture.sql

@@ -40,12 +40,10 @@ final class DeskBrowser implements AutoCloseable {
 
     final Page page;
     private final String url;
-    private final boolean javaScript;
     private final List<String> scriptErrors = new CopyOnWriteArrayList<>();
 
     private DeskBrowser(String url, boolean javaScript) {
         this.url = url;
-        this.javaScript = javaScript;
         BrowserContext context = chromium()
                 .newContext(new Browser.NewContextOptions()
                         .setJavaScriptEnabled(javaScript)
@@ -183,16 +181,6 @@ final class DeskBrowser implements AutoCloseable {
         page.keyboard().press("Enter");
         page.waitForCondition(loaded::get);
         page.offLoad(listener);
-        return this;
-    }
-
-    /** Gets past the page that is shown while a result is computed. With JavaScript it must go on by itself. */
-    DeskBrowser awaitResult() {
-        while (!javaScript && page.locator("progress").count() > 0) {
-            follow("Look again");
-        }
-        page.locator("main:not(:has(progress)) h1").waitFor();
-        page.waitForLoadState();
         return this;
     }
 

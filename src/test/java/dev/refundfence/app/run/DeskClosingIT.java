@@ -56,10 +56,7 @@ class DeskClosingIT {
                             "re_9Zk4 of payment pi_unknown · line 4");
             ann.type("What you found out", "ticket 4711").press("Explain the ticked ones");
             assertThat(ann.text()).contains("Tick the differences");
-            ann.toggle("closing2")
-                    .toggle("re_9Zk4")
-                    .press("Explain the ticked ones")
-                    .awaitResult();
+            ann.toggle("closing2").toggle("re_9Zk4").press("Explain the ticked ones");
             assertThat(ann.text())
                     .contains("2 differences are explained.", "Nothing is open.", "Explained by operator ticket 4711");
             assertThat(ann.download("Download the statement")).contains("Nothing is open.");
@@ -89,10 +86,10 @@ class DeskClosingIT {
             assertThat(bring(ann.toggle("take it anyway"), strangers).text())
                     .contains("20 differences are open.")
                     .doesNotContain("re_<img/src=x>19");
-            assertThat(ann.follow("More of “In the file").awaitResult().text()).contains("re_<img/src=x>19");
+            assertThat(ann.follow("More of “In the file").text()).contains("re_<img/src=x>19");
 
             String page = ann.page.url().substring(STACK.applicationUrl().length());
-            assertThat(vera.logIn(SharedStack.VIEWER).open(page).awaitResult().text())
+            assertThat(vera.logIn(SharedStack.VIEWER).open(page).text())
                     .contains("re_<img/src=x>19")
                     .doesNotContain("Explain the ticked ones");
         }
@@ -118,9 +115,9 @@ class DeskClosingIT {
                 .page
                 .getByLabel("Settlement file")
                 .setInputFiles(Files.writeString(folder.resolve("payout.csv"), report));
-        desk.press("Compare with the books").awaitResult();
+        desk.press("Compare with the books");
         while (desk.text().contains("This goes on if you leave the page")) {
-            desk.follow("Look again").awaitResult();
+            desk.follow("Look again");
         }
         return desk;
     }

@@ -148,8 +148,7 @@ class DeskFindIT {
 
             assertThat(ann.type("Search for", "order 7733").press("Search").text())
                     .contains("Payment order-7733", "return-7733");
-            assertThat(ann.open("/desk/find?q=7733&sums=all").awaitResult().text())
-                    .contains("in JPY JP¥12,800");
+            assertThat(ann.open("/desk/find?q=7733&sums=all").text()).contains("in JPY JP¥12,800");
             assertThat(ann.type("Search for", " 1.299,00 € ").press("Search").text())
                     .contains("return-7732");
             ann.tabTo(ann.page.getByText("Filters and days"));

@@ -57,12 +57,12 @@ class DeskIT {
         ann.follow("Decide")
                 .choose("It was paid")
                 .type("Provider's refund id", "re_desk")
-                .type("Amount paid", "15,00")
+                .type("Amount paid", "1,500")
                 .type("Evidence", SCRIPT)
                 .type("Reason", SCRIPT)
                 .press(SAVE)
                 .assertAccessible();
-        assertThat(ann.text()).contains("Nothing was saved. Enter the amount paid like 1234.50");
+        assertThat(ann.text()).contains("Nothing was saved. The amount must be more than zero and look like 1500.00");
         assertThat(ann.page.getByLabel("Evidence").inputValue()).isEqualTo(SCRIPT);
         ann.type("Amount paid", "15").press(SAVE).assertAccessible();
         assertThat(ann.text()).contains("Nothing happens until a second person").doesNotContain("Approve:");

@@ -23,7 +23,6 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -32,7 +31,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -222,31 +220,12 @@ class DeskScaleIT {
         }
     }
 
-    /** Asks as the waiting page does, until the result is there. */
     private static String slowPage(String path) throws Exception {
         long begun = System.nanoTime();
-        long slowest = 0;
-        while (true) {
-            long start = System.nanoTime();
-            String page = get(path).body();
-            slowest = Math.max(slowest, millisSince(start));
-            if (!page.contains("<progress")) {
-                System.out.printf(
-                        Locale.ROOT,
-                        "slowest answer %d ms, result after %d ms, %d KB: %s%n",
-                        slowest,
-                        millisSince(begun),
-                        page.length() / 1_000,
-                        path);
-                assertThat(page).hasSizeLessThan(LARGEST_PAGE_BYTES);
-                return page;
-            }
-            String ready = "/desk/ready?address=" + URLEncoder.encode(path, StandardCharsets.UTF_8);
-            while (!get(ready).headers().allValues("HX-Refresh").contains("true")) {
-                // As often as the page asks.
-                LockSupport.parkNanos(Duration.ofMillis(400).toNanos());
-            }
-        }
+        String page = get(path).body();
+        System.out.printf(Locale.ROOT, "%d ms, %d KB: %s%n", millisSince(begun), page.length() / 1_000, path);
+        assertThat(page).hasSizeLessThan(LARGEST_PAGE_BYTES);
+        return page;
     }
 
     @Test

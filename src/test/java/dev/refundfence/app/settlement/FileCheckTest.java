@@ -3,7 +3,6 @@ package dev.refundfence.app.settlement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.refundfence.app.settings.InstalledProviders;
 import dev.refundfence.csv.CsvFile;
 import dev.refundfence.csv.TextFiles;
 import java.io.ByteArrayInputStream;
@@ -114,7 +113,6 @@ class FileCheckTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
-            STRIPE | -25.00              | -25                 | line 3: gross is '-25' and must be like 1250.00; bring the file as it was downloaded
             PLAIN  | succeeded           | chargeback          | status must be succeeded, failed or returned
             STRIPE | refund_failure      | dispute             | negative for a dispute
             STRIPE | -25.00              | -25,00              | line 3: gross is '-25,00'
@@ -134,10 +132,8 @@ class FileCheckTest {
             STRIPE | "ch_2","Shop"       | "ch_2","acct_2"     | line 4: it is of the account 'acct_2'
             ADYEN  | 8800000000000002    | 8.8E+15             | an id with all its digits
             ADYEN  | 1.250               | -1.250              | without a sign
-            ADYEN  | Shop,88             | Other,88            | it is of the account 'Other'
             PAYPAL | 70000               | 700.00              | digits only
             PAYPAL | 70000               | 70050               | smallest unit of JPY
-            PAYPAL | -0800,"Shop"        | -0800,"Other"       | it is of the account 'Other'
             PAYPAL | "FF",3              | ~~                  | it is cut off
             PAYPAL | "FF",3              | "FF",4              | counts '4' transactions, and it has 3
             PAYPAL | "CH"                | "SC"                | the row CH
@@ -152,6 +148,51 @@ class FileCheckTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> check(format, FILES.get(format).replace(right, wrong)))
                 .withMessageContaining(refusal);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+            STRIPE | -25.00             | -25
+            STRIPE | -25.00             | -25.0
+            STRIPE | "refund",          | "Refund",
+            ADYEN  | 1.250              | 1.25
+            PAYPAL | Transaction Debit  | Transaction  Debit
+            """)
+    void harmless_change_gives_the_same_lines(SampleFormat format, String right, String changed) throws IOException {
+        assertThat(FILES.get(format)).contains(right);
+        assertThat(lines(check(format, FILES.get(format).replace(right, changed))))
+                .isEqualTo(lines(check(format)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+            STRIPE | refund_failure | issuing_dispute          | 1 'issuing_dispute'
+            STRIPE | refund_failure | partial_capture_reversal | 1 'partial_capture_reversal'
+            ADYEN  | RefundFailed   | RefundNotCleared         | 1 'RefundNotCleared'
+            ADYEN  | RefundFailed   | ~~                       | 1 'without a type'
+            PAYPAL | T0200          | T1118                    | 1 'T1107 CR', 1 'T1118 DR'
+            """)
+    void row_that_may_give_money_back_and_is_not_read_is_named(
+            SampleFormat format, String known, String other, String named) throws IOException {
+        FileCheck check = check(format, FILES.get(format).replace(known, other));
+
+        assertThat(check.content("", "", null).passedOver()).isEqualTo(named);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"STRIPE", "ADYEN", "PAYPAL"})
+    void report_of_an_account_with_another_name_is_doubted(SampleFormat format) throws IOException {
+        assertThat(check(format, FILES.get(format).replace("Shop", "Other")).doubt())
+                .contains("of the account 'Other'");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"STRIPE", "ADYEN", "PLAIN"})
+    void report_of_a_day_without_activity_is_taken(SampleFormat format) throws IOException {
+        FileCheck check = check(format, FILES.get(format).lines().findFirst().orElseThrow());
+
+        assertThat(check.sample()).isEmpty();
+        assertThat(check.doubt()).isNull();
     }
 
     @ParameterizedTest
@@ -172,7 +213,8 @@ class FileCheckTest {
 
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> check(other, FILES.get(format)))
-                .withMessageContaining("it is " + format.installed().title() + ", and cards takes " + other.installed().title());
+                .withMessageContaining("it is " + format.installed().title() + ", and cards takes "
+                        + other.installed().title());
         assertThat(check(format, FILES.get(SampleFormat.PLAIN)).sample()).hasSize(1);
     }
 
@@ -240,9 +282,7 @@ class FileCheckTest {
         try (CsvFile csv =
                 new CsvFile(TextFiles.open(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8))))) {
             return new FileCheck(
-                    csv,
-                    new SettlementAccount(
-                            "cards", "Shop/live", configured.installed(), Duration.ZERO));
+                    csv, new SettlementAccount("cards", "Shop/live", configured.installed(), Duration.ZERO));
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.refundfence.app.settlement;
 
-import dev.refundfence.provider.report.ReportFormat;
 import dev.refundfence.app.settings.InstalledProviders;
+import dev.refundfence.provider.report.ReportFormat;
 import java.util.Locale;
 
 /** The formats that the tests can write. */

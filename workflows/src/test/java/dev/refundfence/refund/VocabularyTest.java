@@ -108,6 +108,28 @@ class VocabularyTest {
         assertThat(request("pay-1001", 1500, "TWD", extras).hash()).isEqualTo(hash("pay-1001", 1500, "TWD"));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            15       | EUR | 1500
+            15.5     | EUR | 1550
+            15,50    | EUR | 1550
+            1.500    | KWD | 1500
+            1,500    | KWD |
+            1,500    | EUR |
+            1.500    | EUR |
+            1.500    | JPY |
+            1,500.00 | EUR |
+            0.00     | EUR |
+            -15      | EUR |
+            """)
+    void a_typed_amount_is_read_only_if_it_has_one_meaning(String typed, String currency, Long minor) {
+        if (minor == null) {
+            assertThatThrownBy(() -> Money.typed(typed, currency)).hasMessageContaining("look like 1500");
+        } else {
+            assertThat(Money.typed(typed, currency)).isEqualTo(new Money(minor, currency));
+        }
+    }
+
     @Test
     void an_attempt_is_never_negative_and_is_ordered() {
         assertThat(new Attempt(2)).isGreaterThan(new Attempt(1));

@@ -6,7 +6,6 @@ import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
-import java.util.Currency;
 import org.jspecify.annotations.Nullable;
 
 /** Validates a refund request against data that never changes. The balance and disputes are checked later. */
@@ -86,7 +85,7 @@ sealed interface RequestValidation {
 
     // If the provider uses fewer decimals than ISO 4217, the dropped digits must be zeros.
     private static boolean isExpressible(Money amount, ProviderContract contract) {
-        int iso = Math.max(0, Currency.getInstance(amount.currency()).getDefaultFractionDigits());
+        int iso = Money.decimals(amount.currency());
         int surplus = iso - contract.terms().exponents().getOrDefault(amount.currency(), iso);
         long rest = amount.minor();
         for (int digit = 0; digit < surplus; digit++) {

@@ -40,6 +40,7 @@ public record SettlementFile(
      * @param periodFrom the start of the time that it covers; null if it has no dates
      * @param periodUntil the end of that time; null with it
      * @param overruled the doubt in spite of which an operator had it taken, at most 300 characters; null if there was none
+     * @param passedOver its rows that may give money back and were not read, by type, in at most 300 characters; null if none
      */
     public record Content(
             String provider,
@@ -50,5 +51,6 @@ public record SettlementFile(
             long refundLines,
             @Nullable Instant periodFrom,
             @Nullable Instant periodUntil,
-            @Nullable String overruled) {}
+            @Nullable String overruled,
+            @Nullable String passedOver) {}
 }

@@ -73,6 +73,7 @@ public final class SettlementFiles {
                 .set(SETTLEMENT_FILES.PERIOD_FROM, content.periodFrom())
                 .set(SETTLEMENT_FILES.PERIOD_UNTIL, content.periodUntil())
                 .set(SETTLEMENT_FILES.OVERRULED, content.overruled())
+                .set(SETTLEMENT_FILES.PASSED_OVER, content.passedOver())
                 .set(SETTLEMENT_FILES.BROUGHT_BY, operator)
                 .set(SETTLEMENT_FILES.BROUGHT_AT, DatabaseClock.NOW)
                 .set(SETTLEMENT_FILES.PROGRESS_AT, DatabaseClock.NOW)
@@ -252,7 +253,8 @@ public final class SettlementFiles {
                                 row.getRefundLines(),
                                 row.getPeriodFrom(),
                                 row.getPeriodUntil(),
-                                row.getOverruled()),
+                                row.getOverruled(),
+                                row.getPassedOver()),
                         row.getBroughtBy(),
                         row.getBroughtAt(),
                         state(row, stoppedBefore),

@@ -93,7 +93,7 @@ class AuditLogTest {
     private static void importTwice() {
         SettlementFiles files = new SettlementFiles(store.transactions);
         var content = new SettlementFile.Content(
-                "ledger", "default", "0".repeat(64), "ledger", "may.csv", 0, null, null, "it is empty");
+                "ledger", "default", "0".repeat(64), "ledger", "may.csv", 0, null, null, "it is empty", null);
         files.begin(content, "cy");
         files.begin(content, "bob");
     }

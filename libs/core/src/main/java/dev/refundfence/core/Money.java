@@ -50,10 +50,32 @@ public record Money(long minor, String currency) {
         return IN_USE.contains(code);
     }
 
+    /** The number of decimals that ISO 4217 gives this currency; 0 if it gives none. */
+    public static int decimals(String currency) {
+        return Math.max(0, Currency.getInstance(currency).getDefaultFractionDigits());
+    }
+
+    /**
+     * Reads an amount above zero as a person types it, in major units: {@code 15}, {@code 15.5} or {@code 15,50}. It never guesses, so
+     * {@code 1,500} is refused in every currency, and {@code 1.500} unless the currency has three decimals.
+     *
+     * @throws IllegalArgumentException with an example of a valid amount
+     */
+    public static Money typed(String text, String currency) {
+        int decimals = decimals(new Money(0, currency).currency());
+        BigDecimal major = text.matches("\\d{1,11}(\\.\\d{1,4}|,\\d{1,2})?")
+                ? new BigDecimal(text.replace(',', '.'))
+                : BigDecimal.ZERO;
+        if (major.signum() == 0 || major.scale() > decimals) {
+            throw new IllegalArgumentException("The amount must be more than zero and look like "
+                    + BigDecimal.valueOf(1500).setScale(decimals) + ", without a sign or a separator for thousands.");
+        }
+        return new Money(major.movePointRight(decimals).longValueExact(), currency);
+    }
+
     /** For display: {@code 15.00 TWD}, with ISO 4217's number of decimals. A provider's contract may use another number. */
     @Override
     public String toString() {
-        int decimals = Math.max(0, Currency.getInstance(currency).getDefaultFractionDigits());
-        return BigDecimal.valueOf(minor, decimals).toPlainString() + " " + currency;
+        return BigDecimal.valueOf(minor, decimals(currency)).toPlainString() + " " + currency;
     }
 }

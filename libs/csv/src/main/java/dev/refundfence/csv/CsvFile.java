@@ -67,10 +67,12 @@ public final class CsvFile implements Closeable {
     }
 
     private static List<String> lowerCase(List<String> names) {
-        return names.stream().map(name -> name.strip().toLowerCase(Locale.ROOT)).toList();
+        return names.stream()
+                .map(name -> name.replaceAll("\\h+", " ").strip().toLowerCase(Locale.ROOT))
+                .toList();
     }
 
-    /** The column names in lower case. Unnamed columns, which spreadsheets add, are omitted and must be empty. */
+    /** The column names in lower case, with single blanks. Unnamed columns, which spreadsheets add, are omitted and must be empty. */
     public List<String> header() {
         return header.stream().filter(name -> !name.isEmpty()).toList();
     }

@@ -58,6 +58,10 @@ public final class AdyenReport extends Report {
     protected @Nullable SettlementLine read(CsvRow row) {
         String type = row.text("type").toLowerCase(Locale.ROOT);
         if (type.isEmpty()) {
+            // A totals row has no reference.
+            if (row.optional("modification reference") != null) {
+                passOver("without a type");
+            }
             return null;
         }
         requireAccount(row.text("merchant account"));
@@ -72,14 +76,18 @@ public final class AdyenReport extends Report {
             case "refundedreversed", "refundfailed" -> line(row, Status.RETURNED, "gross credit (gc)", at);
             case "chargeback", "secondchargeback" -> line(row, Status.CHARGEBACK, "gross debit (gc)", at);
             case "chargebackreversed" -> line(row, Status.CHARGEBACK_REVERSED, "gross credit (gc)", at);
-            default -> null;
+            default -> {
+                if (givesMoneyBack(type)) {
+                    passOver(row.text("type"));
+                }
+                yield null;
+            }
         };
     }
 
     @Override
-    @Nullable
-    public String end() {
-        return hasClosingRow
+    protected @Nullable String end() {
+        return hasClosingRow || rows() == 0
                 ? null
                 : "it may be cut off: no row of the type MerchantPayout or Balancetransfer follows its last refund";
     }

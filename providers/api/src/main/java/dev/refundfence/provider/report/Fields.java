@@ -9,7 +9,6 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Currency;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -17,8 +16,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the values of providers' reports. Only the providers' own spelling is accepted: a spreadsheet that drops a zero
- * in one country turns 25.00 into 2500 or a date in another. A wrong value throws {@link IllegalArgumentException}.
+ * Reads the values of providers' reports. Only their own spelling is accepted, except that trailing zeros may be lost: a comma may be a
+ * decimal mark or a thousands mark. A wrong value throws {@link IllegalArgumentException}.
  */
 public final class Fields {
 
@@ -73,12 +72,13 @@ public final class Fields {
         return DECIMAL.matcher(text).matches();
     }
 
-    /** An amount in major units with a point, without its sign. It has its currency's decimals, or two. */
+    /** An amount in major units with a point, without its sign. It has at most its currency's decimals, or two. */
     public static Money decimal(CsvRow row, String column, String currencyColumn) {
         String currency = currency(row, currencyColumn);
         BigDecimal major = DECIMAL.matcher(row.text(column)).matches() ? new BigDecimal(row.text(column)) : null;
-        if (major == null || (major.scale() != 2 && major.scale() != decimals(currency))) {
-            throw wrong(row, column, "like " + BigDecimal.valueOf(1250).setScale(decimals(currency)) + AS_DOWNLOADED);
+        if (major == null || major.scale() > Math.max(2, Money.decimals(currency))) {
+            throw wrong(
+                    row, column, "like " + BigDecimal.valueOf(1250).setScale(Money.decimals(currency)) + AS_DOWNLOADED);
         }
         return money(row, column, major.abs(), currency);
     }
@@ -128,7 +128,7 @@ public final class Fields {
     }
 
     private static Money money(CsvRow row, String column, BigDecimal major, String currency) {
-        BigDecimal minor = major.movePointRight(decimals(currency));
+        BigDecimal minor = major.movePointRight(Money.decimals(currency));
         if (minor.signum() == 0 || minor.stripTrailingZeros().scale() > 0) {
             throw wrong(row, column, "a whole number of the smallest unit of " + currency + ", above zero");
         }
@@ -141,10 +141,6 @@ public final class Fields {
             throw wrong(row, column, "an ISO 4217 code");
         }
         return code;
-    }
-
-    private static int decimals(String currency) {
-        return Math.max(0, Currency.getInstance(currency).getDefaultFractionDigits());
     }
 
     private static int number(Matcher match, int group) {

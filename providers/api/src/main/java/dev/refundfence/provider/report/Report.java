@@ -8,8 +8,11 @@ import dev.refundfence.csv.LineFaults;
 import dev.refundfence.provider.SettlementLine;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,10 +22,14 @@ import org.jspecify.annotations.Nullable;
 public abstract class Report {
 
     private static final Pattern TOTALS = Pattern.compile("(?i)totals?:?");
-    private static final int LONGEST_FAULT = 300;
+    private static final Pattern GIVES_MONEY_BACK = Pattern.compile("(?i)refund|dispute|chargeback");
+    private static final int LONGEST_TEXT = 300;
+    private static final int MOST_TYPES = 20;
 
     protected final CsvFile csv;
     private final String account;
+    private final Map<String, Long> passedOver = new TreeMap<>();
+    private String namedAccount = "";
     private long rows;
     private @Nullable Instant first;
     private @Nullable Instant last;
@@ -33,16 +40,47 @@ public abstract class Report {
         this.account = account;
     }
 
-    /** Null if the row is about neither a refund nor a chargeback. */
+    /** Null if the row is about neither a refund nor a chargeback. One that may be, and is not read, must be {@linkplain #passOver counted}. */
     protected abstract @Nullable SettlementLine read(CsvRow row);
 
     /** Throws if a totals row contradicts the rows above it. It may have fewer columns than the header. */
     protected void checkTotals(CsvRow row) {}
 
     /** Called after the last row. Throws if the file is certainly incomplete; returns why it may be, or null. */
-    @Nullable
-    public String end() {
+    protected @Nullable String end() {
         return null;
+    }
+
+    /** After {@link #readAll}: why the file may be incomplete or of another account; null if nothing suggests that. Throws like {@link #end}. */
+    public final @Nullable String doubt() {
+        String incomplete = end();
+        if (account.isEmpty() || namedAccount.isEmpty() || namedAccount.equals(account)) {
+            return incomplete;
+        }
+        return Bounded.text(
+                "it is of the account " + Fields.quoted(namedAccount) + ", and this provider's is named "
+                        + Fields.quoted(account) + (incomplete == null ? "" : "; and " + incomplete),
+                LONGEST_TEXT);
+    }
+
+    /** After {@link #readAll}: the rows that may give money back and were not read, such as {@code 2 'RefundNotCleared'}; null if none. */
+    public final @Nullable String passedOver() {
+        String types = passedOver.entrySet().stream()
+                .map(type -> type.getValue() + " " + type.getKey())
+                .collect(Collectors.joining(", "));
+        return types.isEmpty() ? null : Bounded.text(types, LONGEST_TEXT);
+    }
+
+    /** Counts a row of that type which is not read, so that the statement names it. */
+    protected final void passOver(String type) {
+        String name = Fields.quoted(type);
+        passedOver.merge(
+                passedOver.size() < MOST_TYPES || passedOver.containsKey(name) ? name : "others", 1L, Long::sum);
+    }
+
+    /** Whether the name of a type says that it is about a refund or a dispute. */
+    protected static boolean givesMoneyBack(String type) {
+        return GIVES_MONEY_BACK.matcher(type).find();
     }
 
     /** Passes on the refund lines in their order, and returns what is wrong with the other rows. */
@@ -58,7 +96,7 @@ public abstract class Report {
                     line = read(row);
                 }
             } catch (IllegalArgumentException wrong) {
-                faults.add(row.number(), Bounded.text("" + wrong.getMessage(), LONGEST_FAULT));
+                faults.add(row.number(), Bounded.text("" + wrong.getMessage(), LONGEST_TEXT));
             }
             if (line != null) {
                 action.accept(line);
@@ -85,10 +123,14 @@ public abstract class Report {
         return last;
     }
 
+    /** Notes the account that a row names, if any. Throws if an earlier row has named another. */
     protected final void requireAccount(String named) {
-        if (!account.isEmpty() && !named.isEmpty() && !named.equals(account)) {
-            throw new IllegalArgumentException("it is of the account " + Fields.quoted(named)
-                    + ", and this provider's is '" + account + "'; download the report of that account alone");
+        if (namedAccount.isEmpty()) {
+            namedAccount = named;
+        } else if (!named.isEmpty() && !named.equals(namedAccount)) {
+            throw new IllegalArgumentException(
+                    "it is of the account " + Fields.quoted(named) + ", and the rows above of "
+                            + Fields.quoted(namedAccount) + "; download the report of one account alone");
         }
     }
 

@@ -10,6 +10,7 @@ import dev.refundfence.provider.report.Report;
 import dev.refundfence.provider.report.ReportFormat;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +43,11 @@ public final class PayPalReport extends Report {
         switch (row.cell(0)) {
             case "SB" -> {
                 transactions++;
-                return hasColumns ? transaction(row) : null;
+                if (!hasColumns) {
+                    throw new IllegalArgumentException(
+                            "the row CH, which names the columns, is missing above it. Download it again");
+                }
+                return transaction(row);
             }
             case "SH" -> {
                 requireAccount(row.cell(3));
@@ -68,7 +73,8 @@ public final class PayPalReport extends Report {
     }
 
     private @Nullable SettlementLine transaction(CsvRow row) {
-        String event = row.text("transaction event code") + " " + row.text("transaction debit or credit");
+        String event = (row.text("transaction event code") + " " + row.text("transaction debit or credit"))
+                .toUpperCase(Locale.ROOT);
         // T1107 CR is a refund that we received. The rows T0200 of a conversion only move money between our balances.
         Status status = switch (event) {
             case "T1107 DR" -> Status.SUCCEEDED;
@@ -78,6 +84,10 @@ public final class PayPalReport extends Report {
             default -> null;
         };
         if (status == null) {
+            // These two groups are reversals and adjustments.
+            if (event.matches("T1[12].*")) {
+                passOver(event);
+            }
             return null;
         }
         // A debit names its payment, and a credit the transaction that it undoes.
@@ -95,17 +105,13 @@ public final class PayPalReport extends Report {
     }
 
     @Override
-    @Nullable
-    public String end() {
+    protected @Nullable String end() {
         if (footerCount == null) {
             throw new IllegalArgumentException("it is cut off: its last row, FF, is missing. Download it again");
         }
         if (!footerCount.matches("0*" + transactions)) {
             throw new IllegalArgumentException("its last row counts " + Fields.quoted(footerCount)
                     + " transactions, and it has " + transactions + ". Download it again");
-        }
-        if (!hasColumns && transactions > 0) {
-            throw new IllegalArgumentException("the row CH, which names the columns, is missing. Download it again");
         }
         return null;
     }

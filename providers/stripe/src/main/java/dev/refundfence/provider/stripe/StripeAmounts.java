@@ -2,7 +2,6 @@ package dev.refundfence.provider.stripe;
 
 import dev.refundfence.core.Money;
 import java.math.BigDecimal;
-import java.util.Currency;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +21,7 @@ final class StripeAmounts {
     /** The amount in Stripe's unit. Throws {@link IllegalArgumentException} if Stripe cannot express it. */
     static long toWire(Money amount) {
         try {
-            return BigDecimal.valueOf(amount.minor(), iso(amount.currency()))
+            return BigDecimal.valueOf(amount.minor(), Money.decimals(amount.currency()))
                     .movePointRight(written(amount.currency()))
                     .longValueExact();
         } catch (ArithmeticException inexact) {
@@ -36,7 +35,7 @@ final class StripeAmounts {
         if (!Money.isCurrency(currency)) {
             return null;
         }
-        BigDecimal minor = BigDecimal.valueOf(wire, written(currency)).movePointRight(iso(currency));
+        BigDecimal minor = BigDecimal.valueOf(wire, written(currency)).movePointRight(Money.decimals(currency));
         try {
             return new Money(minor.longValueExact(), currency);
         } catch (ArithmeticException inexact) {
@@ -46,10 +45,6 @@ final class StripeAmounts {
     }
 
     private static int written(String currency) {
-        return WRITTEN_WITH.getOrDefault(currency, iso(currency));
-    }
-
-    private static int iso(String currency) {
-        return Math.max(0, Currency.getInstance(currency).getDefaultFractionDigits());
+        return WRITTEN_WITH.getOrDefault(currency, Money.decimals(currency));
     }
 }

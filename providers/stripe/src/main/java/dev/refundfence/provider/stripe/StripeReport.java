@@ -40,7 +40,10 @@ public final class StripeReport extends Report {
 
     private StripeReport(CsvFile csv, String account) {
         super(csv, account);
-        requireColumns(COLUMNS, "In Stripe's dashboard, download the itemized report with all columns");
+        requireColumns(
+                COLUMNS,
+                "In Stripe's dashboard, download the itemized Balance or Payout reconciliation report with all columns."
+                        + " It needs source_id, which is no default column, and should have payment_intent_id and customer_facing_amount");
     }
 
     @Override
@@ -58,12 +61,18 @@ public final class StripeReport extends Report {
             gross.merge(currency, amount, BigDecimal::add);
             gross.merge("", amount, BigDecimal::add);
         }
-        return switch (row.text("reporting_category")) {
+        String category = row.text("reporting_category").toLowerCase(Locale.ROOT);
+        return switch (category) {
             case "refund" -> line(row, Status.SUCCEEDED, at);
             case "refund_failure" -> line(row, Status.RETURNED, at);
             case "dispute" -> line(row, Status.CHARGEBACK, at);
             case "dispute_reversal" -> line(row, Status.CHARGEBACK_REVERSED, at);
-            default -> null;
+            default -> {
+                if (givesMoneyBack(category) || row.text("source_id").matches("(re|pyr|dp|du)_.*")) {
+                    passOver(category);
+                }
+                yield null;
+            }
         };
     }
 
@@ -81,6 +90,7 @@ public final class StripeReport extends Report {
         boolean ofDispute = status.isOfDispute();
         // An inquiry, or a dispute's fee by itself, moves none of the customer's money.
         if (ofDispute && row.text("gross").matches("-?0+(\\.0+)?")) {
+            passOver("dispute of no amount");
             return null;
         }
         Money settled = Fields.decimal(row, "gross", "currency");

@@ -1,6 +1,5 @@
 package dev.refundfence.provider.testkit;
 
-import java.util.UUID;
 import static dev.refundfence.provider.testkit.RawServer.answering;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
