@@ -8,6 +8,7 @@ import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.inbox.EvidenceInbox;
+import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.review.Resolution;
 import java.time.Instant;
 import java.util.List;
@@ -277,12 +278,17 @@ class ChangingDisputesTest extends ReadablePayment {
         assertThat(books.entries()).contains("confirmed 3000");
     }
 
-    @Test
-    void a_confirmed_chargeback_leaves_the_payment_when_the_provider_names_an_unregistered_one() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_confirmed_chargeback_leaves_the_payment_when_the_provider_names_another(boolean registered) {
+        var other = new Payment.At(StoreFixture.LEDGER, provider.name, "not-" + provider.name);
+        if (registered) {
+            store.payments.register(new Payment(StoreFixture.SHOP, other.providerPaymentId(), other, THIRTY));
+        }
         chargeBack();
         confirm(Outflow.Kind.DISPUTE);
 
-        loseOnUnregisteredPayment();
+        loseOnOtherPayment();
 
         assertThat(books.balance().outsideMinor()).isZero();
         assertThatAReadFindsItsOwnLoss();
@@ -290,7 +296,7 @@ class ChangingDisputesTest extends ReadablePayment {
 
     @Test
     void a_chargeback_does_not_count_for_the_payment_of_its_line_after_the_provider_has_named_another() {
-        loseOnUnregisteredPayment();
+        loseOnOtherPayment();
 
         chargeBack();
 
@@ -299,7 +305,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     private void assertThatAReadFindsItsOwnLoss() {
-        disputes = List.of(dispute(Dispute.Status.LOST));
+        disputes = List.of(new Dispute("own", List.of(provider.name), Dispute.Status.LOST, THIRTY, null));
         books.lookUp();
         assertThat(books.balance().outsideMinor()).isEqualTo(3_000);
     }
@@ -310,7 +316,7 @@ class ChangingDisputesTest extends ReadablePayment {
                 new ReportedRefund("dp", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
     }
 
-    private void loseOnUnregisteredPayment() {
+    private void loseOnOtherPayment() {
         books.inbox.store(
                 books.source(), new Dispute("dp", List.of("not-" + provider.name), Dispute.Status.LOST, THIRTY, START));
     }

@@ -1,5 +1,6 @@
 package dev.refundfence.simulator;
 
+import java.lang.reflect.InvocationTargetException;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderGateway;
@@ -114,8 +115,8 @@ final class Stage implements AutoCloseable {
             return (ProviderGateway) Proxy.newProxyInstance(
                     getClass().getClassLoader(),
                     new Class<?>[] {ProviderGateway.class},
-                    (proxy, method, arguments) ->
-                            method.getName().equals("contract") ? contract : method.invoke(patient, arguments));
+                    (proxy, method, arguments) -> {
+try { return method.getName().equals("contract") ? contract : method.invoke(patient, arguments); } catch (InvocationTargetException thrown) { throw thrown.getCause(); } });
         });
     }
 

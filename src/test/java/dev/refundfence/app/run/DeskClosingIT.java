@@ -77,8 +77,8 @@ class DeskClosingIT {
                 var vera = DeskBrowser.withoutJavaScript(STACK.applicationUrl())) {
             ann.logIn(STACK.operators().first()).open("/desk/close");
 
-            assertThat(bring(ann, HEADER + line("re_excel", "-15")).text())
-                    .contains("Nothing was stored, because 1 of 1 lines are wrong.", "Line 2: gross is '-15'")
+            assertThat(bring(ann, HEADER + line("re_excel", "\"-15,00\"")).text())
+                    .contains("Nothing was stored, because 1 of 1 lines are wrong.", "Line 2: gross is '-15,00'")
                     .doesNotContain("take it anyway");
             assertThat(bring(ann, HEADER + line("re_lines", "\"a\n\nb\"")).text())
                     .contains("1 of 1 lines are wrong");

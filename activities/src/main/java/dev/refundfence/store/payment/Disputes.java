@@ -155,7 +155,7 @@ public final class Disputes {
         return payment != null;
     }
 
-    /** A file may have named another payment for this dispute. That one is read, because a report can lack one of its ids. */
+    /** A file may have named another payment for this dispute. */
     private static void takeOffWrongPayment(DSLContext sql, Payment.At at, Dispute dispute) {
         OutflowsRecord row = sql.fetchOne(
                 OUTFLOWS,
@@ -175,7 +175,6 @@ public final class Disputes {
                     null);
             outflow.save();
             outflow.recount();
-            Outflows.readIfPassedOver(sql, outflow.row(), named);
         }
     }
 

@@ -95,19 +95,22 @@ public final class LockedOutflow {
             hint(status.hinted(Status.UNKNOWN, refutable, true, now));
             return false;
         }
+        // A line may have the right payment and a wrong id, so a payment that loses one is read.
+        boolean mayBeMisplaced = status.proven() == null
+                && outflow().counts()
+                && (refutable || outflow().source().isRefutable());
+        List<String> namedBefore = mayBeMisplaced ? Outflows.paymentIds(row) : List.of();
         if (origin.grade() == Origin.Grade.HINT || told.status() == Status.UNKNOWN) {
             if (status.proven() == null) {
-                List<String> namedBefore = outflow().counts() ? Outflows.paymentIds(row) : List.of();
                 add(told, origin, job);
-                if (refutable) {
-                    Outflows.readIfPassedOver(sql, row, namedBefore);
-                    Outflows.readIfPassedOver(sql, row, told.providerPaymentIds());
-                }
+                Outflows.readIfPassedOver(sql, row, namedBefore);
+                Outflows.readIfPassedOver(sql, row, refutable ? told.providerPaymentIds() : List.of());
             }
             hint(status.hinted(told.status(), refutable, origin.failureIsFinal(), now));
             return true;
         }
         place(told.providerPaymentIds(), job, true);
+        Outflows.readIfPassedOver(sql, row, namedBefore);
         if (told.amount() != null) {
             setAmount(told.amount());
         }

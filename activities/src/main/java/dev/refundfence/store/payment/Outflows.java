@@ -218,6 +218,9 @@ public final class Outflows {
      * it, a read of that payment is due: now, or when it is registered.
      */
     static void readIfPassedOver(DSLContext sql, OutflowsRecord row, List<String> providerPaymentIds) {
+        if (providerPaymentIds.isEmpty()) {
+            return;
+        }
         List<PaymentsRecord> named = lockPayments(sql, row.getProvider(), row.getProviderAccount(), providerPaymentIds);
         named.stream()
                 .filter(payment -> !(payment.getScope().equals(row.getScope())

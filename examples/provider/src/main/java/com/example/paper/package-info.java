@@ -1,0 +1,2 @@
+/** The adapter of Paper, an invented provider. */
+package com.example.paper;
