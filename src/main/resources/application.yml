@@ -52,7 +52,8 @@ server:
 springdoc:
   # The operator API is documented in docs/reviews.md.
   paths-to-match: /v1/**
-  # Each operation lists its own errors.
+  default-produces-media-type: application/json
+  # SignedApiDocument describes the errors.
   override-with-generic-response: false
   # Else each new Accept-Language builds the document again and keeps it, until the heap is full.
   allowed-locales: en

@@ -62,7 +62,8 @@ spring:
 springdoc:
   # Leaves out fault injection, which does not exist in production.
   paths-to-match: /ledger/v1/**
-  # The errors are described per endpoint.
+  default-produces-media-type: application/json
+  # SignedApiDocument describes the errors.
   override-with-generic-response: false
   # Else each new Accept-Language builds the document again and keeps it, until the heap is full.
   allowed-locales: en

@@ -1,6 +1,5 @@
 package dev.refundfence.simulator;
 
-import java.lang.reflect.InvocationTargetException;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderGateway;
@@ -11,6 +10,7 @@ import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.DatabaseLogin;
 import dev.refundfence.store.database.Databases;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.math.BigDecimal;
 import java.sql.Connection;
@@ -113,10 +113,13 @@ final class Stage implements AutoCloseable {
                             Map.of("api-key", "sk_test_simulator")));
             // The rules must see the contract's own time-outs.
             return (ProviderGateway) Proxy.newProxyInstance(
-                    getClass().getClassLoader(),
-                    new Class<?>[] {ProviderGateway.class},
-                    (proxy, method, arguments) -> {
-try { return method.getName().equals("contract") ? contract : method.invoke(patient, arguments); } catch (InvocationTargetException thrown) { throw thrown.getCause(); } });
+                    getClass().getClassLoader(), new Class<?>[] {ProviderGateway.class}, (proxy, method, arguments) -> {
+                        try {
+                            return method.getName().equals("contract") ? contract : method.invoke(patient, arguments);
+                        } catch (InvocationTargetException thrown) {
+                            throw thrown.getCause();
+                        }
+                    });
         });
     }
 

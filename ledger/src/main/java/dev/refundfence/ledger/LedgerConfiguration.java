@@ -5,7 +5,7 @@ import dev.refundfence.http.ErrorPage;
 import dev.refundfence.http.HeaderLimit;
 import dev.refundfence.http.NoncePruning;
 import dev.refundfence.http.RequestAuthenticator;
-import dev.refundfence.http.RequestReader;
+import dev.refundfence.http.SignedPaths;
 import dev.refundfence.http.webhook.HttpWebhookSender;
 import dev.refundfence.http.webhook.Relay;
 import dev.refundfence.http.webhook.Relays;
@@ -61,8 +61,9 @@ class LedgerConfiguration {
     }
 
     @Bean
-    RequestReader requestReader(LedgerProperties.Checked settings, SeenNonces nonces, Clock clock) {
-        return new RequestReader(
+    SignedPaths signedPaths(LedgerProperties.Checked settings, SeenNonces nonces, Clock clock) {
+        return new SignedPaths(
+                "/ledger/v1/**",
                 new RequestAuthenticator(settings.verifier(), nonces::take, ClientLimits.UNLIMITED, clock));
     }
 

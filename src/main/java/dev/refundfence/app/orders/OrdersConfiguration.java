@@ -3,13 +3,14 @@ package dev.refundfence.app.orders;
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.temporal.WorkflowWaker;
-import dev.refundfence.http.EndpointDocs;
 import dev.refundfence.http.ErrorPage;
 import dev.refundfence.http.HeaderLimit;
 import dev.refundfence.http.NoncePruning;
 import dev.refundfence.http.Nonces;
+import dev.refundfence.http.ProblemCode;
 import dev.refundfence.http.RequestAuthenticator;
-import dev.refundfence.http.RequestReader;
+import dev.refundfence.http.SignedApiDocument;
+import dev.refundfence.http.SignedPaths;
 import dev.refundfence.signature.ClientSecrets;
 import dev.refundfence.signature.SignatureVerifier;
 import dev.refundfence.signature.SigningSecret;
@@ -17,14 +18,13 @@ import dev.refundfence.sql.SeenNonces;
 import dev.refundfence.store.intake.Cancellations;
 import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.query.RefundQueries;
-import io.swagger.v3.oas.models.OpenAPI;
-import io.swagger.v3.oas.models.info.Info;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -52,7 +52,7 @@ class OrdersConfiguration implements WebMvcConfigurer {
     }
 
     @Bean
-    RequestReader signedCalls(RefundsProperties properties, SeenNonces nonces, Bulkhead bulkhead) {
+    SignedPaths signedCalls(RefundsProperties properties, SeenNonces nonces, Bulkhead bulkhead) {
         Map<String, List<SigningSecret>> secrets = new HashMap<>();
         Map<String, Integer> perSecond = new HashMap<>();
         properties.clients().forEach((scope, client) -> {
@@ -60,11 +60,13 @@ class OrdersConfiguration implements WebMvcConfigurer {
             secrets.put(scope, ClientSecrets.read("refunds.clients", scope, client.secrets(), new ArrayList<>()));
             perSecond.put(scope, client.requestsPerSecond());
         });
-        return new RequestReader(new RequestAuthenticator(
-                new SignatureVerifier(secrets, properties.signatureWindow()),
-                new IntakeNonces(nonces, Nonces.kept(properties.signatureWindow())),
-                new ClientAllowance(perSecond, bulkhead),
-                Clock.systemUTC()));
+        return new SignedPaths(
+                "/v1/**",
+                new RequestAuthenticator(
+                        new SignatureVerifier(secrets, properties.signatureWindow()),
+                        new IntakeNonces(nonces, Nonces.kept(properties.signatureWindow())),
+                        new ClientAllowance(perSecond, bulkhead),
+                        Clock.systemUTC()));
     }
 
     @Bean
@@ -78,18 +80,10 @@ class OrdersConfiguration implements WebMvcConfigurer {
     }
 
     @Bean
-    OpenAPI ordersDocument() {
-        return new OpenAPI()
-                .info(new Info()
-                        .title("Refunds")
-                        .version("v1")
-                        .description(
-                                "Payments and their refunds. Every request is signed: docs/signed-requests.md says how,"
-                                        + " docs/intake.md what is promised. Amounts are integers of minor units."));
-    }
-
-    @Bean
-    EndpointDocs ordersCalls() {
-        return new EndpointDocs(OrderEndpointDocs.ALL);
+    SignedApiDocument ordersDocument() {
+        return new SignedApiDocument(
+                "Refunds",
+                Stream.<ProblemCode>concat(Stream.of(OrderProblem.values()), Stream.of(Bulkhead.Refusal.values()))
+                        .toList());
     }
 }

@@ -1,12 +1,13 @@
 package dev.refundfence.app.orders;
 
+import static dev.refundfence.http.SignedPaths.CLIENT;
+
 import dev.refundfence.app.temporal.WorkflowWaker;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.Scope;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
-import dev.refundfence.http.RequestReader;
 import dev.refundfence.http.StrictJson;
 import dev.refundfence.refund.PaymentRefusal;
 import dev.refundfence.refund.PaymentRequest;
@@ -19,7 +20,10 @@ import dev.refundfence.store.payment.Registrations;
 import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.workflow.contract.PaymentOrder;
 import dev.refundfence.workflow.contract.PaymentOrders;
-import jakarta.servlet.http.HttpServletRequest;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.parameters.RequestBody;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +33,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestAttribute;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -40,7 +45,6 @@ class PaymentsController {
     /** The most refunds shown with a payment. {@code GET /v1/refunds} lists all. */
     static final int REFUNDS = 100;
 
-    private final RequestReader requests;
     private final Registrations registrations;
     private final Payments payments;
     private final RefundQueries refunds;
@@ -48,13 +52,7 @@ class PaymentsController {
     private final WorkflowWaker waker;
 
     PaymentsController(
-            RequestReader requests,
-            Registrations registrations,
-            Payments payments,
-            RefundQueries refunds,
-            Holds holds,
-            WorkflowWaker waker) {
-        this.requests = requests;
+            Registrations registrations, Payments payments, RefundQueries refunds, Holds holds, WorkflowWaker waker) {
         this.registrations = registrations;
         this.payments = payments;
         this.refunds = refunds;
@@ -63,6 +61,8 @@ class PaymentsController {
     }
 
     /** The body of a registration. */
+    @Schema(example = """
+            {"provider":"ledger","provider_payment_id":"wallet-7/order-1001","captured_minor":4500,"currency":"TWD"}""")
     record PaymentBody(
             String provider,
             @Nullable String providerAccount,
@@ -77,9 +77,14 @@ class PaymentsController {
             @Nullable Long lostMinor) {}
 
     @PutMapping
-    ResponseEntity<PaymentAnswer> register(HttpServletRequest request, @PathVariable String paymentId) {
-        RequestReader.Request<PaymentBody> call = requests.read(request, PaymentBody.class);
-        return switch (registrations.register(parsed(call.scope(), paymentId, call.body()))) {
+    @Operation(operationId = "registerPayment", summary = "Register a captured payment; safe to repeat")
+    @ApiResponse(responseCode = "200", description = "Already registered")
+    @ApiResponse(responseCode = "201", description = "Registered")
+    ResponseEntity<PaymentAnswer> register(
+            @RequestAttribute(CLIENT) String client,
+            @RequestBody(required = true) PaymentBody body,
+            @PathVariable String paymentId) {
+        return switch (registrations.register(parsed(client, paymentId, body))) {
             case RegisterAnswer.Registered r ->
                 ResponseEntity.status(HttpStatus.CREATED).body(PaymentAnswer.of(r.payment()));
             case RegisterAnswer.Same s -> ResponseEntity.ok(PaymentAnswer.of(s.payment()));
@@ -96,10 +101,12 @@ class PaymentsController {
     }
 
     @PostMapping("/dispute")
-    PaymentAnswer dispute(HttpServletRequest request, @PathVariable String paymentId) {
-        RequestReader.Request<DisputeBody> call = requests.read(request, DisputeBody.class);
-        Scope scope = new Scope(call.scope());
-        DisputeBody body = call.body();
+    @Operation(operationId = "reportDispute", summary = "Set or clear a payment's dispute, or report one as lost")
+    PaymentAnswer dispute(
+            @RequestAttribute(CLIENT) String client,
+            @RequestBody(required = true) DisputeBody body,
+            @PathVariable String paymentId) {
+        Scope scope = new Scope(client);
         bookLoss(scope, named(paymentId), body);
         // A loss clears the flag in the transaction that books it, so that the lost amount is never refundable.
         StoredPayment stored = (body.lostDisputeId() == null || body.disputed()
@@ -125,8 +132,9 @@ class PaymentsController {
     }
 
     @GetMapping
-    PaymentAnswer show(HttpServletRequest request, @PathVariable String paymentId) {
-        Scope scope = new Scope(requests.client(request));
+    @Operation(operationId = "getPayment", summary = "Get a payment with its balance and newest refunds")
+    PaymentAnswer show(@RequestAttribute(CLIENT) String client, @PathVariable String paymentId) {
+        Scope scope = new Scope(client);
         StoredPayment stored = payments.find(scope, named(paymentId)).orElseThrow(() -> notFound(paymentId));
         List<RefundAnswer> newest =
                 refunds

@@ -1,16 +1,21 @@
 package dev.refundfence.app.orders;
 
+import static dev.refundfence.http.SignedPaths.CLIENT;
+import static dev.refundfence.http.SignedPaths.KEY;
+
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Scope;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
-import dev.refundfence.http.RequestReader;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.workflow.contract.RefundOrder;
-import jakarta.servlet.http.HttpServletRequest;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.parameters.RequestBody;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +31,8 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.InitBinder;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestAttribute;
+import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -34,17 +41,17 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/v1/refunds")
 class RefundsController {
 
-    private final RequestReader requests;
     private final Intake intake;
     private final RefundQueries refunds;
 
-    RefundsController(RequestReader requests, Intake intake, RefundQueries refunds) {
-        this.requests = requests;
+    RefundsController(Intake intake, RefundQueries refunds) {
         this.intake = intake;
         this.refunds = refunds;
     }
 
     /** The body of a refund request. The operation key is in the {@code Idempotency-Key} header. */
+    @Schema(example = """
+            {"payment_id":"pay-1001","amount_minor":1500,"currency":"TWD"}""")
     record RefundBody(
             String paymentId,
             long amountMinor,
@@ -53,22 +60,30 @@ class RefundsController {
             @Nullable Map<String, String> metadata) {}
 
     @PostMapping
-    ResponseEntity<RefundAnswer> ask(HttpServletRequest request) {
-        RequestReader.KeyedRequest<RefundBody> call = requests.readKeyed(request, RefundBody.class);
-        RefundAnswer answer = intake.accept(order(call));
+    @Operation(operationId = "requestRefund", summary = "Request a refund; safe to repeat with the same key")
+    @ApiResponse(responseCode = "200", description = "Already accepted")
+    @ApiResponse(responseCode = "201", description = "Accepted")
+    ResponseEntity<RefundAnswer> ask(
+            @RequestAttribute(CLIENT) String client,
+            @RequestHeader(KEY) String key,
+            @RequestBody(required = true) RefundBody body) {
+        RefundAnswer answer = intake.accept(new RefundOrder(
+                client, key, body.paymentId(), body.amountMinor(), body.currency(), body.reason(), body.metadata()));
         return ResponseEntity.status(answer.replayed() ? HttpStatus.OK : HttpStatus.CREATED)
                 .body(answer);
     }
 
     @GetMapping("/{operationKey}")
-    RefundAnswer show(HttpServletRequest request, @PathVariable String operationKey) {
-        RefundKey key = key(requests.client(request), operationKey);
+    @Operation(operationId = "getRefund", summary = "Get a refund")
+    RefundAnswer show(@RequestAttribute(CLIENT) String client, @PathVariable String operationKey) {
+        RefundKey key = key(client, operationKey);
         return RefundAnswer.of(found(refunds.find(key), operationKey), false);
     }
 
     @GetMapping("/{operationKey}/history")
-    HistoryAnswer history(HttpServletRequest request, @PathVariable String operationKey) {
-        RefundDetails details = refunds.details(key(requests.client(request), operationKey));
+    @Operation(operationId = "getRefundHistory", summary = "Get a refund's state changes, calls and evidence")
+    HistoryAnswer history(@RequestAttribute(CLIENT) String client, @PathVariable String operationKey) {
+        RefundDetails details = refunds.details(key(client, operationKey));
         return HistoryAnswer.of(found(details, operationKey));
     }
 
@@ -82,8 +97,9 @@ class RefundsController {
     }
 
     @GetMapping
-    PageAnswer list(HttpServletRequest request, @ParameterObject RefundFilter filter) {
-        RefundQueries.Listing found = refunds.list(filter.page(new Scope(requests.client(request))));
+    @Operation(operationId = "listRefunds", summary = "List refunds, newest first")
+    PageAnswer list(@RequestAttribute(CLIENT) String client, @ParameterObject RefundFilter filter) {
+        RefundQueries.Listing found = refunds.list(filter.page(new Scope(client)));
         return new PageAnswer(
                 found.items().stream()
                         .map(refund -> RefundAnswer.of(refund, false))
@@ -92,20 +108,9 @@ class RefundsController {
     }
 
     @PostMapping("/{operationKey}/cancel")
-    RefundAnswer cancel(HttpServletRequest request, @PathVariable String operationKey) {
-        return intake.cancel(key(requests.client(request), operationKey));
-    }
-
-    private static RefundOrder order(RequestReader.KeyedRequest<RefundBody> call) {
-        RefundBody body = call.body();
-        return new RefundOrder(
-                call.scope(),
-                call.key(),
-                body.paymentId(),
-                body.amountMinor(),
-                body.currency(),
-                body.reason(),
-                body.metadata());
+    @Operation(operationId = "cancelRefund", summary = "Cancel a refund that was never sent")
+    RefundAnswer cancel(@RequestAttribute(CLIENT) String client, @PathVariable String operationKey) {
+        return intake.cancel(key(client, operationKey));
     }
 
     private static RefundKey key(String scope, String operationKey) {

@@ -33,8 +33,7 @@ class OrdersDocumentTest {
 
         assertThat(documented).hasSize(8).containsExactlyInAnyOrderElementsOf(served());
         assertThat(document.findValues("responses"))
-                .allSatisfy(
-                        responses -> assertThat(responses.propertyNames()).contains("200", "400", "401", "429", "503"));
+                .allSatisfy(responses -> assertThat(responses.propertyNames()).contains("200", "4XX", "5XX"));
     }
 
     @Test
@@ -71,22 +70,19 @@ class OrdersDocumentTest {
     @Test
     void examples_are_taken_and_answered_as_documented() {
         OrdersCaller shop = fixture.as(IntakeFixture.SHOP);
-        Response payment = shop.put("/v1/payments/pay-1001", example("/v1/payments/{paymentId}", "put"));
-        Response refund = shop.post("/v1/refunds", "refund-7731", example("/v1/refunds", "post"));
+        Response payment = shop.put("/v1/payments/pay-1001", example("PaymentBody"));
+        Response refund = shop.post("/v1/refunds", "refund-7731", example("RefundBody"));
 
+        assertThat(document.at("/paths/~1v1~1refunds/post").findValuesAsString("$ref"))
+                .contains("#/components/schemas/RefundBody", "#/components/schemas/RefundAnswer");
         assertThat(payment.status()).isEqualTo(201);
         assertThat(refund.status()).isEqualTo(201);
         assertThat(refund.body().propertyNames())
-                .isSubsetOf(document.at(
-                                "/paths/~1v1~1refunds/post/responses/201/content/application~1json/schema/properties")
+                .isSubsetOf(document.at("/components/schemas/RefundAnswer/properties")
                         .propertyNames());
     }
 
-    private static String example(String path, String method) {
-        return document.path("paths")
-                .path(path)
-                .path(method)
-                .at("/requestBody/content/application~1json/example")
-                .toString();
+    private static String example(String schema) {
+        return document.at("/components/schemas/" + schema + "/example").toString();
     }
 }

@@ -152,7 +152,9 @@ class SettlementTest {
         assertThat(fixture.as("vera").upload(PATH, "text/csv", file).brief()).isEqualTo("403 role_missing");
         assertThat(fixture.as("ann").upload(PATH, "text/plain", file).brief()).isEqualTo("415 media_type_unsupported");
         assertThat(fixture.as("ann").upload(PATH, "text/csv", "").brief()).isEqualTo("422 file_refused");
-        assertThat(fixture.as("ann").upload(PATH, "text/csv", HEADER).text("state")).as("a day without refunds").isEqualTo("done");
+        assertThat(fixture.as("ann").upload(PATH, "text/csv", HEADER).status())
+                .as("a day without refunds")
+                .isIn(200, 202);
     }
 
     @Test

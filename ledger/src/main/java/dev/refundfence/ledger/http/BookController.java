@@ -1,8 +1,10 @@
 package dev.refundfence.ledger.http;
 
+import static dev.refundfence.http.SignedPaths.CLIENT;
+import static dev.refundfence.http.SignedPaths.KEY;
+
 import dev.refundfence.http.Names;
 import dev.refundfence.http.ProblemException;
-import dev.refundfence.http.RequestReader;
 import dev.refundfence.ledger.book.Answer;
 import dev.refundfence.ledger.book.Book;
 import dev.refundfence.ledger.book.Book.Booked;
@@ -12,11 +14,15 @@ import dev.refundfence.ledger.book.Executions;
 import dev.refundfence.ledger.book.Order;
 import dev.refundfence.ledger.book.Order.Movement;
 import dev.refundfence.ledger.book.Status;
-import jakarta.servlet.http.HttpServletRequest;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.parameters.RequestBody;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletResponse;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestAttribute;
+import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -28,12 +34,10 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/ledger/v1")
 class BookController {
 
-    private final RequestReader requests;
     private final Book book;
     private final Executions executions;
 
-    BookController(RequestReader requests, Book book, ObjectProvider<Executions> executions) {
-        this.requests = requests;
+    BookController(Book book, ObjectProvider<Executions> executions) {
         this.book = book;
         // Refunds are pending only if an Executions bean exists, as with fault injection.
         this.executions = executions.getIfAvailable(() -> order -> Execution.AT_ONCE);
@@ -46,27 +50,39 @@ class BookController {
     record SettlementBody(String refTx) {}
 
     @PostMapping("/debits")
-    Answer debit(HttpServletRequest request, HttpServletResponse response) {
-        RequestReader.KeyedRequest<DebitBody> signed = requests.readKeyed(request, DebitBody.class);
-        DebitBody body = signed.body();
+    @Operation(operationId = "debit", summary = "Take money out of a wallet, once for each key")
+    Answer debit(
+            @RequestAttribute(CLIENT) String client,
+            @RequestHeader(KEY) String key,
+            @RequestBody(required = true) DebitBody body,
+            HttpServletResponse response) {
         Movement movement = movement(body.accountId(), body.amountMinor(), body.currency());
-        return book(new Order.Debit(new EntryKey(signed.scope(), signed.key()), movement), response);
+        return book(new Order.Debit(new EntryKey(client, key), movement), response);
     }
 
     @PostMapping("/refunds")
-    Answer refund(HttpServletRequest request, HttpServletResponse response) {
-        RequestReader.KeyedRequest<RefundBody> signed = requests.readKeyed(request, RefundBody.class);
-        RefundBody body = signed.body();
+    @Operation(operationId = "refund", summary = "Give money of a debit back, once for each key")
+    @ApiResponse(responseCode = "200", description = "Decided")
+    @ApiResponse(responseCode = "202", description = "Pending")
+    Answer refund(
+            @RequestAttribute(CLIENT) String client,
+            @RequestHeader(KEY) String key,
+            @RequestBody(required = true) RefundBody body,
+            HttpServletResponse response) {
         String refTx = Names.inBody("ref_tx", body.refTx());
         Movement movement = movement(body.accountId(), body.amountMinor(), body.currency());
-        return book(new Order.Refund(new EntryKey(signed.scope(), signed.key()), refTx, movement), response);
+        return book(new Order.Refund(new EntryKey(client, key), refTx, movement), response);
     }
 
     @PostMapping("/settlements")
-    Answer settlement(HttpServletRequest request, HttpServletResponse response) {
-        RequestReader.KeyedRequest<SettlementBody> signed = requests.readKeyed(request, SettlementBody.class);
-        String refTx = Names.inBody("ref_tx", signed.body().refTx());
-        return book(new Order.Settlement(new EntryKey(signed.scope(), signed.key()), refTx), response);
+    @Operation(operationId = "settle", summary = "Make a debit final, so that it cannot be refunded")
+    Answer settlement(
+            @RequestAttribute(CLIENT) String client,
+            @RequestHeader(KEY) String key,
+            @RequestBody(required = true) SettlementBody body,
+            HttpServletResponse response) {
+        String refTx = Names.inBody("ref_tx", body.refTx());
+        return book(new Order.Settlement(new EntryKey(client, key), refTx), response);
     }
 
     private static Movement movement(String accountId, long amountMinor, String currency) {

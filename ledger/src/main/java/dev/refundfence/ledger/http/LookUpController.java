@@ -1,17 +1,19 @@
 package dev.refundfence.ledger.http;
 
+import static dev.refundfence.http.SignedPaths.CLIENT;
+
 import dev.refundfence.http.Names;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
-import dev.refundfence.http.RequestReader;
 import dev.refundfence.ledger.book.Answer;
 import dev.refundfence.ledger.book.Book;
 import dev.refundfence.ledger.book.EntryKey;
-import jakarta.servlet.http.HttpServletRequest;
+import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestAttribute;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
@@ -24,26 +26,26 @@ class LookUpController {
     private static final int MAX_PAGE = 500;
     private static final String DEFAULT_PAGE = "100";
 
-    private final RequestReader requests;
     private final Book book;
 
-    LookUpController(RequestReader requests, Book book) {
-        this.requests = requests;
+    LookUpController(Book book) {
         this.book = book;
     }
 
     @GetMapping("/transactions/{tx}")
-    Answer transaction(HttpServletRequest request, @PathVariable String tx) {
-        return book.find(new EntryKey(requests.client(request), tx)).orElseThrow(() -> notFound("transaction", tx));
+    @Operation(operationId = "getTransaction", summary = "Look an entry up by its key")
+    Answer transaction(@RequestAttribute(CLIENT) String client, @PathVariable String tx) {
+        return book.find(new EntryKey(client, tx)).orElseThrow(() -> notFound("transaction", tx));
     }
 
     @GetMapping("/debits/{tx}/refunds")
+    @Operation(operationId = "listRefunds", summary = "List the refunds of a debit, refused ones too")
     Page refunds(
-            HttpServletRequest request,
+            @RequestAttribute(CLIENT) String client,
             @PathVariable String tx,
             @RequestParam(defaultValue = DEFAULT_PAGE) String limit,
             @RequestParam(required = false) @Nullable String cursor) {
-        EntryKey debit = new EntryKey(requests.client(request), tx);
+        EntryKey debit = new EntryKey(client, tx);
         int size = size(limit);
         // The extra row shows whether another page follows.
         List<Answer> found = book.refundsOf(debit, cursor(cursor), size + 1).orElseThrow(() -> notFound("debit", tx));

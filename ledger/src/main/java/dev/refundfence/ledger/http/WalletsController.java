@@ -1,19 +1,23 @@
 package dev.refundfence.ledger.http;
 
+import static dev.refundfence.http.SignedPaths.CLIENT;
+
 import dev.refundfence.http.Names;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
-import dev.refundfence.http.RequestReader;
 import dev.refundfence.ledger.book.Wallet;
 import dev.refundfence.ledger.book.Wallets;
 import dev.refundfence.ledger.book.Wallets.Opened;
 import dev.refundfence.ledger.book.Wallets.Opening;
-import jakarta.servlet.http.HttpServletRequest;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.parameters.RequestBody;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestAttribute;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -22,22 +26,22 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/ledger/v1/wallets")
 class WalletsController {
 
-    private final RequestReader requests;
     private final Wallets wallets;
 
-    WalletsController(RequestReader requests, Wallets wallets) {
-        this.requests = requests;
+    WalletsController(Wallets wallets) {
         this.wallets = wallets;
     }
 
     record OpeningBody(String accountId, String currency, long balanceMinor) {}
 
     @PostMapping
-    ResponseEntity<Wallet> open(HttpServletRequest request) {
-        RequestReader.Request<OpeningBody> signed = requests.read(request, OpeningBody.class);
-        OpeningBody body = signed.body();
+    @Operation(operationId = "openWallet", summary = "Make a wallet; safe to repeat")
+    @ApiResponse(responseCode = "200", description = "Was there")
+    @ApiResponse(responseCode = "201", description = "Made")
+    ResponseEntity<Wallet> open(
+            @RequestAttribute(CLIENT) String client, @RequestBody(required = true) OpeningBody body) {
         String account = Names.inBody("account_id", body.accountId());
-        return switch (wallets.open(new Opening(signed.scope(), account, body.currency(), body.balanceMinor()))) {
+        return switch (wallets.open(new Opening(client, account, body.currency(), body.balanceMinor()))) {
             case Opened.Made made -> ResponseEntity.status(HttpStatus.CREATED).body(made.wallet());
             case Opened.AlreadyExists existing -> ResponseEntity.ok(existing.wallet());
             case Opened.Different different ->
@@ -47,8 +51,9 @@ class WalletsController {
     }
 
     @GetMapping("/{account}")
-    Wallet show(HttpServletRequest request, @PathVariable String account) {
-        return wallets.find(requests.client(request), account)
+    @Operation(operationId = "getWallet", summary = "Look a wallet up")
+    Wallet show(@RequestAttribute(CLIENT) String client, @PathVariable String account) {
+        return wallets.find(client, account)
                 .orElseThrow(() -> new ProblemException(
                         RequestProblem.NOT_FOUND, "account_id " + account + " is no wallet of this client"));
     }

@@ -1,5 +1,8 @@
 package dev.refundfence.ledger.http;
 
+import dev.refundfence.http.SignedApiDocument;
+import java.util.List;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.http.MediaType;
 import org.springframework.web.servlet.config.annotation.ContentNegotiationConfigurer;
@@ -8,6 +11,11 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 /** Overrides of Spring MVC's defaults. */
 @Configuration
 class WebConfiguration implements WebMvcConfigurer {
+
+    @Bean
+    SignedApiDocument ledgerDocument() {
+        return new SignedApiDocument("Ledger", List.of(LedgerProblem.values()));
+    }
 
     /**
      * Responds with JSON regardless of the Accept header. A 406 would come after the booking, and report a failure although money moved.

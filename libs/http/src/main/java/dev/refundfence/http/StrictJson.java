@@ -3,6 +3,7 @@ package dev.refundfence.http;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 import java.util.stream.Collectors;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadFeature;
@@ -71,6 +72,11 @@ public final class StrictJson {
     /** The problem for an invalid body; {@code detail} names the field and what it must be. */
     public static ProblemException invalid(String detail) {
         return new ProblemException(RequestProblem.BODY_INVALID, detail);
+    }
+
+    /** {@code paymentId} as it is written on the wire: {@code payment_id}. */
+    static String snakeCase(String name) {
+        return name.replaceAll("([A-Z])", "_$1").toLowerCase(Locale.ROOT);
     }
 
     // Only UTF-8 is accepted. The parser would guess UTF-16 and UTF-32 from the first bytes and repair invalid

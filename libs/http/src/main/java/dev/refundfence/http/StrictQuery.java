@@ -16,7 +16,7 @@ import org.springframework.web.servlet.HandlerMapping;
  * Refuses a query parameter that is repeated, or that the controller's method does not declare: an ignored filter would return the wrong
  * refunds. A method declares them by {@link RequestParam}, or as the components of a record marked {@link ParameterObject}.
  *
- * <p>{@link RequestReader} checks signed requests, after their signature. Other paths register this as an interceptor. Thread-safe.
+ * <p>{@link SignedPaths} checks signed requests, after their signature. Other paths register this as an interceptor. Thread-safe.
  */
 public final class StrictQuery implements HandlerInterceptor {
 
@@ -56,7 +56,7 @@ public final class StrictQuery implements HandlerInterceptor {
         }
         return parameter.isAnnotationPresent(ParameterObject.class)
                 ? Stream.of(parameter.getType().getRecordComponents())
-                        .map(component -> RecordSchema.snakeCase(component.getName()))
+                        .map(component -> StrictJson.snakeCase(component.getName()))
                 : Stream.empty();
     }
 

@@ -1,0 +1,120 @@
+package dev.refundfence.http;
+
+import io.swagger.v3.oas.models.OpenAPI;
+import io.swagger.v3.oas.models.Operation;
+import io.swagger.v3.oas.models.info.Info;
+import io.swagger.v3.oas.models.media.Content;
+import io.swagger.v3.oas.models.media.IntegerSchema;
+import io.swagger.v3.oas.models.media.MediaType;
+import io.swagger.v3.oas.models.media.ObjectSchema;
+import io.swagger.v3.oas.models.media.Schema;
+import io.swagger.v3.oas.models.media.StringSchema;
+import io.swagger.v3.oas.models.responses.ApiResponse;
+import io.swagger.v3.oas.models.security.SecurityRequirement;
+import io.swagger.v3.oas.models.security.SecurityScheme;
+import java.lang.reflect.RecordComponent;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.springdoc.core.customizers.GlobalOpenApiCustomizer;
+import org.springdoc.core.customizers.GlobalOperationCustomizer;
+import org.springframework.core.ResolvableType;
+import org.springframework.web.method.HandlerMethod;
+
+/**
+ * Adds to the OpenAPI document at {@code /v3/api-docs} what springdoc cannot read from the controllers: the signature, the errors, and
+ * that fields are written in snake case and are required unless they are nullable.
+ */
+public final class SignedApiDocument implements GlobalOperationCustomizer, GlobalOpenApiCustomizer {
+
+    private final String title;
+    private final List<ProblemCode> codes;
+    private final Set<Class<?>> records = ConcurrentHashMap.newKeySet();
+
+    /** {@code codes}: those that this service has besides {@link RequestProblem}. */
+    public SignedApiDocument(String title, List<? extends ProblemCode> codes) {
+        this.title = title;
+        this.codes = Stream.<ProblemCode>concat(Stream.of(RequestProblem.values()), codes.stream())
+                .toList();
+    }
+
+    @Override
+    public Operation customize(Operation operation, HandlerMethod controller) {
+        Stream.concat(Stream.of(controller.getReturnType()), Stream.of(controller.getMethodParameters()))
+                .forEach(parameter -> collect(ResolvableType.forMethodParameter(parameter)));
+        Stream.ofNullable(operation.getParameters()).flatMap(List::stream).forEach(parameter -> {
+            if (parameter.getIn().equals("query")) {
+                parameter.setName(StrictJson.snakeCase(parameter.getName()));
+            } else if (parameter.getName().equals(SignedPaths.KEY)) {
+                parameter
+                        .description("Names the business fact, the same in every repetition")
+                        .getSchema()
+                        .pattern("^" + Names.FORM + "$");
+            }
+        });
+        var problem = new Content()
+                .addMediaType("application/problem+json", new MediaType().schema(new Schema<>().$ref("Problem")));
+        operation
+                .getResponses()
+                .addApiResponse(
+                        "4XX",
+                        new ApiResponse().description("Refused; code says why").content(problem))
+                .addApiResponse(
+                        "5XX",
+                        new ApiResponse()
+                                .description("The outcome is unknown; send the same request again")
+                                .content(problem));
+        return operation;
+    }
+
+    @Override
+    public void customise(OpenAPI document) {
+        document.info(new Info().title(title).version("v1").description("Amounts are integers of minor units."));
+        document.schemaRequirement(
+                        "signature",
+                        new SecurityScheme()
+                                .type(SecurityScheme.Type.APIKEY)
+                                .in(SecurityScheme.In.HEADER)
+                                .name("Signature")
+                                .description(
+                                        "RFC 9421, with Signature-Input and Content-Digest; see docs/signed-requests.md"))
+                .addSecurityItem(new SecurityRequirement().addList("signature"));
+        for (Class<?> type : records) {
+            Schema<?> schema = document.getComponents().getSchemas().get(type.getSimpleName());
+            if (schema != null) {
+                describeFields(type, schema);
+            }
+        }
+        var code = new StringSchema();
+        codes.stream().map(ProblemCode::word).forEach(code::addEnumItem);
+        Schema<?> problem =
+                new ObjectSchema().addProperty("status", new IntegerSchema()).addProperty("code", code);
+        List.of("type", "title", "detail").forEach(text -> problem.addProperty(text, new StringSchema()));
+        problem.setRequired(List.copyOf(problem.getProperties().keySet()));
+        document.schema("Problem", problem);
+    }
+
+    private void collect(ResolvableType type) {
+        Stream.of(type.getGenerics()).forEach(this::collect);
+        if (type.toClass().isRecord() && records.add(type.toClass())) {
+            Stream.of(type.toClass().getRecordComponents())
+                    .forEach(field -> collect(ResolvableType.forType(field.getGenericType())));
+        }
+    }
+
+    private static void describeFields(Class<?> type, Schema<?> schema) {
+        for (RecordComponent field : type.getRecordComponents()) {
+            String name = StrictJson.snakeCase(field.getName());
+            Schema<?> property = schema.getProperties().remove(field.getName());
+            // Null if the document is made a second time, for YAML.
+            if (property != null) {
+                schema.addProperty(name, property);
+            }
+            if (!NullableFields.isNullable(field)
+                    && (schema.getRequired() == null || !schema.getRequired().contains(name))) {
+                schema.addRequiredItem(name);
+            }
+        }
+    }
+}

@@ -1,0 +1,102 @@
+package dev.refundfence.http;
+
+import io.swagger.v3.oas.annotations.parameters.RequestBody;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.MethodParameter;
+import org.springframework.web.bind.annotation.RequestHeader;
+import org.springframework.web.bind.support.WebDataBinderFactory;
+import org.springframework.web.context.request.NativeWebRequest;
+import org.springframework.web.method.HandlerMethod;
+import org.springframework.web.method.support.HandlerMethodArgumentResolver;
+import org.springframework.web.method.support.ModelAndViewContainer;
+import org.springframework.web.servlet.HandlerInterceptor;
+import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
+import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
+
+/**
+ * Authenticates every request under one path before its controller runs. A controller takes the client's scope as
+ * {@code @RequestAttribute(CLIENT)}, the key as {@code @RequestHeader(KEY)}, and the body as Swagger's {@link RequestBody}: Spring's own
+ * annotation would parse it leniently, and could not read the bytes again.
+ *
+ * <p>The order of checks is visible to clients: path and method, size, media type, signature, the client's limits, replay, query, key,
+ * body. Cheap and permanent failures come first. A refusal is a {@link ProblemException}. Thread-safe.
+ */
+public final class SignedPaths implements WebMvcConfigurer, HandlerInterceptor, HandlerMethodArgumentResolver {
+
+    /** The request attribute with the authenticated client's scope. */
+    public static final String CLIENT = "refundfence.client";
+
+    /** The header that names a request's business fact. */
+    public static final String KEY = "Idempotency-Key";
+
+    private static final String BODY = "refundfence.body";
+
+    private final String pattern;
+    private final RequestAuthenticator authenticator;
+
+    /** {@code pattern}: such as {@code /v1/**}. */
+    public SignedPaths(String pattern, RequestAuthenticator authenticator) {
+        this.pattern = pattern;
+        this.authenticator = authenticator;
+    }
+
+    @Override
+    public void addInterceptors(InterceptorRegistry registry) {
+        // After the others, one of which may choose the connections that the nonce is stored with.
+        registry.addInterceptor(this).addPathPatterns(pattern).order(1);
+    }
+
+    @Override
+    public void addArgumentResolvers(List<HandlerMethodArgumentResolver> resolvers) {
+        resolvers.add(this);
+    }
+
+    @Override
+    public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object target) {
+        List<MethodParameter> parameters =
+                target instanceof HandlerMethod method ? List.of(method.getMethodParameters()) : List.of();
+        byte[] body = parameters.stream().anyMatch(this::supportsParameter)
+                ? RequestReader.json(request)
+                : RequestReader.body(request, RequestReader.MAX_BODY_BYTES);
+        request.setAttribute(CLIENT, authenticator.authenticate(request, body));
+        request.setAttribute(BODY, body);
+        StrictQuery.check(request);
+        if (parameters.stream().anyMatch(parameter -> parameter.hasParameterAnnotation(RequestHeader.class))) {
+            checkKey(Collections.list(request.getHeaders(KEY)));
+        }
+        return true;
+    }
+
+    @Override
+    public boolean supportsParameter(MethodParameter parameter) {
+        return parameter.hasParameterAnnotation(RequestBody.class);
+    }
+
+    @Override
+    public Object resolveArgument(
+            MethodParameter parameter,
+            @Nullable ModelAndViewContainer view,
+            NativeWebRequest request,
+            @Nullable WebDataBinderFactory binders) {
+        byte[] body = (byte[]) request.getAttribute(BODY, NativeWebRequest.SCOPE_REQUEST);
+        return StrictJson.read(Objects.requireNonNull(body, "the path is not signed"), parameter.getParameterType());
+    }
+
+    private static void checkKey(List<String> given) {
+        if (given.isEmpty()) {
+            throw new ProblemException(
+                    RequestProblem.IDEMPOTENCY_KEY_MISSING,
+                    "the header " + KEY + " must name the business fact, the same in every repetition");
+        }
+        if (given.size() > 1 || !Names.isName(given.getFirst())) {
+            throw new ProblemException(
+                    RequestProblem.IDEMPOTENCY_KEY_INVALID,
+                    "the header " + KEY + " must be given once and be " + Names.RULE);
+        }
+    }
+}
