@@ -30,6 +30,8 @@ public final class LocalStack {
         }
     }
 
+    private static final String LOGINS = "logins.properties";
+
     private final Path folder;
     private final Properties state;
 
@@ -60,12 +62,7 @@ public final class LocalStack {
 
     /** Empty unless the process that owns the stack in this folder is alive. */
     private static Optional<LocalStack> owned(Path folder) {
-        Properties state = new Properties();
-        try {
-            state.load(new StringReader(read(folder.resolve("stack.properties"))));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Properties state = read(folder.resolve("stack.properties"));
         if (state.isEmpty()) {
             return Optional.empty();
         }
@@ -84,29 +81,37 @@ public final class LocalStack {
     }
 
     Optional<Login> client() {
-        return lines("client.access", 2).map(lines -> new Login(lines.get(0), lines.get(1)));
+        return logins("client.").stream().findFirst();
     }
 
+    /** Sorted by name. */
     List<Login> operators() {
-        return lines("operators.access", 4)
-                .map(lines -> List.of(new Login(lines.get(0), lines.get(1)), new Login(lines.get(2), lines.get(3))))
-                .orElse(List.of());
+        return logins("operator.");
     }
 
     Optional<DatabaseLogin> database() {
-        // The second and third line are for the migration user, and are empty.
-        return lines("application.access", 5).map(lines -> new DatabaseLogin(lines.get(0), lines.get(3), lines.get(4)));
+        Properties all = read(folder.resolve(LOGINS));
+        return Optional.ofNullable(all.getProperty("database.url"))
+                .map(url ->
+                        new DatabaseLogin(url, all.getProperty("database.user"), all.getProperty("database.password")));
     }
 
-    private Optional<List<String>> lines(String file, int expected) {
-        return Optional.of(read(folder.resolve(file)).lines().toList()).filter(lines -> lines.size() == expected);
+    private List<Login> logins(String kind) {
+        Properties all = read(folder.resolve(LOGINS));
+        return all.stringPropertyNames().stream()
+                .filter(name -> name.startsWith(kind))
+                .sorted()
+                .map(name -> new Login(name.substring(kind.length()), all.getProperty(name)))
+                .toList();
     }
 
-    private static String read(Path file) {
+    private static Properties read(Path file) {
+        Properties properties = new Properties();
         try {
-            return Files.exists(file) ? Files.readString(file) : "";
+            properties.load(new StringReader(Files.exists(file) ? Files.readString(file) : ""));
+            return properties;
         } catch (NoSuchFileException justDeleted) {
-            return "";
+            return properties;
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + file, e);
         }

@@ -2,7 +2,6 @@ package dev.refundfence.app.desk;
 
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.core.Sha256;
-import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.operations.BacklogCounts;
 import dev.refundfence.store.operations.DeskSessions;
 import dev.refundfence.store.query.WorkList;
@@ -15,6 +14,7 @@ import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.io.Resource;
 import org.springframework.http.CacheControl;
@@ -29,6 +29,7 @@ import org.thymeleaf.spring6.view.ThymeleafViewResolver;
 
 /** Wires the desk's pages. Nothing here runs for a request outside {@code /desk}. */
 @Configuration(proxyBeanMethods = false)
+@Import({WorkList.class, BacklogCounts.class})
 class DeskConfiguration implements WebMvcConfigurer {
 
     private static final String HTMX = "classpath:/META-INF/resources/webjars/htmx.org/2.0.10/dist/";
@@ -36,16 +37,6 @@ class DeskConfiguration implements WebMvcConfigurer {
     @Bean
     Sessions sessions(DeskSessions store, RefundsProperties properties) {
         return new Sessions(store, properties.operators(), properties.desk().idleTimeout());
-    }
-
-    @Bean
-    WorkList workList(Transactions transactions) {
-        return new WorkList(transactions);
-    }
-
-    @Bean
-    BacklogCounts backlogCounts(Transactions transactions) {
-        return new BacklogCounts(transactions);
     }
 
     // Else an error page at an address that ends in .txt is sent as plain text.

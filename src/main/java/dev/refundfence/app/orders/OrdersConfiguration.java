@@ -2,7 +2,6 @@ package dev.refundfence.app.orders;
 
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.settings.RefundsProperties;
-import dev.refundfence.app.temporal.WorkflowWaker;
 import dev.refundfence.http.ErrorPage;
 import dev.refundfence.http.HeaderLimit;
 import dev.refundfence.http.NoncePruning;
@@ -15,9 +14,6 @@ import dev.refundfence.signature.ClientSecrets;
 import dev.refundfence.signature.SignatureVerifier;
 import dev.refundfence.signature.SigningSecret;
 import dev.refundfence.sql.SeenNonces;
-import dev.refundfence.store.intake.Cancellations;
-import dev.refundfence.store.intake.RefundIntake;
-import dev.refundfence.store.query.RefundQueries;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -35,7 +31,7 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /** Wires the intake and the authentication of its callers. */
 @Configuration(proxyBeanMethods = false)
-@Import({ErrorPage.class, HeaderLimit.class})
+@Import({ErrorPage.class, HeaderLimit.class, Intake.class})
 class OrdersConfiguration implements WebMvcConfigurer {
 
     /**
@@ -67,11 +63,6 @@ class OrdersConfiguration implements WebMvcConfigurer {
                         new IntakeNonces(nonces, Nonces.kept(properties.signatureWindow())),
                         new ClientAllowance(perSecond, bulkhead),
                         Clock.systemUTC()));
-    }
-
-    @Bean
-    Intake intake(RefundIntake intake, Cancellations cancellations, RefundQueries refunds, WorkflowWaker waker) {
-        return new Intake(intake, cancellations, refunds, waker);
     }
 
     @Bean

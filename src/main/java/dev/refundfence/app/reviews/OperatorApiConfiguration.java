@@ -1,8 +1,6 @@
 package dev.refundfence.app.reviews;
 
-import dev.refundfence.activity.Providers;
 import dev.refundfence.app.limits.Bulkhead;
-import dev.refundfence.app.limits.RateLimits;
 import dev.refundfence.app.operator.Logins;
 import dev.refundfence.app.operator.OperatorProblem;
 import dev.refundfence.app.operator.ProviderService;
@@ -13,8 +11,6 @@ import dev.refundfence.app.temporal.WorkflowWaker;
 import dev.refundfence.http.Problem;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.StrictQuery;
-import dev.refundfence.store.operations.ProviderControls;
-import dev.refundfence.store.operations.ServerIdentity;
 import dev.refundfence.store.review.Resolutions;
 import io.github.bucket4j.TimeMeter;
 import jakarta.servlet.Filter;
@@ -27,6 +23,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.MediaType;
@@ -46,6 +43,7 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /** Authentication and roles for {@code /operator/v1}. Other paths are not affected. */
 @Configuration(proxyBeanMethods = false)
+@Import({ProviderService.class})
 class OperatorApiConfiguration implements WebMvcConfigurer {
 
     @Override
@@ -56,12 +54,6 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
     @Bean
     ReviewService reviewService(Resolutions resolutions, WorkflowWaker waker) {
         return new ReviewService(resolutions, waker, Resolutions.Manner.SINGLY);
-    }
-
-    @Bean
-    ProviderService providerService(
-            Providers providers, ProviderControls controls, ServerIdentity server, RateLimits rateLimits) {
-        return new ProviderService(providers, controls, server, rateLimits);
     }
 
     @Bean

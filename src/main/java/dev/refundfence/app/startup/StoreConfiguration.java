@@ -50,9 +50,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 
 /** Creates the store's beans. The database is checked before any of them uses it. */
 @Configuration(proxyBeanMethods = false)
+@Import({
+    RefundQueries.class,
+    RefundSearch.class,
+    PaymentQueries.class,
+    AuditLog.class,
+    OperatorActions.class,
+    Payments.class,
+    Cancellations.class,
+    Holds.class,
+    EvidenceInbox.class,
+    Reviews.class,
+    Approvals.class,
+    Outbox.class,
+    UndeliveredEvents.class,
+    SeenNonces.class,
+    ProviderControls.class,
+    ServerIdentity.class
+})
 class StoreConfiguration {
 
     private static final Logger LOG = LoggerFactory.getLogger(StoreConfiguration.class);
@@ -101,46 +120,11 @@ class StoreConfiguration {
     }
 
     @Bean
-    RefundQueries refunds(Transactions transactions) {
-        return new RefundQueries(transactions);
-    }
-
-    @Bean
-    RefundSearch refundSearch(Transactions transactions) {
-        return new RefundSearch(transactions);
-    }
-
-    @Bean
-    PaymentQueries paymentQueries(Transactions transactions) {
-        return new PaymentQueries(transactions);
-    }
-
-    @Bean
-    AuditLog auditLog(Transactions transactions) {
-        return new AuditLog(transactions);
-    }
-
-    @Bean
-    OperatorActions operatorActions(Transactions transactions) {
-        return new OperatorActions(transactions);
-    }
-
-    @Bean
-    Payments payments(Transactions transactions) {
-        return new Payments(transactions);
-    }
-
-    @Bean
     Registrations registrations(Payments payments, Providers providers) {
         return new Registrations(
                 payments,
                 accounts(providers),
                 (name, payment) -> providers.get(name).requirePaymentId(payment));
-    }
-
-    @Bean
-    Cancellations cancellations(Transactions transactions) {
-        return new Cancellations(transactions);
     }
 
     @Bean
@@ -152,28 +136,13 @@ class StoreConfiguration {
     }
 
     @Bean
-    Holds holds(Transactions transactions) {
-        return new Holds(transactions);
-    }
-
-    @Bean
     FencedCalls calls(Transactions transactions, Providers providers) {
         return new FencedCalls(transactions, contracts(providers), accounts(providers), CallLimits.BEGIN_WITHIN);
     }
 
     @Bean
-    EvidenceInbox evidenceInbox(Transactions transactions) {
-        return new EvidenceInbox(transactions);
-    }
-
-    @Bean
     FencedWrites writes(Transactions transactions, Providers providers) {
         return new FencedWrites(transactions, workerName(), contracts(providers));
-    }
-
-    @Bean
-    Reviews reviews(Transactions transactions) {
-        return new Reviews(transactions);
     }
 
     @Bean
@@ -196,40 +165,10 @@ class StoreConfiguration {
                 transactions, contracts(providers), query -> reader.read(query).read(), staff);
     }
 
-    @Bean
-    Approvals approvals(Transactions transactions, DailyLimits limits, Staff staff) {
-        return new Approvals(transactions, limits, staff);
-    }
-
-    @Bean
-    Outbox outbox(Transactions transactions) {
-        return new Outbox(transactions);
-    }
-
-    @Bean
-    UndeliveredEvents undeliveredEvents(Transactions transactions) {
-        return new UndeliveredEvents(transactions);
-    }
-
-    @Bean
-    SeenNonces seenNonces(Transactions transactions) {
-        return new SeenNonces(transactions);
-    }
-
-    @Bean
-    ProviderControls providerControls(Transactions transactions) {
-        return new ProviderControls(transactions);
-    }
-
     /** A session is checked in a filter, before {@link RequestPools} chooses the request's pool. */
     @Bean
     DeskSessions deskSessions(RequestPools pools) {
         return new DeskSessions(new Transactions(pools.reads()), new Transactions(pools.writes()));
-    }
-
-    @Bean
-    ServerIdentity serverIdentity(Transactions transactions) {
-        return new ServerIdentity(transactions);
     }
 
     @Bean

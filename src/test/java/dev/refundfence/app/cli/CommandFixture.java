@@ -1,5 +1,6 @@
 package dev.refundfence.app.cli;
 
+import dev.refundfence.services.LoginFile;
 import dev.refundfence.services.StackState;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +21,7 @@ public final class CommandFixture implements AutoCloseable {
     /** One whose application is the {@link FakeIntake}. */
     static CommandFixture at(Path home, FakeIntake intake) throws IOException {
         Path stack = Files.createDirectories(home.resolve(".cache/stack"));
-        Files.writeString(stack.resolve("client.access"), FakeIntake.CLIENT + "\n" + FakeIntake.SECRET);
+        Files.writeString(LoginFile.of(stack), "client." + FakeIntake.CLIENT + "=" + FakeIntake.SECRET);
         return new CommandFixture(home, Map.of("application", intake.url()));
     }
 

@@ -3,6 +3,7 @@ package dev.refundfence.app.cli;
 import static dev.refundfence.app.cli.Commands.refunds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.services.LoginFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -287,8 +288,8 @@ class SubmitTest {
 
     @Test
     void wrong_secret_ends_the_run_at_once_and_says_what_to_set() throws IOException {
-        Path access = home.resolve(".cache/stack/client.access");
-        Files.writeString(access, FakeIntake.CLIENT + "\nanother secret, longer than 32 bytes too");
+        Path access = LoginFile.of(home.resolve(".cache/stack"));
+        Files.writeString(access, "client." + FakeIntake.CLIENT + "=another secret, longer than 32 bytes too");
 
         String response = refunds("submit", "--at-once=1", file("r-1,pay-1,5,EUR,", "r-2,pay-1,5,EUR,"));
 

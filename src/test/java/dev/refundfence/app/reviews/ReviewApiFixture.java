@@ -31,8 +31,8 @@ import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.services.DatabaseServer;
+import dev.refundfence.services.LoginFile;
 import dev.refundfence.services.SchemaAccess;
-import dev.refundfence.services.StackOperators;
 import dev.refundfence.store.database.DatabaseLogin;
 import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Schema;
@@ -230,7 +230,7 @@ final class ReviewApiFixture implements AutoCloseable {
     /** Runs the command line against this fixture. {@code home}: a temporary folder. */
     String command(Path home, String operator, Object... arguments) throws IOException {
         Path stack = Files.createDirectories(home.resolve(".cache/stack"));
-        Files.write(StackOperators.file(stack), List.of(operator, SECRET, operator, SECRET));
+        Files.writeString(LoginFile.of(stack), "operator." + operator + "=" + SECRET);
         CommandFixture commands = new CommandFixture(home, Map.of("application", "http://127.0.0.1:" + port()));
         try (commands) {
             return Commands.refunds(arguments);

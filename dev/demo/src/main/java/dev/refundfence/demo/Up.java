@@ -4,10 +4,9 @@ import dev.refundfence.app.cli.ExitStatus;
 import dev.refundfence.app.cli.LocalStack;
 import dev.refundfence.app.startup.DatabaseStart;
 import dev.refundfence.services.DetachedStack;
+import dev.refundfence.services.LoginFile;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
-import dev.refundfence.services.StackClient;
-import dev.refundfence.services.StackOperators;
 import dev.refundfence.services.StackPlan;
 import dev.refundfence.services.StackState;
 import java.io.PrintStream;
@@ -81,13 +80,10 @@ final class Up implements Callable<Integer> {
     }
 
     private static void sayLogins(Progress progress) {
-        progress.say("an order service signs with the name and the secret below it in "
-                + StackClient.file(LocalStack.folder()) + "; each start of the stack makes a new secret");
-        StackOperators.running(LocalStack.folder())
-                .ifPresent(operators -> progress.say("log in at the desk with a name and the password below it in "
-                        + StackOperators.file(LocalStack.folder()) + "\n./refunds review list finds this stack as '"
-                        + operators.first().name() + "'; to approve, REFUNDS_OPERATOR="
-                        + operators.second().name()));
+        progress.say("the names and secrets of the order service and of the desk's operators are in "
+                + LoginFile.of(LocalStack.folder()) + "; each start of the stack makes new ones");
+        progress.say(
+                "./refunds review list finds this stack as 'operator'; to approve, REFUNDS_OPERATOR=second-operator");
     }
 
     private static void print(Map<String, String> addresses, PrintStream out) {

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** Runs the ledger in the foreground, and finds a database for it if none is configured. */
 public final class LedgerCommand {
@@ -24,11 +23,9 @@ public final class LedgerCommand {
         if (System.getenv().containsKey("LEDGER_DB_URL")) {
             return run(program, arguments, Map.of());
         }
-        Optional<SchemaAccess> running =
-                StackState.running(folder).flatMap(state -> LoginFiles.read(Stack.ledgerAccess(folder)));
-        if (running.isPresent()) {
+        if (StackState.running(folder).isPresent()) {
             progress.say("ledger: with the database of the stack that is up");
-            return run(program, arguments, environment(running.get()));
+            return run(program, arguments, LoginFile.ledgerVariables(folder));
         }
         DatabasePlace place = DatabasePlace.kept(folder.resolve("database"));
         try (DatabaseServer database = DatabaseServer.find(progress, place)) {
@@ -36,7 +33,7 @@ public final class LedgerCommand {
         }
     }
 
-    private static Map<String, String> environment(SchemaAccess schema) {
+    static Map<String, String> environment(SchemaAccess schema) {
         return Map.of(
                 "LEDGER_DB_URL", schema.url(),
                 "LEDGER_DB_USER", schema.migrationUser(),

@@ -128,12 +128,12 @@ final class MysqlProcess {
     private Path adminFile(String password) {
         Path file = place.folder().resolve("admin.sql");
         String user = "'" + ADMIN + "'@'127.0.0.1'";
-        LoginFiles.write(file, List.of("""
+        Folders.write(LoginFile.createPrivate(file), """
                 CREATE USER IF NOT EXISTS %1$s IDENTIFIED BY '%2$s';
                 ALTER USER %1$s IDENTIFIED BY '%2$s';
                 GRANT ALL PRIVILEGES ON *.* TO %1$s WITH GRANT OPTION;
                 DROP USER IF EXISTS 'root'@'localhost', 'root'@'127.0.0.1', 'root'@'::1', ''@'localhost';
-                """.formatted(user, password)));
+                """.formatted(user, password));
         return file;
     }
 

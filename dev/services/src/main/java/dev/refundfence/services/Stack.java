@@ -1,6 +1,5 @@
 package dev.refundfence.services;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -19,8 +18,6 @@ import java.util.concurrent.Executors;
  * when this JVM dies. Thread-safe.
  */
 public final class Stack implements AutoCloseable {
-    private static final String APPLICATION_ACCESS = "application.access";
-
     private final Progress progress;
     private final StackPlan plan;
     private final StackSettings settings;
@@ -98,21 +95,11 @@ public final class Stack implements AutoCloseable {
             throw failed.getCause() instanceof RuntimeException cause ? cause : failed;
         }
         StackSettings settings = StackSettings.of(plan, database, temporal);
-        LoginFiles.save(ledgerAccess(plan.folder()), settings.ledgerSchema());
-        SchemaAccess schema = settings.applicationSchema();
-        LoginFiles.save(
-                plan.folder().resolve(APPLICATION_ACCESS),
-                new SchemaAccess(schema.url(), "", "", schema.user(), schema.password()));
-        settings.operators().save(plan.folder());
-        settings.client().save(plan.folder());
+        LoginFile.save(plan.folder(), settings);
         Instance ledger = new Instance(progress, settings.ledger());
         started.push(ledger::stop);
 
         return new Services(database, temporal, settings, ledger);
-    }
-
-    static Path ledgerAccess(Path folder) {
-        return folder.resolve("ledger.access");
     }
 
     /** Fails before anything is started. */

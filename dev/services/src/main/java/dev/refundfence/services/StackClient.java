@@ -1,8 +1,5 @@
 package dev.refundfence.services;
 
-import java.nio.file.Path;
-import java.util.List;
-
 /**
  * The stack's only caller, as which {@code submit}, {@code get} and similar commands sign. Each start generates a new secret.
  *
@@ -18,15 +15,6 @@ public record StackClient(String scope, String secret) {
 
     static StackClient fresh() {
         return new StackClient(SCOPE, Randoms.letters(SECRET_LETTERS));
-    }
-
-    /** The file with the scope and, on the next line, the secret. */
-    public static Path file(Path folder) {
-        return folder.resolve("client.access");
-    }
-
-    void save(Path folder) {
-        LoginFiles.write(file(folder), List.of(scope, secret));
     }
 
     /** Without the secret. */

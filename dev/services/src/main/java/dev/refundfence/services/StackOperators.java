@@ -1,10 +1,8 @@
 package dev.refundfence.services;
 
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** The stack's operators. There are two, because a resolution must be approved by a second operator. Each start generates new secrets. */
 public record StackOperators(Operator first, Operator second) {
@@ -39,23 +37,5 @@ public record StackOperators(Operator first, Operator second) {
             variables.put(key + "ROLES_1", "approver");
         }
         return variables;
-    }
-
-    /** The file with their names and secrets. */
-    public static Path file(Path folder) {
-        return folder.resolve("operators.access");
-    }
-
-    void save(Path folder) {
-        LoginFiles.write(file(folder), List.of(first.name(), first.secret(), second.name(), second.secret()));
-    }
-
-    /** Those of the stack that runs there; empty if none does. */
-    public static Optional<StackOperators> running(Path folder) {
-        List<String> lines = StackState.running(folder).isEmpty() ? List.of() : Folders.lines(file(folder));
-        return lines.size() != 4
-                ? Optional.empty()
-                : Optional.of(new StackOperators(
-                        new Operator(lines.get(0), lines.get(1)), new Operator(lines.get(2), lines.get(3))));
     }
 }

@@ -1,0 +1,64 @@
+package dev.refundfence.services;
+
+import java.io.IOException;
+import java.io.Reader;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
+import java.util.Properties;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A stack's logins, in one properties file that only its owner can read. The command line's {@code LocalStack} reads it too. */
+public final class LoginFile {
+    private LoginFile() {}
+
+    /** That of the stack in this folder. */
+    public static Path of(Path folder) {
+        return folder.resolve("logins.properties");
+    }
+
+    static void save(Path folder, StackSettings settings) {
+        Properties logins = new Properties();
+        logins.setProperty(
+                "client." + settings.client().scope(), settings.client().secret());
+        Stream.of(settings.operators().first(), settings.operators().second())
+                .forEach(operator -> logins.setProperty("operator." + operator.name(), operator.secret()));
+        logins.setProperty("database.url", settings.applicationSchema().url());
+        logins.setProperty("database.user", settings.applicationSchema().user());
+        logins.setProperty("database.password", settings.applicationSchema().password());
+        logins.putAll(LedgerCommand.environment(settings.ledgerSchema()));
+        try (Writer out = Files.newBufferedWriter(createPrivate(of(folder)))) {
+            logins.store(out, null);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write " + of(folder), e);
+        }
+    }
+
+    /** The variables that connect a command to the ledger's database. */
+    static Map<String, String> ledgerVariables(Path folder) {
+        Properties logins = new Properties();
+        try (Reader in = Files.newBufferedReader(of(folder))) {
+            logins.load(in);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + of(folder), e);
+        }
+        return logins.stringPropertyNames().stream()
+                .filter(name -> name.startsWith("LEDGER_"))
+                .collect(Collectors.toMap(name -> name, logins::getProperty));
+    }
+
+    /** Replaces the file with an empty one that only its owner can read. */
+    static Path createPrivate(Path file) {
+        try {
+            Files.deleteIfExists(file);
+            return Files.createFile(
+                    file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write " + file, e);
+        }
+    }
+}
