@@ -32,33 +32,17 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(LedgerProperties.class)
 @EnableScheduling
-@Import({ErrorPage.class, HeaderLimit.class})
+@Import({
+    ErrorPage.class,
+    HeaderLimit.class,
+    LedgerTransactions.class,
+    Book.class,
+    Wallets.class,
+    Audit.class,
+    SeenNonces.class,
+    WebhookEvents.class
+})
 class LedgerConfiguration {
-
-    @Bean
-    LedgerTransactions transactions(DataSource database) {
-        return new LedgerTransactions(database);
-    }
-
-    @Bean
-    Book book(LedgerTransactions transactions) {
-        return new Book(transactions);
-    }
-
-    @Bean
-    Wallets wallets(LedgerTransactions transactions) {
-        return new Wallets(transactions);
-    }
-
-    @Bean
-    Audit audit(LedgerTransactions transactions) {
-        return new Audit(transactions);
-    }
-
-    @Bean
-    SeenNonces seenNonces(LedgerTransactions transactions) {
-        return new SeenNonces(transactions);
-    }
 
     @Bean
     SignedPaths signedPaths(LedgerProperties.Checked settings, SeenNonces nonces, Clock clock) {
@@ -70,11 +54,6 @@ class LedgerConfiguration {
     @Bean
     LedgerProperties.Checked checkedSettings(LedgerProperties settings) {
         return settings.checked();
-    }
-
-    @Bean
-    WebhookEvents webhookEvents(LedgerTransactions transactions) {
-        return new WebhookEvents(transactions);
     }
 
     @Bean

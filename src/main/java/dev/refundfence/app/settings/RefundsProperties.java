@@ -2,6 +2,12 @@ package dev.refundfence.app.settings;
 
 import dev.refundfence.http.webhook.Webhook;
 import dev.refundfence.signature.WebhookSecret;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotBlank;
+import jakarta.validation.constraints.NotEmpty;
+import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Positive;
+import jakarta.validation.constraints.Size;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,6 +15,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.hibernate.validator.constraints.time.DurationMax;
+import org.hibernate.validator.constraints.time.DurationMin;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -33,19 +41,33 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  */
 @ConfigurationProperties("refunds")
 public record RefundsProperties(
-        @DefaultValue("30s") Duration lease,
-        @DefaultValue("5s") Duration sweepEvery,
-        @DefaultValue("30s") Duration sweepAfter,
-        @DefaultValue Db db,
-        @DefaultValue Map<String, Client> clients,
-        @DefaultValue("300s") Duration signatureWindow,
+        @DefaultValue("30s") @DurationMin(nanos = 1, message = LONGER)
+        Duration lease,
+
+        @DefaultValue("5s") @DurationMin(nanos = 1, message = LONGER)
+        Duration sweepEvery,
+
+        @DefaultValue("30s") @DurationMin(nanos = 1, message = LONGER)
+        Duration sweepAfter,
+
+        @DefaultValue @Valid Db db,
+        @DefaultValue Map<String, @Valid Client> clients,
+
+        @DefaultValue("300s") @DurationMin(nanos = 1, message = LONGER)
+        Duration signatureWindow,
+
         @DefaultValue("false") boolean allowUnsignedOrders,
-        @DefaultValue Map<String, ProviderProperties> providers,
-        @DefaultValue Desk desk,
-        @DefaultValue List<Operator> operators,
+
+        @DefaultValue @NotEmpty(message = "is empty: set up at least one, as its page in the folder providers says")
+        Map<String, ProviderProperties> providers,
+
+        @DefaultValue @Valid Desk desk,
+        @DefaultValue List<@Valid Operator> operators,
         @DefaultValue Review review,
         @DefaultValue Approval approval,
         @DefaultValue Events events) {
+
+    private static final String LONGER = "must be longer than zero, for example 30s";
 
     /** Gives each provider the defaults that follow from its name. */
     public RefundsProperties {
@@ -65,10 +87,23 @@ public record RefundsProperties(
      */
     public record Db(
             @Nullable String url,
-            @Nullable String user,
+
+            @NotBlank(message = "(REFUNDS_DB_USER) is not set: give the application's database user") @Nullable
+            String user,
+
             @DefaultValue("") String password,
-            @DefaultValue("") String migrationPassword,
-            @DefaultValue("2s") Duration requestTimeout) {
+
+            @DefaultValue("")
+            @Size(
+                    max = 0,
+                    message = "(REFUNDS_DB_MIGRATION_PASSWORD) must not be in the process that serves:"
+                            + " run the command migrate with it, then serve without it")
+            String migrationPassword,
+
+            @DefaultValue("2s")
+            @DurationMin(seconds = 2, message = "must be 2s to 20s")
+            @DurationMax(seconds = 20, message = "must be 2s to 20s")
+            Duration requestTimeout) {
 
         public static final String URL_RULE =
                 "refunds.db.url (REFUNDS_DB_URL) must be set, like jdbc:mysql://host:3306/schema (for MariaDB too)";
@@ -105,7 +140,10 @@ public record RefundsProperties(
      */
     public record Client(
             @DefaultValue List<String> secrets,
-            @DefaultValue("200") int requestsPerSecond,
+
+            @DefaultValue("200") @Positive(message = "must be more than zero, for example 200")
+            int requestsPerSecond,
+
             @DefaultValue Map<String, Long> limits) {
 
         /** Converts currencies to upper case, because Spring lower-cases keys from environment variables. */
@@ -129,21 +167,41 @@ public record RefundsProperties(
      *     the provider's id of the payment
      */
     public record Desk(
-            @DefaultValue("60m") Duration idleTimeout,
-            @DefaultValue("") String temporalUi,
-            @DefaultValue Map<String, String> dashboards) {}
+            @DefaultValue("60m") @DurationMin(minutes = 5, message = "must be at least 5m")
+            Duration idleTimeout,
+
+            @DefaultValue("") @Pattern(regexp = "|https?://\\S+", message = "must be like https://host")
+            String temporalUi,
+
+            @DefaultValue
+            Map<String, @Pattern(regexp = "https?://\\S+", message = "must be like https://host/{payment}") String>
+                    dashboards) {}
 
     /**
      * One operator account.
      *
-     * @param name recorded with every action of this operator
+     * @param name recorded with every action of this operator; two must fit into one column
      * @param password {@code {bcrypt}} and the hash, or {@code {noop}} and a generated secret of at least 32 characters
      * @param roles {@code viewer} reads, {@code reviewer} proposes, {@code approver} approves the proposals of others
      */
     public record Operator(
-            @DefaultValue("") String name,
-            @DefaultValue("") String password,
-            @DefaultValue List<String> roles) {
+            @DefaultValue("")
+            @Pattern(regexp = "[A-Za-z0-9._@-]{1,50}", message = "must be 1 to 50 characters of A-Z a-z 0-9 . _ @ -")
+            String name,
+
+            @DefaultValue("") @Pattern(regexp = PASSWORD, message = PASSWORD_RULE)
+            String password,
+
+            @DefaultValue @NotEmpty(message = ROLES)
+            List<@Pattern(regexp = "viewer|reviewer|approver", message = ROLES) String> roles) {
+
+        // The length of a hashed password cannot be checked. A plain secret must be too long to guess.
+        private static final String PASSWORD =
+                "\\{bcrypt}\\$2[aby]\\$(1[0-9]|2[0-9]|3[01])\\$[./A-Za-z0-9]{53}|\\{noop}\\S{32,}";
+        private static final String PASSWORD_RULE =
+                "must be {bcrypt} with a hash of strength 10 or more (htpasswd -nbB -C 12),"
+                        + " or {noop} with a machine-made secret of at least 32 characters (openssl rand -hex 32)";
+        private static final String ROLES = "must be among viewer, reviewer and approver, and at least one";
 
         /** Omits the password. */
         @Override
