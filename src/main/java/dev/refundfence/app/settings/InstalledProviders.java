@@ -1,5 +1,7 @@
 package dev.refundfence.app.settings;
 
+import java.util.List;
+import java.util.ArrayList;
 import dev.refundfence.provider.ProviderType;
 import dev.refundfence.provider.report.ReportFormat;
 import java.io.File;
@@ -9,6 +11,7 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.util.Collections;
 import java.util.Map;
+import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -21,6 +24,7 @@ import org.springframework.boot.system.ApplicationHome;
  */
 public final class InstalledProviders {
 
+    private static final List<String> FAULTS = new ArrayList<>();
     private static final ClassLoader LOADER = loader();
     private static final Map<String, ProviderType> TYPES = load(ProviderType.class, ProviderType::name);
     private static final Map<String, ReportFormat> FORMATS = load(ReportFormat.class, ReportFormat::name);
@@ -42,13 +46,21 @@ public final class InstalledProviders {
         return FORMATS.containsKey(format) && FORMATS.get(format).marksItsEnd();
     }
 
+    /** What is wrong with the jars. */
+    static List<String> faults() {
+        return List.copyOf(FAULTS);
+    }
+
     private static <T> Map<String, T> load(Class<T> service, Function<T, String> name) {
         Map<String, T> byName = new TreeMap<>();
-        for (T found : ServiceLoader.load(service, LOADER)) {
-            if (byName.put(name.apply(found), found) != null) {
-                throw new IllegalStateException("two jars bring a " + service.getSimpleName() + " named "
-                        + name.apply(found) + "; remove one from the folder of plugins");
+        try {
+            for (T found : ServiceLoader.load(service, LOADER)) {
+                if (byName.putIfAbsent(name.apply(found), found) != null) {
+                    FAULTS.add("REFUNDS_PLUGINS has a second " + service.getSimpleName() + " named " + name.apply(found) + "; remove that jar");
+                }
             }
+        } catch (ServiceConfigurationError | LinkageError broken) {
+            FAULTS.add("REFUNDS_PLUGINS has a jar that cannot be loaded: " + broken);
         }
         return Collections.unmodifiableMap(byName);
     }

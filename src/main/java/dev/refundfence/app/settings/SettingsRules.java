@@ -22,7 +22,7 @@ final class SettingsRules {
     private SettingsRules() {}
 
     static List<String> faults(RefundsProperties settings) {
-        List<String> faults = new ArrayList<>();
+        List<String> faults = new ArrayList<>(InstalledProviders.faults());
         require(faults, RefundsProperties.Db.isUrl(settings.db().url()), RefundsProperties.Db.URL_RULE);
         try (ValidatorFactory validators = Validation.byDefaultProvider()
                 .configure()

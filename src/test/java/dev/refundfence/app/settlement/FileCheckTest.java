@@ -187,7 +187,7 @@ class FileCheckTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"STRIPE", "ADYEN", "PLAIN"})
+    @CsvSource({"STRIPE", "PLAIN"})
     void report_of_a_day_without_activity_is_taken(SampleFormat format) throws IOException {
         FileCheck check = check(format, FILES.get(format).lines().findFirst().orElseThrow());
 

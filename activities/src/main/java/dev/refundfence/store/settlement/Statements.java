@@ -88,15 +88,16 @@ public final class Statements {
                     .forEach(tally::add);
         };
         AbsentRefunds absent = absent(file);
-        absent.forEachBatch(from, until(file), add);
-        add.accept(absent.returns(from, until(file)));
+        Instant until = until(file, now);
+        absent.forEachBatch(from, until, add);
+        add.accept(absent.returns(from, until));
         if (file.content().periodUntil() != null) {
             absent.forEachBatch(
-                    until(file).plus(1, ChronoUnit.MICROS),
-                    until(file).plus(delay),
+                    until.plus(1, ChronoUnit.MICROS),
+                    until.plus(delay),
                     later -> tally.addAfterLastRow(later.size()));
         }
-        return tally.statement(file, now, from, until(file));
+        return tally.statement(file, now, from, until);
     }
 
     private static boolean isBefore(List<SettlementLine> lines, @Nullable Instant since) {
@@ -193,8 +194,10 @@ public final class Statements {
         return new AbsentRefunds(transactions, file.content());
     }
 
-    private static Instant until(SettlementFile file) {
-        return Objects.requireNonNullElse(file.content().periodUntil(), file.broughtAt());
+    /** The reports of all days without activity have the same bytes, so that one file stands for each of them. */
+    private static Instant until(SettlementFile file, Instant now) {
+        return Objects.requireNonNullElse(
+                file.content().periodUntil(), file.content().refundLines() == 0 ? now : file.broughtAt());
     }
 
     private static Instant periodFrom(SettlementFile file, @Nullable Instant firstBooking) {

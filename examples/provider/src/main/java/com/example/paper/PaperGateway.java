@@ -52,13 +52,13 @@ final class PaperGateway implements ProviderGateway {
 
     @Override
     public ProviderResult send(CallOrder order) {
-        return read(order, exchange("POST", "/refunds", order.sentRequest()), "refused", new Declined("refused"));
+        return read(order, exchange("POST", "/refunds", order.sentRequest()), "422 refused", new Declined("refused"));
     }
 
     @Override
     public ProviderResult lookUp(CallOrder order, Way way) {
         HttpResult reply = exchange("GET", "/refunds/" + order.providerKey().value(), "");
-        return read(order, reply, "no such refund", new NotFound("by our reference"));
+        return read(order, reply, "404 no such refund", new NotFound("by our reference"));
     }
 
     private HttpResult exchange(String method, String path, String body) {
@@ -66,7 +66,7 @@ final class PaperGateway implements ProviderGateway {
         return http.exchange(request, method, body.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Only a refund, or the one {@code error} that Paper documents for this request, says anything. All else is unknown. */
+    /** Only a refund, or the one status and {@code error} that Paper documents for this request, says anything. All else is unknown. */
     private static ProviderResult read(CallOrder order, HttpResult http, String error, ProviderOutcome meaning) {
         return ProviderResult.of(http, reply -> {
             JsonNode body = PaperJson.parse(reply.body());
@@ -75,7 +75,7 @@ final class PaperGateway implements ProviderGateway {
                 return refund.result(order, PaperJson.evidence(body));
             }
             String status = "http_" + reply.status();
-            boolean isThatError = body.path("error").asText().equals(error);
+            boolean isThatError = error.equals(reply.status() + " " + body.path("error").asText());
             return new ProviderResult(
                     isThatError ? meaning : new Unknown(status), new Reply(status, null, PaperJson.evidence(body)));
         });

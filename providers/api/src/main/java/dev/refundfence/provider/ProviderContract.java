@@ -280,7 +280,7 @@ public record ProviderContract(KeyPromise key, LookupPromise lookup, TimeLimits 
 
     /** The longest that a look-up, or a send with the read before it, can take. A claim's lease is always longer. */
     public Duration longestCall() {
-        return exchangeTimeout(Math.max(requestsPerSend(), lookup.maxRequests()));
+        return exchangeTimeout(Math.max(showsOutflows() ? 2 : 1, lookup.maxRequests()));
     }
 
     /** How many requests a send usually takes. Each call takes that many permits from the rate limit. */

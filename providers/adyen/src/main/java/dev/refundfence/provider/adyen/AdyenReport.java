@@ -87,7 +87,7 @@ public final class AdyenReport extends Report {
 
     @Override
     protected @Nullable String end() {
-        return hasClosingRow || rows() == 0
+        return hasClosingRow
                 ? null
                 : "it may be cut off: no row of the type MerchantPayout or Balancetransfer follows its last refund";
     }

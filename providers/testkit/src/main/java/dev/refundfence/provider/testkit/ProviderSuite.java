@@ -72,6 +72,7 @@ public abstract class ProviderSuite extends ProviderFixture {
         cases.put("its settings have no fault, and missing credentials are one", this::checkSettings);
         cases.put("a request is rendered the same each time, without secrets", this::checkRendering);
         cases.put("a success can be proven", this::checkSuccessIsProvable);
+        cases.put("it implements what its contract promises", this::checkOverrides);
         addSends(cases);
         addCalls(cases, "a send", ProviderGateway::send, this::reply);
         type().contract().lookup().ways().forEach(way -> addLookUps(cases, way));
@@ -105,6 +106,18 @@ public abstract class ProviderSuite extends ProviderFixture {
                         || contract.terms().webhookIsProof())
                 .as("by a reply, a look-up or a webhook that is proof")
                 .isTrue();
+    }
+
+    // The defaults are for providers that promise less: the one of readPayment doubts no currency.
+    private void checkOverrides() throws NoSuchMethodException {
+        Class<?> adapter = gateway(UNREACHABLE, LONG).getClass();
+        ProviderContract contract = type().contract();
+        assertThat(contract.terms().readsPayment() && adapter.getMethod("readPayment", PaymentQuery.class).isDefault())
+                .as("readPayment is missing")
+                .isFalse();
+        assertThat(contract.lookup().ways().contains(Way.PROVIDER_ID) && adapter.getMethod("find", String.class).isDefault())
+                .as("find is missing")
+                .isFalse();
     }
 
     private void addSends(Map<String, Executable> cases) {

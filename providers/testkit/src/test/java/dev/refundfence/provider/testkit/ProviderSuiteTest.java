@@ -60,6 +60,14 @@ class ProviderSuiteTest {
                 .containsExactly("a send shows OTHER_AMOUNT");
     }
 
+    @Test
+    void an_adapter_that_promises_to_read_the_payment_and_does_not_fails() {
+        assertThat(new Toy(ProviderContract.SILENT.with(new Terms(false, true, Map.of(), true)), true).keeps_its_contract())
+                .filteredOn(test -> catchThrowable(test.getExecutable()::execute) != null)
+                .map(DynamicTest::getDisplayName)
+                .contains("it implements what its contract promises");
+    }
+
     /** A provider, its adapter and its fixture. A refund is one line: status, payment, cents, currency, key and customer. */
     private static final class Toy extends ProviderSuite implements ProviderType {
         private static final Pattern LINE = Pattern.compile("(\\w+) (\\S+) (\\d+) ([A-Z]{3}) (\\S+) .*");
