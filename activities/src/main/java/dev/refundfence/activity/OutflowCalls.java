@@ -119,6 +119,16 @@ public final class OutflowCalls {
         }
         Optional<ProviderEvent> shown =
                 result.reports().stream().filter(event -> shows(event, outflow)).findFirst();
+        if (result.outcome() instanceof ProviderOutcome.Declined) {
+            List<String> named = shown.map(ProviderEvent::refund)
+                    .map(ReportedRefund::providerPaymentIds)
+                    .orElse(List.of());
+            boolean ofAnother = payment != null
+                    && !named.isEmpty()
+                    && !named.contains(payment.at().providerPaymentId());
+            lookUps.writeNoRefund(claim, ofAnother, contract);
+            return Ending.DONE;
+        }
         if (shown.isEmpty()) {
             return unshown(claim, result.outcome(), contract);
         }

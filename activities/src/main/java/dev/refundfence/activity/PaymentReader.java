@@ -24,11 +24,24 @@ public final class PaymentReader {
         this.inbox = inbox;
     }
 
+    /** As {@link #read}, before a send or a transfer. What a read that breaks off has seen is stored as a hint. */
+    public PaymentRead readBeforePaying(PaymentQuery query) {
+        PaymentRead read = read(query).read();
+        if (read instanceof PaymentRead.NoAnswer missing && missing.hint() != null) {
+            var source = new EvidenceInbox.EvidenceSource(
+                    query.provider(),
+                    query.account(),
+                    providers.get(query.provider()).contract());
+            inbox.store(source, missing.hint());
+        }
+        return read;
+    }
+
     /**
      * Asks the provider, and stores the refunds and disputes that it shows, so that the next rule finds them in the payment's books. Call
      * it outside any transaction. Throws only if the database fails.
      */
-    public PaymentResult read(PaymentQuery query) {
+    PaymentResult read(PaymentQuery query) {
         ProviderGateway gateway = providers.get(query.provider());
         if (!gateway.account().equals(query.account())) {
             return noAnswer(StopReason.WRONG_ACCOUNT);

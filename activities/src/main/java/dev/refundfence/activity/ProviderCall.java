@@ -112,9 +112,9 @@ public final class ProviderCall {
         if (query == null) {
             return PaymentRead.NONE;
         }
-        PaymentRead read = new PaymentReader(providers, inbox).read(query).read();
-        if (read instanceof PaymentRead.NoAnswer(NotSent notSent)) {
-            pauseIfRefused(query.provider(), notSent);
+        PaymentRead read = new PaymentReader(providers, inbox).readBeforePaying(query);
+        if (read instanceof PaymentRead.NoAnswer missing) {
+            pauseIfRefused(query.provider(), missing.notSent());
         }
         return read;
     }

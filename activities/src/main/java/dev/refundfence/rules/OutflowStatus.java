@@ -193,12 +193,21 @@ public record OutflowStatus(
                 : new OutflowStatus(State.REVERSED, null, overruled, null);
     }
 
-    /** After a look-up has shown an entry that is probably no refund. That is no proof, so a later hint counts again, and an earlier proof stands. */
-    public OutflowStatus noRefund(Instant now) {
+    /**
+     * After a look-up has shown an entry that is probably no refund. That is no proof, so a later hint counts again, and an earlier proof
+     * stands. So does a confirmation by operators, but it is a case if it is still in doubt or the entry is of another payment.
+     */
+    public OutflowStatus noRefund(boolean ofAnotherPayment, Instant now) {
         if (proven == Status.PENDING || proven == Status.SUCCEEDED) {
             return proven(Status.SUCCEEDED, true, true, now).with(null);
         }
-        return overruled && state == State.CONFIRMED ? with(null) : NONE;
+        if (!overruled || state != State.CONFIRMED) {
+            return NONE;
+        }
+        if (doubt != null) {
+            return with(doubt.forPeople());
+        }
+        return ofAnotherPayment ? with(new Doubt(Status.SUCCEEDED, true, now, 0, null, true)) : this;
     }
 
     /** After a look-up without an answer, or where none is possible. */

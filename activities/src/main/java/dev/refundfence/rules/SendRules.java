@@ -6,7 +6,6 @@ import dev.refundfence.provider.PaymentRead.NoAnswer;
 import dev.refundfence.provider.PaymentRead.Refunds;
 import dev.refundfence.provider.PaymentRead.Shown;
 import dev.refundfence.provider.ProviderContract;
-import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.rules.BeginAnswer.Refused;
 import java.time.Duration;
@@ -91,7 +90,10 @@ public final class SendRules {
             when shown.refunds() == Refunds.INCLUDE_THIS_ONE ->
                 new Refused(StopReason.UNREAD_EVIDENCE, "the provider already lists a refund with this key");
             case Shown shown -> refusal == null ? refusal(shown, refund, read) : refusal;
-            case NoAnswer(NotSent notSent) -> refusal == null ? new Refused(notSent.reason(), notSent.why()) : refusal;
+            case NoAnswer none ->
+                refusal == null
+                        ? new Refused(none.notSent().reason(), none.notSent().why())
+                        : refusal;
         };
     }
 

@@ -67,11 +67,8 @@ final class OnePayment {
         lookUps = new OutflowLookUps(transactions, Duration.ofHours(1));
         outflowCalls = new OutflowCalls(lookUps, inbox, providers, any -> rateLimitHasRoom, woken::add);
         var reader = new PaymentReader(providers, inbox);
-        resolutions = new Resolutions(
-                transactions,
-                any -> provider.contract(),
-                query -> reader.read(query).read(),
-                StoreFixture.STAFF);
+        resolutions =
+                new Resolutions(transactions, any -> provider.contract(), reader::readBeforePaying, StoreFixture.STAFF);
     }
 
     OnePayment register() {

@@ -15,6 +15,7 @@ import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ShownRefund;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.review.Proposal;
@@ -43,6 +44,9 @@ abstract class ReadablePayment {
     PaymentRead answer = shown("EUR", PaymentRead.Refunds.EXPLAINED);
     boolean pends;
     boolean showsNoRefund;
+    /** If set, every id is shown as the released rest of that payment. */
+    String restOf;
+
     String unanswered;
     Duration visibilityDelay = Duration.ZERO;
     /** Runs once, when the next read has got its answer and has not returned it. */
@@ -103,6 +107,10 @@ abstract class ReadablePayment {
         public ProviderResult find(String id) {
             if (id.equals(unanswered)) {
                 return silence();
+            }
+            if (restOf != null) {
+                var rest = new ShownRefund(id, null, restOf, THIRTY, ReportedRefund.Status.SUCCEEDED, "");
+                return new ProviderResult(new Declined("released"), null, List.of(rest.event(id, "{}")));
             }
             return showsNoRefund ? new ProviderResult(new Declined("released"), null) : super.find(id);
         }

@@ -213,10 +213,12 @@ class OutflowStatusTest {
         OutflowStatus revived = NONE.overruledAs(REVERSED).hinted(SUCCEEDED, false, true, START);
 
         assertThat(revived.state()).isEqualTo(REPORTED);
-        assertThat(revived.noRefund(START)).isEqualTo(NONE);
-        assertThat(NONE.proven(PENDING, false, true, START).noRefund(START).state())
+        assertThat(revived.noRefund(false, START)).isEqualTo(NONE);
+        assertThat(NONE.proven(PENDING, false, true, START)
+                        .noRefund(false, START)
+                        .state())
                 .isEqualTo(CONFIRMED);
-        assertThat(NONE.overruledAs(CONFIRMED).noRefund(START).state()).isEqualTo(CONFIRMED);
+        assertThat(NONE.overruledAs(CONFIRMED).noRefund(false, START).state()).isEqualTo(CONFIRMED);
     }
 
     @Test

@@ -200,7 +200,7 @@ class Product {
     }
 
     PaymentRead read(PaymentQuery query) {
-        return reader.read(query).read();
+        return reader.readBeforePaying(query);
     }
 
     boolean cancel(Request request) {

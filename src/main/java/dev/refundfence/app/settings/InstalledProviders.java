@@ -1,7 +1,5 @@
 package dev.refundfence.app.settings;
 
-import java.util.List;
-import java.util.ArrayList;
 import dev.refundfence.provider.ProviderType;
 import dev.refundfence.provider.report.ReportFormat;
 import java.io.File;
@@ -9,7 +7,9 @@ import java.io.UncheckedIOException;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
@@ -56,7 +56,8 @@ public final class InstalledProviders {
         try {
             for (T found : ServiceLoader.load(service, LOADER)) {
                 if (byName.putIfAbsent(name.apply(found), found) != null) {
-                    FAULTS.add("REFUNDS_PLUGINS has a second " + service.getSimpleName() + " named " + name.apply(found) + "; remove that jar");
+                    FAULTS.add("REFUNDS_PLUGINS has a second " + service.getSimpleName() + " named " + name.apply(found)
+                            + "; remove that jar");
                 }
             }
         } catch (ServiceConfigurationError | LinkageError broken) {

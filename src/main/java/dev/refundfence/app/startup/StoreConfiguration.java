@@ -161,8 +161,7 @@ class StoreConfiguration {
     @Bean
     Resolutions resolutions(Transactions transactions, Providers providers, EvidenceInbox inbox, Staff staff) {
         var reader = new PaymentReader(providers, inbox);
-        return new Resolutions(
-                transactions, contracts(providers), query -> reader.read(query).read(), staff);
+        return new Resolutions(transactions, contracts(providers), reader::readBeforePaying, staff);
     }
 
     /** A session is checked in a filter, before {@link RequestPools} chooses the request's pool. */

@@ -3,6 +3,10 @@ package dev.refundfence.app.orders;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.orders.OrdersCaller.Response;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.BeforeAll;
@@ -46,6 +50,21 @@ class OrdersDocumentTest {
             assertThat(response.brief()).isEqualTo("400 parameter_invalid");
             assertThat(response.text("detail")).contains("'dry_run' is not known");
         });
+    }
+
+    @Test
+    void a_browsers_preflight_request_is_allowed_nothing() throws Exception {
+        HttpRequest preflight = HttpRequest.newBuilder(
+                        URI.create(fixture.as(IntakeFixture.SHOP).url() + "/v1/refunds"))
+                .method("OPTIONS", HttpRequest.BodyPublishers.noBody())
+                .headers("Origin", "http://elsewhere", "Access-Control-Request-Method", "GET")
+                .build();
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            HttpResponse<Void> response = client.send(preflight, HttpResponse.BodyHandlers.discarding());
+            assertThat(response.statusCode()).isLessThan(500);
+            assertThat(response.headers().firstValue("Access-Control-Allow-Origin"))
+                    .isEmpty();
+        }
     }
 
     private static List<String> served() {

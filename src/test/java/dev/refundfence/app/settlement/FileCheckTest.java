@@ -234,7 +234,7 @@ class FileCheckTest {
                 .hasSize(2);
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> check(SampleFormat.STRIPE, stripe + "Total,,eur,69.00"))
-                .withMessageContaining("the total of gross is 69.00, and the rows above add up to 94.00");
+                .withMessageContaining("the total of gross is '69.00', and the rows above add up to 94.00");
     }
 
     @Test

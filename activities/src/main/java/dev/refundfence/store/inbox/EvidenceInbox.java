@@ -15,7 +15,6 @@ import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Outflow;
-import dev.refundfence.rules.OutflowStatus;
 import dev.refundfence.schema.tables.records.OutflowsRecord;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.sql.CommitUnknownException;
@@ -31,7 +30,6 @@ import dev.refundfence.store.job.EvidenceRule;
 import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.LockedRefund;
-import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.payment.Disputes;
 import dev.refundfence.store.payment.LockedOutflow;
 import dev.refundfence.store.payment.Origin;
@@ -240,24 +238,7 @@ public final class EvidenceInbox {
      */
     public void storeChargeback(EvidenceSource source, ReportedRefund chargeback) {
         Origin origin = source.origin(Outflow.Source.SETTLEMENT).asHint();
-        transactions.write(sql -> {
-            LockedOutflow outflow =
-                    LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.DISPUTE, chargeback.providerRefundId());
-            // The comparison hands over no line that the dismissal has answered, so this is a further chargeback.
-            if (outflow.row().getOverruled()
-                    && !outflow.outflow().counts()
-                    && chargeback.status() != ReportedRefund.Status.FAILED) {
-                outflow.set(OutflowStatus.NONE);
-            }
-            Disputes.learnLine(sql, outflow, origin, chargeback);
-            outflow.hint(outflow.outflow().status().chargedBackAgain(outflow.now()));
-            boolean saved = EvidenceRule.save(sql, null, outflow, "failed");
-            OutflowsRecord row = outflow.row();
-            if ((saved || chargeback.status() == ReportedRefund.Status.FAILED) && row.getScope() != null) {
-                Disputes.doubtCallersLosses(sql, Balances.lock(sql, row.getScope(), row.getPaymentId()));
-            }
-            return saved;
-        });
+        transactions.write(sql -> Chargebacks.store(sql, origin, chargeback));
     }
 
     /**

@@ -266,6 +266,11 @@ public final class OutflowLookUps {
                 outflow -> outflow.outflow().status().shown(shown, false, contract, outflow.now()));
     }
 
+    /** Ends a look-up that has shown an entry which is probably no refund. */
+    public void writeNoRefund(Claim claim, boolean ofAnotherPayment, ProviderContract contract) {
+        write(claim, null, contract, locked -> locked.outflow().status().noRefund(ofAnotherPayment, locked.now()));
+    }
+
     /** Ends a look-up that has not shown the outflow. Only {@code NotFound} counts as a denial. */
     public void writeUnshown(Claim claim, ProviderOutcome outcome, ProviderContract contract) {
         write(claim, outcome, contract, locked -> {
@@ -274,9 +279,6 @@ public final class OutflowLookUps {
             if (outcome instanceof ProviderOutcome.Failed failed
                     && outflow.reference().equals(failed.providerRefundId())) {
                 return outflow.status().shown(ReportedRefund.Status.FAILED, true, contract, locked.now());
-            }
-            if (outcome instanceof ProviderOutcome.Declined) {
-                return outflow.status().noRefund(locked.now());
             }
             return outcome instanceof ProviderOutcome.NotFound
                     ? outflow.status().notFound(outflow.source().isRefutable(), contract, locked.now())

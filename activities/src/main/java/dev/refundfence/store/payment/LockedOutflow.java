@@ -96,9 +96,8 @@ public final class LockedOutflow {
             return false;
         }
         // A line may have the right payment and a wrong id, so a payment that loses one is read.
-        boolean mayBeMisplaced = status.proven() == null
-                && outflow().counts()
-                && (refutable || outflow().source().isRefutable());
+        boolean mayBeMisplaced =
+                status.proven() == null && (refutable || outflow().source().isRefutable());
         List<String> namedBefore = mayBeMisplaced ? Outflows.paymentIds(row) : List.of();
         if (origin.grade() == Origin.Grade.HINT || told.status() == Status.UNKNOWN) {
             if (status.proven() == null) {
@@ -106,7 +105,10 @@ public final class LockedOutflow {
                 Outflows.readIfPassedOver(sql, row, namedBefore);
                 Outflows.readIfPassedOver(sql, row, refutable ? told.providerPaymentIds() : List.of());
             }
-            hint(status.hinted(told.status(), refutable, origin.failureIsFinal(), now));
+            // What operators have confirmed was about another payment, so the hint does not agree with it.
+            boolean movedAway = status.overruled() && !paymentOf(before).equals(paymentOf(row));
+            Status says = movedAway && told.status() == Status.SUCCEEDED ? Status.UNKNOWN : told.status();
+            hint(status.hinted(says, refutable, origin.failureIsFinal(), now));
             return true;
         }
         place(told.providerPaymentIds(), job, true);

@@ -86,7 +86,7 @@ record ReadRules(Situation situation, ProviderContract contract) {
         }
         // The transfer counts already. Its case stays open until the id is known to be right.
         if (resolution == Resolution.RECORD_TRANSFER) {
-            return read instanceof PaymentRead.NoAnswer(ProviderOutcome.NotSent notSent)
+            return read instanceof PaymentRead.NoAnswer(ProviderOutcome.NotSent notSent, var hint)
                     ? new Refused(
                             Obstacle.PAYMENT_UNREAD,
                             "the provider did not show a payment under this id (" + notSent.why()
@@ -100,7 +100,7 @@ record ReadRules(Situation situation, ProviderContract contract) {
                         ? "use record_transfer on the payment"
                         : "use confirm_outflow on the transfer, and propose this again");
         return switch (read) {
-            case PaymentRead.NoAnswer(ProviderOutcome.NotSent notSent) ->
+            case PaymentRead.NoAnswer(ProviderOutcome.NotSent notSent, var hint) ->
                 new Refused(
                         Obstacle.PAYMENT_UNREAD,
                         "the provider did not say what has left this payment (" + notSent.why() + "): try again"

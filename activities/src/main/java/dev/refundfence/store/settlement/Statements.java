@@ -93,9 +93,7 @@ public final class Statements {
         add.accept(absent.returns(from, until));
         if (file.content().periodUntil() != null) {
             absent.forEachBatch(
-                    until.plus(1, ChronoUnit.MICROS),
-                    until.plus(delay),
-                    later -> tally.addAfterLastRow(later.size()));
+                    until.plus(1, ChronoUnit.MICROS), until.plus(delay), later -> tally.addAfterLastRow(later.size()));
         }
         return tally.statement(file, now, from, until);
     }

@@ -121,7 +121,11 @@ record StackSettings(
                         "REFUNDS_CLIENTS_" + peers.client().scope().toUpperCase(Locale.ROOT) + "_SECRETS_0",
                         peers.client().secret()),
                 // The application runs from a copy of its jar, which has no such folder beside it.
-                Map.entry("REFUNDS_PLUGINS", System.getenv().getOrDefault("REFUNDS_PLUGINS", "" + Home.folder().resolve("src/target/plugins"))),
+                Map.entry(
+                        "REFUNDS_PLUGINS",
+                        System.getenv()
+                                .getOrDefault(
+                                        "REFUNDS_PLUGINS", "" + Home.folder().resolve("src/target/plugins"))),
                 Map.entry("SERVER_PORT", "" + plan.port(StackPort.APPLICATION)),
                 Map.entry("MANAGEMENT_SERVER_PORT", "" + plan.port(StackPort.APPLICATION_MANAGEMENT)));
     }

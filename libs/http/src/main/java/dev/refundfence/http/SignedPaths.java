@@ -58,8 +58,11 @@ public final class SignedPaths implements WebMvcConfigurer, HandlerInterceptor, 
 
     @Override
     public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object target) {
-        List<MethodParameter> parameters =
-                target instanceof HandlerMethod method ? List.of(method.getMethodParameters()) : List.of();
+        // Spring answers a browser's preflight request itself, and no controller runs.
+        if (!(target instanceof HandlerMethod method)) {
+            return true;
+        }
+        List<MethodParameter> parameters = List.of(method.getMethodParameters());
         byte[] body = parameters.stream().anyMatch(this::supportsParameter)
                 ? RequestReader.json(request)
                 : RequestReader.body(request, RequestReader.MAX_BODY_BYTES);

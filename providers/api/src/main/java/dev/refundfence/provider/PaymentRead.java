@@ -23,8 +23,18 @@ public sealed interface PaymentRead {
     record Shown(Money captured, @Nullable String unsupported, boolean disputeOpen, Refunds refunds)
             implements PaymentRead {}
 
-    /** The provider has not described the payment, so nothing is sent. */
-    record NoAnswer(NotSent notSent) implements PaymentRead {}
+    /**
+     * The provider has not described the payment, so nothing is sent.
+     *
+     * @param hint what a read that broke off had seen, which must be followed up even if no send is tried again; null if nothing
+     */
+    record NoAnswer(NotSent notSent, @Nullable PaymentHint hint) implements PaymentRead {
+
+        /** For a read that has seen nothing. */
+        public NoAnswer(NotSent notSent) {
+            this(notSent, null);
+        }
+    }
 
     /** What is known about the total that the provider has refunded of the payment. */
     enum Refunds {

@@ -53,7 +53,7 @@ public interface ProviderGateway {
     /**
      * Looks up any refund of the account by the provider's id. If it is found, it is the one element of the
      * result's {@code reports}. Otherwise the outcome is {@code NotFound} only if the provider itself says so. For an
-     * entry of that id that is no refund it is {@code Failed} if that is certain, and {@code Declined} if it is only likely.
+     * entry of that id that is no refund it is {@code Failed} if that is certain, and {@code Declined}, with the entry in {@code reports}, if it is only likely.
      *
      * @param providerRefundId untrusted text
      */

@@ -8,6 +8,7 @@ import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.NeverSent;
 import dev.refundfence.provider.HttpResult.NoReply;
 import dev.refundfence.provider.HttpResult.Replied;
+import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.PaymentRead.Refunds;
@@ -45,6 +46,7 @@ final class StripePayments {
     private final int maxPages;
     private final List<StripeBody> listed = new ArrayList<>();
     private final List<Dispute> disputes = new ArrayList<>();
+    private @Nullable PaymentHint seen;
 
     private enum Kind {
         REFUND,
@@ -71,7 +73,7 @@ final class StripePayments {
         try {
             read = payment.read(query);
         } catch (NoAnswerException missing) {
-            read = new PaymentRead.NoAnswer(missing.notSent);
+            read = new PaymentRead.NoAnswer(missing.notSent, payment.seen);
         }
         // These reports have no hints, because a hint asks for this very read.
         List<ProviderEvent> refunds = payment.listed.stream()
@@ -92,7 +94,7 @@ final class StripePayments {
         return switch (kind) {
             case REFUND -> result;
             case RELEASED -> new ProviderResult(new Failed(id, RELEASED_REST), null);
-            case PRESUMABLY_RELEASED -> new ProviderResult(new Declined(RELEASED_REST), null);
+            case PRESUMABLY_RELEASED -> new ProviderResult(new Declined(RELEASED_REST), null, result.reports());
             // Its hint counts meanwhile. Confirming it would make a released rest a refund for good.
             case UNANSWERED -> new ProviderResult(new Unknown("the refund's payment could not be read"), null);
         };
@@ -139,10 +141,14 @@ final class StripePayments {
         StripeBody charge = intent.object(CHARGE);
         long refunded = required(charge.number("amount_refunded"));
         require(charge.number("amount") != null && charge.number("amount_captured") != null);
-        if (required(charge.flag("disputed"))) {
+        boolean disputed = required(charge.flag("disputed"));
+        Money total = StripeAmounts.fromWire(refunded, captured.currency());
+        // A total of zero counts as nothing, and only asks for another read.
+        boolean counts = total != null && !disputed && charge.uncaptured() == 0;
+        seen = new PaymentHint(List.of(paymentId), counts ? total : new Money(0, captured.currency()));
+        if (disputed) {
             listDisputes();
         }
-        Money total = StripeAmounts.fromWire(refunded, captured.currency());
         Long ours = query.knownRefundedMinor();
         // The total of a partial capture may include the released rest.
         boolean known =

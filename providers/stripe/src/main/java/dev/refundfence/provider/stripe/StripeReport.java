@@ -80,9 +80,12 @@ public final class StripeReport extends Report {
     protected void checkTotals(CsvRow row) {
         String total = row.cell(csv.header().indexOf("gross"));
         BigDecimal sum = gross.get(row.cell(csv.header().indexOf("currency")).toLowerCase(Locale.ROOT));
-        if (sum != null && Fields.isDecimal(total) && sum.compareTo(new BigDecimal(total)) != 0) {
-            throw new IllegalArgumentException("the total of gross is " + total + ", and the rows above add up to "
-                    + sum.toPlainString() + ": rows are missing or were changed. Download it again");
+        if (sum != null
+                && !total.isEmpty()
+                && (!Fields.isDecimal(total) || sum.compareTo(new BigDecimal(total)) != 0)) {
+            throw new IllegalArgumentException(
+                    "the total of gross is " + Fields.quoted(total) + ", and the rows above add up to "
+                            + sum.toPlainString() + ": rows are missing or were changed. Download it again");
         }
     }
 

@@ -337,7 +337,8 @@ class StripePaymentsTest {
     private Status found(String... bodies) {
         ProviderResult result = StripePayments.find(StripeBody.of(bodies[0]).string("id"), 2, answering(bodies));
         assertThat(asked).hasSameSizeAs(bodies);
-        return result.reports().isEmpty() && !(result.outcome() instanceof ProviderOutcome.Unknown)
+        return result.outcome() instanceof ProviderOutcome.Declined
+                        || (result.reports().isEmpty() && result.outcome() instanceof ProviderOutcome.Failed)
                 ? null
                 : result.reports().getFirst().refund().status();
     }

@@ -112,10 +112,12 @@ public abstract class ProviderSuite extends ProviderFixture {
     private void checkOverrides() throws NoSuchMethodException {
         Class<?> adapter = gateway(UNREACHABLE, LONG).getClass();
         ProviderContract contract = type().contract();
-        assertThat(contract.terms().readsPayment() && adapter.getMethod("readPayment", PaymentQuery.class).isDefault())
+        assertThat(contract.terms().readsPayment()
+                        && adapter.getMethod("readPayment", PaymentQuery.class).isDefault())
                 .as("readPayment is missing")
                 .isFalse();
-        assertThat(contract.lookup().ways().contains(Way.PROVIDER_ID) && adapter.getMethod("find", String.class).isDefault())
+        assertThat(contract.lookup().ways().contains(Way.PROVIDER_ID)
+                        && adapter.getMethod("find", String.class).isDefault())
                 .as("find is missing")
                 .isFalse();
     }

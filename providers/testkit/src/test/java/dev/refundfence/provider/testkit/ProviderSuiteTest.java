@@ -62,7 +62,8 @@ class ProviderSuiteTest {
 
     @Test
     void an_adapter_that_promises_to_read_the_payment_and_does_not_fails() {
-        assertThat(new Toy(ProviderContract.SILENT.with(new Terms(false, true, Map.of(), true)), true).keeps_its_contract())
+        assertThat(new Toy(ProviderContract.SILENT.with(new Terms(false, true, Map.of(), true)), true)
+                        .keeps_its_contract())
                 .filteredOn(test -> catchThrowable(test.getExecutable()::execute) != null)
                 .map(DynamicTest::getDisplayName)
                 .contains("it implements what its contract promises");

@@ -1,0 +1,45 @@
+package dev.refundfence.store.inbox;
+
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.rules.Outflow;
+import dev.refundfence.rules.OutflowStatus;
+import dev.refundfence.schema.tables.records.OutflowsRecord;
+import dev.refundfence.schema.tables.records.PaymentsRecord;
+import dev.refundfence.store.job.EvidenceRule;
+import dev.refundfence.store.payment.Balances;
+import dev.refundfence.store.payment.Disputes;
+import dev.refundfence.store.payment.LockedOutflow;
+import dev.refundfence.store.payment.Origin;
+import dev.refundfence.store.payment.Outflows;
+import org.jooq.DSLContext;
+
+/** Applies a settlement file's line about a dispute, in the caller's transaction. */
+final class Chargebacks {
+
+    private Chargebacks() {}
+
+    /** Returns whether the books have changed. */
+    static boolean store(DSLContext sql, Origin origin, ReportedRefund chargeback) {
+        LockedOutflow outflow =
+                LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.DISPUTE, chargeback.providerRefundId());
+        // The comparison hands over no line that the dismissal has answered, so this is a further chargeback.
+        if (outflow.row().getOverruled()
+                && !outflow.outflow().counts()
+                && chargeback.status() != ReportedRefund.Status.FAILED) {
+            outflow.set(OutflowStatus.NONE);
+        }
+        Disputes.learnLine(sql, outflow, origin, chargeback);
+        outflow.hint(outflow.outflow().status().chargedBackAgain(outflow.now()));
+        boolean saved = EvidenceRule.save(sql, null, outflow, "failed");
+        OutflowsRecord row = outflow.row();
+        if ((saved || chargeback.status() == ReportedRefund.Status.FAILED) && row.getScope() != null) {
+            PaymentsRecord payment = Balances.lock(sql, row.getScope(), row.getPaymentId());
+            Disputes.doubtCallersLosses(sql, payment);
+            // A reversal of a dispute that never counted may be for a part only, or have a wrong id.
+            if (row.getCountedAt() == null && row.getProven() == null) {
+                Outflows.readAgain(sql, payment);
+            }
+        }
+        return saved;
+    }
+}

@@ -1,0 +1,91 @@
+package dev.refundfence.activity;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.PaymentHint;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.rules.Outflow;
+import dev.refundfence.store.review.Proposal.Details;
+import dev.refundfence.store.review.Resolution;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Answers of the provider that prove nothing, and must still not be forgotten. */
+@Tag("service")
+class HalfAnswersTest extends ReadablePayment {
+
+    @Test
+    void a_read_that_saw_a_lower_total_and_broke_off_is_made_again() {
+        long paid = books.accept(3_000);
+        assertThat(turn(paid)).isEqualTo("succeeded");
+        answer = new PaymentRead.NoAnswer(
+                new ProviderOutcome.NotSent("no list"), new PaymentHint(List.of(provider.name), new Money(0, "EUR")));
+        turn(books.accept(1_000));
+
+        assertThat(books.entries()).as("a read is due").contains("reported 0");
+    }
+
+    @Test
+    void an_id_that_operators_booked_is_a_case_if_it_is_probably_no_refund() {
+        refusal = new ProviderOutcome.Declined("empty", ReviewReason.INSUFFICIENT_BALANCE, false);
+        long job = books.accept(3_000);
+        assertThat(turn(job)).isEqualTo("manual_review");
+        restOf = provider.name;
+        books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.booking("rest", null));
+
+        books.lookUp();
+
+        assertThat(books.cases()).containsExactly("hint_unproven");
+    }
+
+    @Test
+    void a_reversal_of_an_unknown_dispute_makes_a_read() {
+        disputes = List.of(dispute(Dispute.Status.LOST));
+        books.inbox.storeChargeback(
+                books.source(),
+                new ReportedRefund(
+                        "dp", List.of(provider.name), new Money(1_000, "EUR"), ReportedRefund.Status.FAILED));
+
+        books.lookUp();
+
+        assertThat(books.entries()).contains("confirmed 3000");
+    }
+
+    @Test
+    void a_payment_is_read_when_its_dismissed_line_moves_to_another() {
+        books.inbox.storeChargeback(
+                books.source(),
+                new ReportedRefund("other", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
+        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.DISPUTE);
+        books.inbox.storeChargeback(
+                books.source(),
+                new ReportedRefund("other", List.of("another"), THIRTY, ReportedRefund.Status.SUCCEEDED));
+        disputes = List.of(dispute(Dispute.Status.LOST));
+
+        books.lookUp();
+
+        assertThat(books.entries()).contains("confirmed 3000");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_confirmed_entry_that_is_probably_no_refund_is_a_case_only_if_it_is_of_another_payment(boolean ofAnother) {
+        books.tell(provider.event(provider.make(null, 3_000), DashboardProvider.Form.FULL));
+        confirm(Outflow.Kind.REFUND);
+        restOf = ofAnother ? "another" : provider.name;
+
+        books.aDayPasses();
+        books.lookUp();
+
+        assertThat(books.entries()).containsExactly("confirmed 3000");
+        assertThat(books.cases()).isEqualTo(ofAnother ? List.of("hint_unproven") : List.of());
+    }
+}
