@@ -1,6 +1,7 @@
 package dev.refundfence.services;
 
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -53,6 +54,9 @@ record StackSettings(
         Map<String, String> environment = new HashMap<>(applicationVariables(plan, refunds, peers));
         environment.putAll(operators.variables());
         temporal.uiUrl().ifPresent(url -> environment.put("REFUNDS_DESK_TEMPORAL_UI", url));
+        // The application runs from a copy of its jar, which has no such folder beside it.
+        Path plugins = Home.folder().resolve("src/target/plugins");
+        environment.put("REFUNDS_PLUGINS", given.getOrDefault("REFUNDS_PLUGINS", "" + plugins));
         environment.putAll(LOOPBACK);
         environment.putAll(plan.settings());
         return new StackSettings(
@@ -120,12 +124,6 @@ record StackSettings(
                 Map.entry(
                         "REFUNDS_CLIENTS_" + peers.client().scope().toUpperCase(Locale.ROOT) + "_SECRETS_0",
                         peers.client().secret()),
-                // The application runs from a copy of its jar, which has no such folder beside it.
-                Map.entry(
-                        "REFUNDS_PLUGINS",
-                        System.getenv()
-                                .getOrDefault(
-                                        "REFUNDS_PLUGINS", "" + Home.folder().resolve("src/target/plugins"))),
                 Map.entry("SERVER_PORT", "" + plan.port(StackPort.APPLICATION)),
                 Map.entry("MANAGEMENT_SERVER_PORT", "" + plan.port(StackPort.APPLICATION_MANAGEMENT)));
     }
