@@ -24,15 +24,21 @@ public final class PaymentReader {
         this.inbox = inbox;
     }
 
-    /** As {@link #read}, before a send or a transfer. What a read that breaks off has seen is stored as a hint. */
+    /**
+     * As {@link #read}, before a send or a transfer, which may never be tried again. So what the read leaves open is followed up: the
+     * total of one that breaks off is stored as a hint, and the refunds that an insufficient list lacks are polled by their ids.
+     */
     public PaymentRead readBeforePaying(PaymentQuery query) {
-        PaymentRead read = read(query).read();
+        PaymentResult result = read(query);
+        PaymentRead read = result.read();
         if (read instanceof PaymentRead.NoAnswer missing && missing.hint() != null) {
             var source = new EvidenceInbox.EvidenceSource(
                     query.provider(),
                     query.account(),
                     providers.get(query.provider()).contract());
             inbox.store(source, missing.hint());
+        } else if (read instanceof PaymentRead.Shown shown && shown.refunds() == PaymentRead.Refunds.UNEXPLAINED) {
+            inbox.watchUnlisted(query, result.refunds());
         }
         return read;
     }

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param pays the row id of the refund that it pays; null if none
  * @param assigned whether it was made outside, and an operator has said that it pays that refund
  * @param amount as reported; null if unknown
- * @param watched whether operators have ever decided on it, closed a refund with it, or accepted a shortfall beside it
+ * @param watched whether operators have ever decided on it, closed a refund with it, or accepted a shortfall beside it, or
+ *     a list that did not explain the total has lacked it
  * @param madeBy a time by which the provider had made it, rounded down to its precision; null if unknown
  * @param countedAt since when it counts, with this amount; null if it never did
  * @param confirmedAt when it was last confirmed, or {@linkplain #hasArrivedSince arrived}; null if never
@@ -145,12 +146,12 @@ public record Outflow(
         return isConfirmed() && doubt != null && doubt.says() != ReportedRefund.Status.SUCCEEDED;
     }
 
-    /** Whether it has succeeded, and {@code before} was pending, or was a refund that the provider had put in doubt. */
+    /** Whether it has succeeded, and {@code before} was pending, or was a refund that was unproven or that the provider had put in doubt. */
     public boolean hasArrivedSince(Outflow before) {
         OutflowStatus.Doubt doubt = before.status.doubt();
-        boolean wasDoubted = kind == Kind.REFUND && doubt != null && !doubt.refutable() && before.mayHaveComeBack();
+        boolean wasDoubted = doubt != null && !doubt.refutable() && before.mayHaveComeBack() && !mayHaveComeBack();
         return status.proven() == ReportedRefund.Status.SUCCEEDED
-                && (before.isPending() || (wasDoubted && !mayHaveComeBack()));
+                && (before.isPending() || (kind == Kind.REFUND && (wasDoubted || before.status.proven() == null)));
     }
 
     /** Whether operators have dismissed it although the provider last showed it as paid or on its way. */

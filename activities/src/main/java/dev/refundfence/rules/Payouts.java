@@ -1,5 +1,6 @@
 package dev.refundfence.rules;
 
+import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.rules.Outflow.Kind;
 import dev.refundfence.rules.PaymentBooks.Answer;
 import dev.refundfence.rules.PaymentBooks.Refund;
@@ -111,7 +112,7 @@ record Payouts(PaymentBooks books, List<Answer> answers) {
     /** Whether it left when the customer had the money of our send, so that whoever paid it could see that. */
     private boolean followsArrival(Payout payout, Payout send) {
         Outflow outflow = payout.outflow();
-        return !send.outflow().isPending()
+        return send.outflow().status().proven() == ReportedRefund.Status.SUCCEEDED
                 && !outflow.leftBefore(
                         Objects.requireNonNull(owner(send).booking()).at())
                 && !outflow.leftBefore(Objects.requireNonNull(send.outflow().confirmedAt()));

@@ -12,6 +12,7 @@ import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.Resolution;
+import dev.refundfence.store.review.ResolutionAnswer;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,6 +32,59 @@ class HalfAnswersTest extends ReadablePayment {
         turn(books.accept(1_000));
 
         assertThat(books.entries()).as("a read is due").contains("reported 0");
+    }
+
+    @Test
+    void a_return_is_found_although_the_list_ends_before_it() {
+        long paid = books.accept(3_000);
+        turn(paid);
+        provider.refunds.getFirst().status = ReportedRefund.Status.FAILED;
+        unlisted = 1;
+        answer = shown("EUR", PaymentRead.Refunds.UNEXPLAINED);
+        turn(books.accept(1_000));
+
+        books.lookUp();
+
+        assertThat(store.rows.job(paid).getState()).isEqualTo("returned");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void the_poll_of_another_refund_makes_a_read_only_if_it_sees_a_lower_total(boolean cameBack) {
+        long paid = books.accept(3_000);
+        turn(paid);
+        var other = provider.make(null, 500);
+        other.status = ReportedRefund.Status.PENDING;
+        books.tell(provider.event(other, DashboardProvider.Form.FULL));
+        books.lookUp();
+        lastQuery = null;
+        provider.refunds.getFirst().status = cameBack ? ReportedRefund.Status.FAILED : ReportedRefund.Status.SUCCEEDED;
+        totalSeenByFind = new Money(cameBack ? 500 : 3_500, "EUR");
+
+        books.lookUp();
+
+        assertThat(lastQuery != null).isEqualTo(cameBack);
+        assertThat(store.rows.job(paid).getState()).isEqualTo(cameBack ? "returned" : "succeeded");
+    }
+
+    @Test
+    void a_refund_that_operators_booked_has_not_arrived_until_the_provider_says_so() {
+        refusal = new ProviderOutcome.Declined("empty", ReviewReason.INSUFFICIENT_BALANCE, false);
+        long job = books.accept(3_000);
+        turn(job);
+        var ours = provider.make(store.rows.job(job).getProviderKey(), 3_000);
+        unanswered = ours.id;
+        assertThat(books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.booking(ours.id, null)))
+                .isInstanceOf(ResolutionAnswer.Applied.class);
+        unlisted = 1;
+        books.tell(provider.event(provider.make(null, 2_900), DashboardProvider.Form.FULL));
+        books.lookUp();
+        assertThat(books.cases()).containsExactly("paid_twice");
+
+        unanswered = null;
+        books.lookUp();
+
+        assertThat(books.cases()).as("after the proof").containsExactly("paid_twice");
     }
 
     @Test

@@ -47,6 +47,10 @@ abstract class ReadablePayment {
     /** If set, every id is shown as the released rest of that payment. */
     String restOf;
 
+    Money totalSeenByFind;
+    /** How many of the oldest refunds a read does not list. */
+    int unlisted;
+
     String unanswered;
     Duration visibilityDelay = Duration.ZERO;
     /** Runs once, when the next read has got its answer and has not returned it. */
@@ -88,6 +92,7 @@ abstract class ReadablePayment {
             var result = new PaymentResult(
                     answer,
                     refunds.stream()
+                            .skip(unlisted)
                             .map(refund -> event(refund.id, refund, refund.status, Form.FULL))
                             .toList(),
                     disputes);
@@ -112,7 +117,14 @@ abstract class ReadablePayment {
                 var rest = new ShownRefund(id, null, restOf, THIRTY, ReportedRefund.Status.SUCCEEDED, "");
                 return new ProviderResult(new Declined("released"), null, List.of(rest.event(id, "{}")));
             }
-            return showsNoRefund ? new ProviderResult(new Declined("released"), null) : super.find(id);
+            ProviderResult found = showsNoRefund ? new ProviderResult(new Declined("released"), null) : super.find(id);
+            if (totalSeenByFind == null) {
+                return found;
+            }
+            ProviderEvent told = found.reports().getFirst();
+            var reply = new Reply("found", null, "{}", null, null, new PaymentHint(List.of(name), totalSeenByFind));
+            return ProviderResult.found(
+                    id, new ProviderEvent(told.id(), told.about(), told.meaning(), reply, told.refund()));
         }
 
         @Override

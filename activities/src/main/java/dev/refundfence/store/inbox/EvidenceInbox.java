@@ -7,6 +7,7 @@ import dev.refundfence.core.Bounded;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.PaymentHint;
+import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome;
@@ -30,6 +31,7 @@ import dev.refundfence.store.job.EvidenceRule;
 import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.LockedRefund;
+import dev.refundfence.store.payment.Cases;
 import dev.refundfence.store.payment.Disputes;
 import dev.refundfence.store.payment.LockedOutflow;
 import dev.refundfence.store.payment.Origin;
@@ -41,7 +43,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
@@ -214,6 +218,20 @@ public final class EvidenceInbox {
                 countAgain(origin, event.about(), told);
             }
         }
+    }
+
+    /** Has those confirmed refunds of the payment polled that are not in this list of its provider. Idempotent. */
+    public void watchUnlisted(PaymentQuery query, List<ProviderEvent> listed) {
+        Set<String> ids =
+                listed.stream().map(event -> event.about().providerRefundId()).collect(Collectors.toSet());
+        transactions.write(sql -> {
+            for (PaymentsRecord payment :
+                    Outflows.lockPayments(sql, query.provider(), query.account(), List.of(query.providerPaymentId()))) {
+                Cases.watchOutflows(
+                        sql, payment, it -> it.kind() == Outflow.Kind.REFUND && !ids.contains(it.reference()));
+            }
+            return true;
+        });
     }
 
     /** Counts a provider's word about a payment's money, if the payment is ours, until the payment has been read. */

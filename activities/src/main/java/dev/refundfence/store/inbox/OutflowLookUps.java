@@ -17,6 +17,7 @@ import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Backoff;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.OutflowStatus;
+import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.schema.tables.records.OutflowsRecord;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
@@ -209,6 +210,10 @@ public final class OutflowLookUps {
             String code = outcome instanceof ProviderOutcome.Failed failed ? failed.code() : "failed";
             EvidenceRule.save(sql, refund, outflow, code);
             boolean changed = !before.money().equals(outflow.outflow().money());
+            PaymentHint hint = shown.reply().hint();
+            if (outflow.row().getScope() != null && contract.terms().readsPayment()) {
+                lookForHiddenReturn(sql, outflow.row(), changed && refund == null, hint);
+            }
             // A poll that shows nothing new is not kept: it would reopen a review each time.
             var source = EvidenceInbox.source(origin, "outflow/" + UUID.randomUUID(), refund != null);
             if (refund != null && changed) {
@@ -217,31 +222,36 @@ public final class OutflowLookUps {
                         && contract.terms().readsPayment()) {
                     // Somebody may now pay it another way, so find out first whether it failed because of other money.
                     var unknown = new PaymentHint(List.of(), new Money(0, refund.row.getCurrency()));
-                    Outflows.hint(
-                            sql,
-                            origin,
-                            refund.payment(),
-                            Objects.requireNonNullElse(shown.reply().hint(), unknown));
+                    Outflows.hint(sql, origin, refund.payment(), Objects.requireNonNullElse(hint, unknown));
                 }
                 return Optional.of(Jobs.key(refund.row));
             }
             // Nothing is kept about other payments' refunds beyond their first report.
             if (changed && outflow.row().getScope() != null) {
                 EvidenceInbox.appendUnmatched(sql, source, shown);
-                lookForHiddenReturn(sql, outflow.row(), contract);
             }
             return Optional.empty();
         });
     }
 
-    /** A refund made outside may replace another that has come back. If only one of the two is reported, the provider's total hides the other. */
-    private static void lookForHiddenReturn(DSLContext sql, OutflowsRecord outside, ProviderContract contract) {
-        PaymentsRecord payment = Balances.lock(sql, outside.getScope(), outside.getPaymentId());
-        if (contract.terms().readsPayment()
-                && Balances.books(sql, payment).outflows().stream()
-                        .anyMatch(other -> other.id() == outside.getId()
+    /**
+     * Makes a read due if the look-up has seen a total below the books, or news about a refund that was made outside. Such a refund may
+     * replace another that has come back, and if only one of the two is reported, the provider's total hides the other.
+     */
+    private static void lookForHiddenReturn(
+            DSLContext sql, OutflowsRecord row, boolean isNewsFromOutside, @Nullable PaymentHint seen) {
+        Money total = seen == null ? null : seen.refunded();
+        if (total == null && !isNewsFromOutside) {
+            return;
+        }
+        PaymentsRecord payment = Balances.lock(sql, row.getScope(), row.getPaymentId());
+        PaymentBooks books = Balances.books(sql, payment);
+        boolean mayReplaceAnother = isNewsFromOutside
+                && books.outflows().stream()
+                        .anyMatch(other -> other.id() == row.getId()
                                 ? !other.counts()
-                                : other.kind() == Outflow.Kind.REFUND && other.isConfirmed())) {
+                                : other.kind() == Outflow.Kind.REFUND && other.isConfirmed());
+        if (mayReplaceAnother || (total != null && total.minor() < books.refundedAtProvider())) {
             Outflows.readAgain(sql, payment);
         }
     }

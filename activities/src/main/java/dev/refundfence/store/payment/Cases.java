@@ -12,6 +12,7 @@ import dev.refundfence.store.database.Transactions;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jooq.DSLContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,12 +45,12 @@ public final class Cases {
     }
 
     /**
-     * Has all confirmed outflows of the locked payment polled, because any of them may stand in for an accepted shortfall. Its cases
-     * rest on them from now on. No money has changed, so each case keeps its id and its acceptance.
+     * Has these confirmed outflows of the locked payment polled. Its cases rest on them from now on. No money has changed, so each
+     * case keeps its id and its acceptance.
      */
-    public static void watchOutflows(DSLContext sql, PaymentsRecord payment) {
+    public static void watchOutflows(DSLContext sql, PaymentsRecord payment, Predicate<Outflow> which) {
         PaymentBooks books = Balances.books(sql, payment);
-        books.outflows().stream().filter(Outflow::isConfirmed).forEach(confirmed -> {
+        books.outflows().stream().filter(Outflow::isConfirmed).filter(which).forEach(confirmed -> {
             LockedOutflow outflow = LockedOutflow.lock(sql, confirmed.id());
             outflow.watch();
             outflow.save();

@@ -277,10 +277,10 @@ public final class LockedOutflow {
         set(status);
     }
 
-    /** Has it polled from now on, because operators rely on it. */
+    /** Has it polled from now on. */
     void watch() {
         row.setWatched(true);
-        hinted = true;
+        hinted |= row.getNextLookUpAt() == null;
     }
 
     public void set(OutflowStatus status) {

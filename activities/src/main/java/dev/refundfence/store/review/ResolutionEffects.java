@@ -72,7 +72,8 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
         sql().update(CASES).set(CASES.ACCEPTED, true).where(CASES.ID.eq(caseId)).execute();
         Situation situation = rules.situation();
         if (situation.isShort(situation.storedCase(caseId))) {
-            Cases.watchOutflows(sql(), situation.payment());
+            // Any of them may stand in for the missing money.
+            Cases.watchOutflows(sql(), situation.payment(), any -> true);
         }
     }
 

@@ -82,7 +82,7 @@ final class StripePayments {
         return new PaymentResult(read, refunds, payment.disputes);
     }
 
-    /** Looks up any refund by a valid id.  */
+    /** Looks up any refund by a valid id. If that takes a request for its payment, the report has the total as its hint. */
     static ProviderResult find(String id, int maxPages, Function<String, HttpResult> get) {
         HttpResult http = get.apply(StripeGateway.REFUNDS + "/" + id);
         ProviderResult result = StripeReplies.toFind(id, http);
@@ -90,9 +90,12 @@ final class StripePayments {
             return result;
         }
         StripeEntry refund = Objects.requireNonNull(StripeBody.of(reply.body()).entry());
-        Kind kind = new StripePayments(refund.paymentIntent(), get, maxPages).askKindOf(refund, false);
-        return switch (kind) {
-            case REFUND -> result;
+        StripePayments payment = new StripePayments(refund.paymentIntent(), get, maxPages);
+        return switch (payment.askKindOf(refund, false)) {
+            case REFUND ->
+                payment.seen == null
+                        ? result
+                        : ProviderResult.found(id, StripeReplies.report(id, StripeBody.of(reply.body()), payment.seen));
             case RELEASED -> new ProviderResult(new Failed(id, RELEASED_REST), null);
             case PRESUMABLY_RELEASED -> new ProviderResult(new Declined(RELEASED_REST), null, result.reports());
             // Its hint counts meanwhile. Confirming it would make a released rest a refund for good.
@@ -231,7 +234,11 @@ final class StripePayments {
             return Kind.REFUND;
         }
         try {
-            return kindOf(refund, fetchIntent().object(CHARGE), knownAsOldest);
+            StripeBody intent = fetchIntent();
+            Long refunded = intent.object(CHARGE).number("amount_refunded");
+            Money total = refunded == null ? null : StripeAmounts.fromWire(refunded, intent.string("currency"));
+            seen = total == null ? null : new PaymentHint(List.of(paymentId), total);
+            return kindOf(refund, intent.object(CHARGE), knownAsOldest);
         } catch (NoAnswerException missing) {
             return missing.notSent.reason() == StopReason.PAYMENT_NOT_FOUND ? Kind.REFUND : Kind.UNANSWERED;
         }

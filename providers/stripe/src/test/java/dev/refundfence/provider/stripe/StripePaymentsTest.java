@@ -160,6 +160,14 @@ class StripePaymentsTest {
     }
 
     @Test
+    void a_look_up_that_asks_for_the_payment_passes_its_total_on() {
+        ProviderResult result = StripePayments.find("re_5", 2, answering(byHand("5"), intent(10000, 5, false)));
+
+        assertThat(result.reports().getFirst().reply().hint().refunded().minor())
+                .isEqualTo(5);
+    }
+
+    @Test
     void a_refund_that_is_not_shown_to_be_the_released_rest_is_found_as_it_appears() {
         String rest = byHand("1000");
         String intent = intent(10000, 1005, false);
