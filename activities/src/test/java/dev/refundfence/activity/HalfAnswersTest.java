@@ -69,9 +69,12 @@ class HalfAnswersTest extends ReadablePayment {
 
     @Test
     void a_refund_that_operators_booked_has_not_arrived_until_the_provider_says_so() {
-        refusal = new ProviderOutcome.Declined("empty", ReviewReason.INSUFFICIENT_BALANCE, false);
+        refusal = new ProviderOutcome.Unknown("timed out");
         long job = books.accept(3_000);
         turn(job);
+        store.rows.sendsWereBegun(job, "2 HOUR");
+        turn(job);
+        putInReview(job);
         var ours = provider.make(store.rows.job(job).getProviderKey(), 3_000);
         unanswered = ours.id;
         assertThat(books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.booking(ours.id, null)))

@@ -344,11 +344,6 @@ class PaidByHandTest extends ReadablePayment {
         assertThat(books.cases()).contains("not_paid_after_all");
     }
 
-    private void putInReview(long job) {
-        store.rows.execute("UPDATE refund_jobs SET state = 'manual_review', review_reason = 'outcome_unknown',"
-                + " next_run_at = NULL, hold = NULL WHERE id = " + job);
-    }
-
     private void closeWithNewestSuspect(long job) {
         books.resolve(
                 job,

@@ -257,6 +257,11 @@ abstract class ReadablePayment {
         }
     }
 
+    void putInReview(long job) {
+        store.rows.execute("UPDATE refund_jobs SET state = 'manual_review', review_reason = 'outcome_unknown',"
+                + " next_run_at = NULL, hold = NULL WHERE id = " + job);
+    }
+
     String turn(long job) {
         books.turn(job);
         return store.rows.job(job).getState();
