@@ -12,7 +12,7 @@ import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
-import dev.refundfence.services.Executables;
+import dev.refundfence.services.Processes;
 import dev.refundfence.services.StackOperators.Operator;
 import java.io.IOException;
 import java.io.InputStream;
@@ -74,7 +74,7 @@ final class DeskBrowser implements AutoCloseable {
                 .filter(program -> !program.isEmpty())
                 .map(Path::of)
                 .or(() -> Stream.of("chromium", "chromium-browser", "google-chrome")
-                        .flatMap(name -> Executables.find(name).stream())
+                        .flatMap(name -> Processes.onPath(name).stream())
                         .findFirst());
         String missing = "no chromium on the PATH, and CHROMIUM names none";
         assertThat(found.isPresent() || System.getenv("BROWSER_REQUIRED") == null)

@@ -59,7 +59,7 @@ public final class Child {
     public static Child start(Command command, Duration grace) {
         List<String> line = new ArrayList<>();
         // A separate session shields it from the terminal's Ctrl-C, so that children can be stopped in order.
-        Executables.find("setsid").ifPresent(setsid -> line.add(setsid.toString()));
+        Processes.onPath("setsid").ifPresent(setsid -> line.add(setsid.toString()));
         line.addAll(List.of("sh", "-c", TETHER, command.name()));
         line.addAll(command.arguments());
         ProcessBuilder builder = new ProcessBuilder(line)

@@ -38,7 +38,7 @@ enum CondaForge {
      */
     Optional<Path> program(Progress progress) {
         Optional<Path> installer = Stream.of("micromamba", "mamba", "conda")
-                .flatMap(name -> Executables.find(name).stream())
+                .flatMap(name -> Processes.onPath(name).stream())
                 .findFirst();
         return program(progress, Home.cache().resolve("conda-forge"), installer);
     }

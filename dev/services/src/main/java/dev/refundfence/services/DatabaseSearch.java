@@ -29,7 +29,7 @@ final class DatabaseSearch {
         sources.put("a Docker engine", ContainerDatabase::start);
         sources.put(
                 "a mysqld on the PATH",
-                (say, where) -> Executables.find("mysqld").map(mysqld -> InstalledDatabase.start(say, where, mysqld)));
+                (say, where) -> Processes.onPath("mysqld").map(mysqld -> InstalledDatabase.start(say, where, mysqld)));
         // A stack that has data in MariaDB must not switch to an empty MySQL.
         if (!EmbeddedDatabase.hasDataIn(place)) {
             sources.put(

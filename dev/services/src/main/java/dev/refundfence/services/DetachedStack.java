@@ -65,7 +65,7 @@ public final class DetachedStack {
                 containers.ifPresent(running -> Compose.down(folder));
                 throw new ServiceMissingException("the stack did not come up; what it said is in " + log);
             }
-            Pause.briefly();
+            Processes.pause();
         }
     }
 
@@ -82,10 +82,8 @@ public final class DetachedStack {
 
     private Process launch(Path log, Map<String, String> containers) {
         List<String> command = new ArrayList<>();
-        Executables.find("setsid").ifPresent(setsid -> command.add(setsid.toString()));
-        command.add(ProcessHandle.current().info().command().orElse("java"));
-        command.addAll(List.of("--enable-native-access=ALL-UNNAMED", "-Drefunds.home=" + Home.folder()));
-        command.addAll(List.of("-cp", classPath(), main));
+        Processes.onPath("setsid").ifPresent(setsid -> command.add(setsid.toString()));
+        command.addAll(Processes.java(List.of("-Drefunds.home=" + Home.folder(), "-cp", classPath(), main)));
         command.addAll(arguments);
         try {
             // No pipe to this JVM: the owner must outlive it.

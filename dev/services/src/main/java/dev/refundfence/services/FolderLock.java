@@ -47,7 +47,7 @@ final class FolderLock implements AutoCloseable {
             try {
                 return take(folder);
             } catch (FolderInUseException notYet) {
-                Pause.briefly();
+                Processes.pause();
             }
         }
     }

@@ -8,6 +8,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
@@ -123,28 +124,8 @@ public final class Jars {
 
     /** Uses the tool that Spring Boot puts into each executable jar. */
     private static void extract(Path jar, Path folder) {
-        String java = ProcessHandle.current().info().command().orElse("java");
-        try {
-            Process tool = new ProcessBuilder(
-                            java,
-                            "-XX:TieredStopAtLevel=1",
-                            "-Djarmode=tools",
-                            "-jar",
-                            "" + jar,
-                            "extract",
-                            "--destination",
-                            "" + folder)
-                    .redirectErrorStream(true)
-                    .start();
-            String output = new String(tool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            if (tool.waitFor() != 0) {
-                throw new ServiceMissingException(jar + " cannot be unpacked to " + folder + ": " + output);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot unpack " + jar, e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ServiceMissingException("interrupted while unpacking " + jar, e);
-        }
+        List<String> tool = Processes.java(List.of("-XX:TieredStopAtLevel=1", "-Djarmode=tools", "-jar", "" + jar));
+        tool.addAll(List.of("extract", "--destination", "" + folder));
+        Child.run(tool, folder.resolveSibling("extract.log"), Duration.ofMinutes(3));
     }
 }

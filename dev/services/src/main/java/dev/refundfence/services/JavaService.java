@@ -104,7 +104,7 @@ final class JavaService {
                 progress.say(recipe.name() + ": still starting after "
                         + Duration.ofNanos(now - started).toSeconds() + " s (" + recipe.log() + ")");
             }
-            Pause.briefly();
+            Processes.pause();
         }
         progress.started(
                 started,

@@ -3,7 +3,6 @@ package dev.refundfence.services;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -42,10 +41,7 @@ public final class LedgerCommand {
 
     private static int run(List<String> program, List<String> arguments, Map<String, String> environment)
             throws InterruptedException {
-        List<String> command = new ArrayList<>();
-        command.add(ProcessHandle.current().info().command().orElse("java"));
-        command.add("--enable-native-access=ALL-UNNAMED");
-        command.addAll(program);
+        List<String> command = Processes.java(program);
         command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
         builder.environment().putAll(environment);

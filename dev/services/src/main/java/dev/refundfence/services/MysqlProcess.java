@@ -6,9 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /** Runs one server program, MySQL's or MariaDB's, over a data folder that is already initialised. */
 final class MysqlProcess {
@@ -62,7 +59,7 @@ final class MysqlProcess {
 
     /** Starts it and waits until it accepts connections. Closing the server releases the lock. */
     DatabaseServer start(FolderLock lock) {
-        Leftover.stop(place.folder().resolve("server.pid"), data(place));
+        stopLeftover();
         int port = place.port() == 0 ? Ports.free() : place.port();
         String password = Randoms.letters(24);
         int logged = Folders.lines(log(place)).size();
@@ -147,53 +144,31 @@ final class MysqlProcess {
             if (Ports.isBusy(port) && address.answers()) {
                 return;
             }
-            Pause.briefly();
+            Processes.pause();
         }
         throw new ServiceMissingException("no answer at " + address.server() + " after " + START.toSeconds() + " s; "
                 + child.log() + " says: " + ServerLog.reason(log(place), logged));
     }
 
     /** Stops a server that a killed run left behind. Two servers on one data folder would corrupt it. */
-    private static final class Leftover {
-        private static final Duration GRACE = Duration.ofSeconds(20);
-
-        private Leftover() {}
-
-        /** Checks the command line first, because the process id may have been reused. */
-        static void stop(Path pidFile, Path data) {
-            pid(pidFile)
-                    .flatMap(ProcessHandle::of)
-                    .filter(process -> commandLine(process).contains(data.toString()))
-                    .ifPresent(Leftover::end);
+    private void stopLeftover() {
+        Optional<ProcessHandle> leftover = Folders.lines(place.folder().resolve("server.pid")).stream()
+                .map(String::strip)
+                .findFirst()
+                .filter(pid -> pid.matches("\\d{1,10}"))
+                .flatMap(pid -> ProcessHandle.of(Long.parseLong(pid)))
+                // The process id may have been reused.
+                .filter(process -> commandLine(process).contains(data(place).toString()));
+        if (leftover.isPresent() && !Processes.terminate(leftover.get(), Duration.ofSeconds(20))) {
+            leftover.get().destroyForcibly();
+            leftover.get().onExit().join();
         }
+    }
 
-        private static Optional<Long> pid(Path file) {
-            List<String> lines = Folders.lines(file);
-            return lines.isEmpty() || !lines.getFirst().strip().matches("\\d{1,10}")
-                    ? Optional.empty()
-                    : Optional.of(Long.valueOf(lines.getFirst().strip()));
-        }
-
-        /** Linux provides the whole command line, other systems only the arguments. */
-        private static String commandLine(ProcessHandle process) {
-            ProcessHandle.Info about = process.info();
-            return about.commandLine().orElse("")
-                    + String.join(" ", about.arguments().orElse(new String[0]));
-        }
-
-        private static void end(ProcessHandle process) {
-            process.destroy();
-            try {
-                process.onExit().get(GRACE.toMillis(), TimeUnit.MILLISECONDS);
-            } catch (TimeoutException stillThere) {
-                process.destroyForcibly();
-                process.onExit().join();
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new ServiceMissingException("interrupted while an old server was stopping", e);
-            } catch (ExecutionException e) {
-                throw new IllegalStateException("waiting for process " + process.pid() + " failed", e);
-            }
-        }
+    /** Linux provides the whole command line, other systems only the arguments. */
+    private static String commandLine(ProcessHandle process) {
+        ProcessHandle.Info about = process.info();
+        return about.commandLine().orElse("")
+                + String.join(" ", about.arguments().orElse(new String[0]));
     }
 }

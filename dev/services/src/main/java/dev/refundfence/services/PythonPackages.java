@@ -27,7 +27,7 @@ public final class PythonPackages {
         if (Folders.lines(installed).equals(pinned)) {
             return Optional.of(python);
         }
-        return Executables.find("python3").map(found -> {
+        return Processes.onPath("python3").map(found -> {
             install(found, folder, pinned);
             // Written last, so that an interrupted installation is repeated.
             Folders.write(installed, String.join("\n", pinned));

@@ -14,9 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /**
  * The owner process and the addresses of a stack that runs in the background. The command line's {@code LocalStack} reads the same
@@ -74,25 +71,14 @@ public record StackState(long pid, long startedAt, Map<String, String> addresses
 
     /** Sends SIGTERM to the owner and waits up to two minutes. Returns false if it is still alive. */
     public boolean stop(Path folder) {
-        Optional<ProcessHandle> owner = owner();
-        try {
-            if (owner.isPresent()) {
-                owner.get().destroy();
-                owner.get().onExit().get(STOP.toSeconds(), TimeUnit.SECONDS);
-            }
-            if (addresses.containsKey("containers")) {
-                Compose.down(folder);
-            }
-            Folders.delete(folder.resolve(FILE));
-            return true;
-        } catch (TimeoutException stillThere) {
+        if (!owner().map(owner -> Processes.terminate(owner, STOP)).orElse(true)) {
             return false;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("waiting for process " + pid + " failed", e);
         }
+        if (addresses.containsKey("containers")) {
+            Compose.down(folder);
+        }
+        Folders.delete(folder.resolve(FILE));
+        return true;
     }
 
     private Optional<ProcessHandle> owner() {

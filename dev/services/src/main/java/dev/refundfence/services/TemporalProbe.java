@@ -37,7 +37,7 @@ final class TemporalProbe {
                 if (hasNamespace(stubs)) {
                     return true;
                 }
-                Pause.briefly();
+                Processes.pause();
             }
             return false;
         } finally {

@@ -38,7 +38,7 @@ final class TemporalProcess {
         String address = "127.0.0.1:" + port;
         // A gRPC channel that was refused once waits for seconds before it tries again.
         while (child.isAlive() && !Ports.isBusy(port)) {
-            Pause.briefly();
+            Processes.pause();
         }
         if (!new TemporalProbe(address, NAMESPACE).awaitNamespace(START, child::isAlive)) {
             child.stop();

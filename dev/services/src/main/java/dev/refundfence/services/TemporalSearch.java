@@ -14,7 +14,7 @@ final class TemporalSearch {
         if (given.isPresent()) {
             return given.get();
         }
-        Optional<TemporalServer> onPath = Executables.find("temporal")
+        Optional<TemporalServer> onPath = Processes.onPath("temporal")
                 .flatMap(program -> run(progress, place, program, program + " on the PATH"));
         if (onPath.isPresent()) {
             return onPath.get();

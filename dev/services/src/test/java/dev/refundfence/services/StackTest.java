@@ -113,7 +113,7 @@ class StackTest {
     /** Waits until the stack is up, and gives all its processes. */
     private List<ProcessHandle> parts(Process owner) {
         while (owner.isAlive() && !isUp()) {
-            Pause.briefly();
+            Processes.pause();
         }
         assertThat(Folders.lines(home.resolve("owner.log"))).anyMatch(line -> line.startsWith("stack is up"));
         Folders.delete(home.resolve("owner.log"));
