@@ -47,12 +47,14 @@ public final class Child {
     private final Command command;
     private final Process process;
     private final Duration grace;
+    private final int loggedBefore;
     private final Runnable stop = this::stop;
 
-    private Child(Command command, Process process, Duration grace) {
+    private Child(Command command, Process process, Duration grace, int loggedBefore) {
         this.command = command;
         this.process = process;
         this.grace = grace;
+        this.loggedBefore = loggedBefore;
     }
 
     /** Starts it; {@code grace} is how long it may take to end after SIGTERM before it is killed. */
@@ -70,7 +72,8 @@ public final class Child {
         builder.environment().putAll(command.environment());
         try {
             Files.createDirectories(command.log().toAbsolutePath().getParent());
-            Child child = new Child(command, builder.start(), grace);
+            int loggedBefore = Folders.lines(command.log()).size();
+            Child child = new Child(command, builder.start(), grace, loggedBefore);
             AtExit.add(child.stop);
             return child;
         } catch (IOException e) {
@@ -84,11 +87,9 @@ public final class Child {
      * @throws ServiceMissingException if it fails or takes too long, with what its log says
      */
     static void run(List<String> command, Path log, Duration atMost) {
-        int logged = Folders.lines(log).size();
-        if (start(new Command(command.getFirst(), command, Map.of(), log), Duration.ofSeconds(5))
-                        .await(atMost)
-                != 0) {
-            throw new ServiceMissingException(String.join(" ", command) + " failed: " + ServerLog.reason(log, logged));
+        Child child = start(new Command(command.getFirst(), command, Map.of(), log), Duration.ofSeconds(5));
+        if (child.await(atMost) != 0) {
+            throw new ServiceMissingException(String.join(" ", command) + " failed: " + child.errors());
         }
     }
 
@@ -102,6 +103,20 @@ public final class Child {
 
     public Path log() {
         return command.log();
+    }
+
+    /** Why it failed: the first three errors that it logged; without any, its last line. */
+    String errors() {
+        List<String> lines = Folders.lines(log()).stream().skip(loggedBefore).toList();
+        List<String> errors = lines.stream()
+                .filter(line -> line.contains("[ERROR]") || line.contains("ERROR:") || line.contains("rror:"))
+                .map(line -> line.replaceFirst("^.*\\[ERROR] ", "").strip())
+                .limit(3)
+                .toList();
+        if (!errors.isEmpty()) {
+            return String.join(" | ", errors);
+        }
+        return lines.isEmpty() ? "nothing at all" : lines.getLast();
     }
 
     /** Waits for it to exit and returns its status. On a time-out it is stopped and {@code -1} is returned. */

@@ -31,15 +31,15 @@ public final class Compose {
             return Optional.empty();
         }
         Path log = folder.resolve("compose.log");
-        if (run(log, List.of("version"), DOWN) != 0) {
+        if (start(log, "version").await(DOWN) != 0) {
             progress.say("docker: an engine answers, but there is no docker compose: skipped");
             return Optional.empty();
         }
         progress.say("docker: compose brings up database and temporal (log " + log + ")");
-        int logged = Folders.lines(log).size();
-        if (run(log, List.of("up", "--detach", "--wait", "database", "temporal"), UP) != 0) {
-            progress.say("docker: skipped, compose says: " + ServerLog.reason(log, logged));
-            run(log, List.of("down"), DOWN);
+        Child up = start(log, "up", "--detach", "--wait", "database", "temporal");
+        if (up.await(UP) != 0) {
+            progress.say("docker: skipped, compose says: " + up.errors());
+            down(folder);
             return Optional.empty();
         }
         return Optional.of(addresses(variables(log)));
@@ -47,7 +47,7 @@ public final class Compose {
 
     /** Stops both; their volumes stay. */
     public static void down(Path folder) {
-        run(folder.resolve("compose.log"), List.of("down"), DOWN);
+        start(folder.resolve("compose.log"), "down").await(DOWN);
     }
 
     static Map<String, String> addresses(Map<String, String> environment) {
@@ -83,11 +83,10 @@ public final class Compose {
         return variables;
     }
 
-    private static int run(Path log, List<String> arguments, Duration atMost) {
+    private static Child start(Path log, String... arguments) {
         List<String> command = new ArrayList<>(List.of("docker", "compose", "--project-name", PROJECT, "--file"));
         command.add(Home.folder().resolve("docker-compose.yml").toString());
-        command.addAll(arguments);
-        return Child.start(new Child.Command("docker compose", command, variables(log), log), Duration.ofSeconds(20))
-                .await(atMost);
+        command.addAll(List.of(arguments));
+        return Child.start(new Child.Command("docker compose", command, variables(log), log), Duration.ofSeconds(20));
     }
 }

@@ -62,7 +62,6 @@ final class MysqlProcess {
         stopLeftover();
         int port = place.port() == 0 ? Ports.free() : place.port();
         String password = Randoms.letters(24);
-        int logged = Folders.lines(log(place)).size();
         Path adminFile = adminFile(password);
         Child child = Child.start(
                 new Child.Command(
@@ -73,7 +72,7 @@ final class MysqlProcess {
                 STOP);
         DatabaseAddress address = DatabaseAddress.loopback(port, ADMIN, password);
         try {
-            awaitConnection(child, address, port, logged);
+            awaitConnection(child, address, port);
             return new DatabaseServer(address, () -> {
                 child.stop();
                 lock.close();
@@ -134,11 +133,11 @@ final class MysqlProcess {
         return file;
     }
 
-    private void awaitConnection(Child child, DatabaseAddress address, int port, int logged) {
+    private static void awaitConnection(Child child, DatabaseAddress address, int port) {
         long deadline = System.nanoTime() + START.toNanos();
         while (System.nanoTime() < deadline) {
             if (!child.isAlive()) {
-                throw new ServiceMissingException(child.log() + " says: " + ServerLog.reason(log(place), logged));
+                throw new ServiceMissingException(child.log() + " says: " + child.errors());
             }
             // The driver's failed connects are costly.
             if (Ports.isBusy(port) && address.answers()) {
@@ -147,7 +146,7 @@ final class MysqlProcess {
             Processes.pause();
         }
         throw new ServiceMissingException("no answer at " + address.server() + " after " + START.toSeconds() + " s; "
-                + child.log() + " says: " + ServerLog.reason(log(place), logged));
+                + child.log() + " says: " + child.errors());
     }
 
     /** Stops a server that a killed run left behind. Two servers on one data folder would corrupt it. */

@@ -31,7 +31,6 @@ final class TemporalProcess {
         int port = place.port() == 0 ? Ports.free() : place.port();
         int uiPort = place.uiPort() == 0 ? Ports.free() : place.uiPort();
         Path log = place.folder().resolve("temporal.log");
-        int logged = Folders.lines(log).size();
         Child child = Child.start(
                 new Child.Command("temporal", arguments(program, place, port, uiPort), ENVIRONMENT, log),
                 Duration.ofSeconds(15));
@@ -42,8 +41,7 @@ final class TemporalProcess {
         }
         if (!new TemporalProbe(address, NAMESPACE).awaitNamespace(START, child::isAlive)) {
             child.stop();
-            throw new ServiceMissingException(program + " does not answer at " + address + "; " + log + " says: "
-                    + ServerLog.reason(log, logged));
+            throw new ServiceMissingException(program + " does not answer at " + address + "; " + log + " says: " + child.errors());
         }
         String ui = place.withUi() ? "http://127.0.0.1:" + uiPort : null;
         return new TemporalServer(address, NAMESPACE, ui, child::stop);
