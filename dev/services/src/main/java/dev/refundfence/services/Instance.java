@@ -2,20 +2,79 @@ package dev.refundfence.services;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One service process that can be stopped, killed, suspended and restarted. Thread-safe. */
+/** The application or the ledger as a child process on the current JDK, which can be stopped, killed, suspended and restarted. Thread-safe. */
 public final class Instance {
 
     private static final long SIGNAL_SECONDS = 10;
+    private static final HttpClient HTTP =
+            HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(2)).build();
+
+    /** Covers a cold start on a busy machine with the first migration. */
+    private static final Duration READY = Duration.ofMinutes(3);
+
+    /** Long enough for a graceful shutdown, which waits for provider calls in flight. */
+    private static final Duration STOP = Duration.ofSeconds(30);
+
+    /**
+     * How to run it.
+     *
+     * @param name for messages
+     * @param arguments of java: its options, {@code -jar} and a jar or a class path and a main class, and the program's arguments
+     * @param environment variables added to ours
+     * @param port where it serves
+     * @param managementPort where its health is
+     * @param log gets its output
+     */
+    public record Recipe(
+            String name,
+            List<String> arguments,
+            Map<String, String> environment,
+            int port,
+            int managementPort,
+            Path log) {
+        public Recipe {
+            arguments = List.copyOf(arguments);
+            environment = Map.copyOf(environment);
+        }
+
+        /** A recipe for another instance, with free ports and its own log. */
+        Recipe another(String name, Map<String, String> changed) {
+            int port = Ports.free();
+            int management = Ports.free();
+            Map<String, String> own = new HashMap<>(environment);
+            own.putAll(changed);
+            own.put("SERVER_PORT", "" + port);
+            own.put("MANAGEMENT_SERVER_PORT", "" + management);
+            return new Recipe(name, arguments, own, port, management, log.resolveSibling(name + ".log"));
+        }
+
+        /** Without the environment: it holds passwords. */
+        @Override
+        public String toString() {
+            return name + " " + arguments;
+        }
+    }
 
     private final Progress progress;
-    private final JavaService.Recipe recipe;
-    private @Nullable JavaService service;
+    private final Recipe recipe;
+    private @Nullable Child child;
+    private long launched;
 
-    Instance(Progress progress, JavaService.Recipe recipe) {
+    public Instance(Progress progress, Recipe recipe) {
         this.progress = progress;
         this.recipe = recipe;
     }
@@ -26,32 +85,79 @@ public final class Instance {
      * @throws ServiceMissingException if it ends or does not become ready, with what its log says
      */
     public synchronized void start() {
-        if (service == null || !service.isAlive()) {
-            launch().awaitReady();
+        if (process().isEmpty()) {
+            launch();
+            awaitReady();
         }
     }
 
-    /** Starts it without waiting. */
-    synchronized JavaService launch() {
+    /** Starts it without waiting; see {@link #awaitReady}. */
+    public synchronized void launch() {
         progress.say(recipe.name() + ": starting");
-        service = JavaService.start(progress, recipe);
-        return service;
+        // A stack shares one machine.
+        List<String> command = Processes.java(List.of("-Xmx512m"));
+        command.addAll(recipe.arguments());
+        child = Child.start(new Child.Command(recipe.name(), command, recipe.environment(), recipe.log()), STOP);
+        launched = System.nanoTime();
+    }
+
+    /** @throws ServiceMissingException if it ends or is not ready in time, with what its log says */
+    public synchronized void awaitReady() {
+        Child starting = Objects.requireNonNull(child, "not launched");
+        long reported = launched;
+        while (!Ports.isBusy(recipe.managementPort()) || !isReady()) {
+            long now = System.nanoTime();
+            if (!starting.isAlive() || now - launched > READY.toNanos()) {
+                starting.stop();
+                throw new ServiceMissingException("the " + recipe.name() + " did not become ready at " + recipe.port()
+                        + "; " + recipe.log() + " ends with:\n" + lastLines());
+            }
+            if (now - reported > Duration.ofSeconds(10).toNanos()) {
+                reported = now;
+                progress.say(recipe.name() + ": still starting after "
+                        + Duration.ofNanos(now - launched).toSeconds() + " s (" + recipe.log() + ")");
+            }
+            Processes.pause();
+        }
+        progress.started(
+                launched,
+                recipe.name() + ": ready at " + url() + " (process " + starting.pid() + ", log " + recipe.log() + ")");
+    }
+
+    private String lastLines() {
+        List<String> lines = Folders.lines(recipe.log());
+        return String.join("\n", lines.subList(Math.max(0, lines.size() - 12), lines.size()));
+    }
+
+    private boolean isReady() {
+        URI readiness = URI.create("http://127.0.0.1:" + recipe.managementPort() + "/actuator/health/readiness");
+        try {
+            HttpRequest request = HttpRequest.newBuilder(readiness)
+                    .timeout(Duration.ofSeconds(3))
+                    .build();
+            return HTTP.send(request, HttpResponse.BodyHandlers.discarding()).statusCode() == 200;
+        } catch (IOException notYet) {
+            return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ServiceMissingException("interrupted while the " + recipe.name() + " was starting", e);
+        }
     }
 
     /** Stops it gracefully with SIGTERM and waits for the exit. */
     public synchronized void stop() {
-        if (service != null) {
+        if (child != null) {
             // A suspended process handles the signal only after it is resumed.
             resume();
-            service.stop();
+            child.stop();
         }
     }
 
     /** Simulates a crash with SIGKILL and waits for the exit. Works on a suspended process too. */
     public synchronized void kill() {
-        if (service != null) {
-            progress.say(recipe.name() + ": killed (process " + service.pid() + ")");
-            service.kill();
+        if (child != null) {
+            progress.say(recipe.name() + ": killed (process " + child.pid() + ")");
+            child.kill();
         }
     }
 
@@ -67,7 +173,7 @@ public final class Instance {
 
     /** The process that runs now, empty after it was killed or stopped. */
     public synchronized Optional<ProcessHandle> process() {
-        return service == null || !service.isAlive() ? Optional.empty() : ProcessHandle.of(service.pid());
+        return child == null || !child.isAlive() ? Optional.empty() : ProcessHandle.of(child.pid());
     }
 
     /** Where it serves HTTP, without a slash at the end. */

@@ -52,9 +52,11 @@ public final class Stack implements AutoCloseable {
         try {
             Stack stack = new Stack(progress, plan, services(progress, plan, started));
             started.push(stack.application::stop);
-            JavaService ledger = stack.ledger.launch();
+            stack.ledger.launch();
             stack.applicationSchema().migrate(migrate);
-            List.of(ledger, stack.application.launch()).forEach(JavaService::awaitReady);
+            stack.application.launch();
+            stack.ledger.awaitReady();
+            stack.application.awaitReady();
             return stack;
         } catch (RuntimeException e) {
             started.forEach(Runnable::run);

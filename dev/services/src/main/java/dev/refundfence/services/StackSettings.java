@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The environment variables that connect the stack's services. docker-compose.yml sets the same ones.
@@ -22,8 +23,8 @@ import java.util.Map;
 record StackSettings(
         SchemaAccess applicationSchema,
         SchemaAccess ledgerSchema,
-        JavaService.Recipe application,
-        JavaService.Recipe ledger,
+        Instance.Recipe application,
+        Instance.Recipe ledger,
         String ledgerSecret,
         StackOperators operators,
         StackClient client) {
@@ -98,13 +99,13 @@ record StackSettings(
         return new SchemaAccess(given.getOrDefault("LEDGER_DB_URL", ""), user, password, user, password);
     }
 
-    private static JavaService.Recipe application(StackPlan plan, Map<String, String> environment) {
-        return new JavaService.Recipe(
+    private static Instance.Recipe application(StackPlan plan, Map<String, String> environment) {
+        List<String> program = plan.program().isEmpty()
+                ? List.of("-jar", "" + Jars.unpack(Jars.application(), plan.folder()))
+                : plan.program();
+        return new Instance.Recipe(
                 "application",
-                plan.program().isEmpty()
-                        ? List.of("-jar", "" + Jars.unpack(Jars.application(), plan.folder()))
-                        : plan.program(),
-                List.of("serve"),
+                Stream.concat(program.stream(), Stream.of("serve")).toList(),
                 environment,
                 plan.port(StackPort.APPLICATION),
                 plan.port(StackPort.APPLICATION_MANAGEMENT),
@@ -128,15 +129,14 @@ record StackSettings(
                 Map.entry("MANAGEMENT_SERVER_PORT", "" + plan.port(StackPort.APPLICATION_MANAGEMENT)));
     }
 
-    private static JavaService.Recipe ledger(StackPlan plan, SchemaAccess schema, Peers peers) {
+    private static Instance.Recipe ledger(StackPlan plan, SchemaAccess schema, Peers peers) {
         Map<String, String> environment = new HashMap<>(ledgerVariables(plan, schema, peers));
         environment.putAll(LOOPBACK);
         // The ledger gets the same JVM options as the application, and none of its other settings.
         environment.put(StackPlan.JAVA_OPTIONS, plan.settings().getOrDefault(StackPlan.JAVA_OPTIONS, ""));
-        return new JavaService.Recipe(
+        return new Instance.Recipe(
                 "ledger",
                 Jars.ledgerWithFaults(plan.folder()),
-                List.of(),
                 environment,
                 plan.port(StackPort.LEDGER),
                 plan.port(StackPort.LEDGER_MANAGEMENT),
