@@ -38,7 +38,7 @@ final class Benchmark {
             loads.add(new Load(new Contender(design, servers, options, this::say), servers));
         }
         for (Load load : loads) {
-            load.contender.awaitReady();
+            load.contender.worker.awaitReady();
         }
         Report report = new Report(designs, conditions(warmUp()));
         for (int round = 0; round < options.rounds; round++) {
@@ -171,7 +171,7 @@ final class Benchmark {
             say(load.design + ": killed with " + options.inFlight + " calls in flight");
         }
         say("restarting, and waiting for time-outs and leases");
-        loads.forEach(load -> load.contender.restart());
+        loads.forEach(load -> load.contender.worker.launch());
         for (Load load : loads) {
             report.add(load.design, load.awaitRecovery(options.inFlight));
             say(load.design + ": every refund has succeeded");

@@ -1,14 +1,12 @@
 package dev.refundfence.benchmark;
 
-import dev.refundfence.services.Child;
+import dev.refundfence.services.Instance;
 import dev.refundfence.services.Jars;
 import dev.refundfence.services.Ports;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.SchemaAccess;
-import dev.refundfence.services.ServiceMissingException;
 import java.io.IOException;
-import java.net.ConnectException;
-import java.time.Duration;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,12 +17,9 @@ final class Contender {
     /** The product's rate limit and request limit. No contender gets more refunds a second. */
     static final int MOST_A_SECOND = 1000;
 
-    private static final Duration STOP = Duration.ofSeconds(30);
-
     private static final List<String> JVM = List.of(
-            "--enable-native-access=ALL-UNNAMED",
+            // As much as Instance allows at most.
             "-Xms512m",
-            "-Xmx512m",
             // The optimising compiler would not finish within the run, which would then measure compiling.
             "-XX:TieredStopAtLevel=1",
             // By default, code that runs once a refund is still interpreted after the warm-up's few hundred refunds:
@@ -37,11 +32,10 @@ final class Contender {
 
     final Design design;
     final Optional<Temporal> temporal;
+    final Instance worker;
     private final Servers servers;
     private final int port = Ports.free();
     private final int healthPort;
-    private final Child.Command command;
-    private Child process;
 
     /** Starts it, without waiting until it is ready. */
     Contender(Design design, Servers servers, BenchCommand options, Progress progress) {
@@ -51,8 +45,7 @@ final class Contender {
         temporal = design == Design.BARE
                 ? Optional.empty()
                 : Optional.of(new Temporal(progress, Servers.LOGS.resolve("" + design)));
-        List<String> line = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java"));
-        line.addAll(JVM);
+        List<String> line = new ArrayList<>(JVM);
         line.addAll(options.jvm);
         if (design == Design.PRODUCT) {
             line.addAll(options.productJvm);
@@ -60,8 +53,9 @@ final class Contender {
         } else {
             line.addAll(List.of("-cp", System.getProperty("java.class.path"), Baseline.class.getName(), design.name()));
         }
-        command = new Child.Command("" + design, line, environment(), Servers.LOGS.resolve(design + "/worker.log"));
-        process = Child.start(command, STOP);
+        Path log = Servers.LOGS.resolve(design + "/worker.log");
+        worker = new Instance(progress, new Instance.Recipe("" + design, line, environment(), port, healthPort, log));
+        worker.launch();
     }
 
     /** The product's settings (docs/configuration.md); the others read the addresses from the same names. */
@@ -89,42 +83,18 @@ final class Contender {
                 Map.entry("REFUNDS_PROVIDERS_LEDGER_CONTRACT_KEYLIFE", "0s"));
     }
 
-    void awaitReady() throws Exception {
-        Wait.until(design + " is ready", 200, () -> {
-            if (!process.isAlive()) {
-                throw new ServiceMissingException(design + " has ended; see " + process.log());
-            }
-            try {
-                return servers.http
-                                .get(Http.url(healthPort) + "/actuator/health/readiness")
-                                .statusCode()
-                        == 200;
-            } catch (ConnectException notListeningYet) {
-                return false;
-            }
-        });
-    }
-
     /** Returns when the refund is accepted. Its key is also the id of its payment. */
     void request(String key) throws IOException, InterruptedException {
         String order = "{\"payment_id\":\"" + key + "\",\"amount_minor\":1500,\"currency\":\"EUR\"}";
-        servers.http.post(Http.url(port) + "/v1/refunds", key, order);
-    }
-
-    void kill() {
-        process.kill();
-    }
-
-    void restart() {
-        process = Child.start(command, STOP);
+        servers.http.post(worker.url() + "/v1/refunds", key, order);
     }
 
     double workerCpu() {
-        return Cpu.of(ProcessHandle.of(process.pid()));
+        return Cpu.of(worker.process());
     }
 
     double compilerCpu() throws IOException {
-        return Cpu.ofCompiler(process.pid());
+        return Cpu.ofCompiler(worker.process().orElseThrow().pid());
     }
 
     double temporalCpu() {

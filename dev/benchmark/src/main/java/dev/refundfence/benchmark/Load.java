@@ -85,7 +85,7 @@ final class Load {
         provider.withholdReplies(keys);
         long began = System.nanoTime();
         keepBusy(keys, calls, Long.MAX_VALUE);
-        contender.kill();
+        contender.worker.kill();
         if (Wait.secondsSince(began) >= Provider.TIMEOUT.toSeconds()) {
             throw new TimeoutException("calls may have timed out before the kill; lower --in-flight for " + design);
         }
@@ -93,7 +93,7 @@ final class Load {
 
     /** Waits for the restarted contender to finish the refunds of {@link #killDuring}, and counts duplicates. */
     Map<Figure, Double> awaitRecovery(int calls) throws Exception {
-        contender.awaitReady();
+        contender.worker.awaitReady();
         awaitFinished();
         double duplicates = provider.duplicates(keys(requested - calls, calls));
         return Map.of(
