@@ -64,11 +64,11 @@ class EventsIT {
         awaitsHeard("killed-1", "refund.accepted");
         shop.awaitState("killed-1", "succeeded");
 
-        stack.killApplication();
+        stack.application().kill();
         receiver.behaviour = Receiver.status(204);
         killed.complete(null);
         shop.backdateEvents("30 SECOND");
-        stack.startApplication();
+        stack.application().start();
 
         awaitsHeard("killed-1", "refund.accepted", "refund.accepted", "refund.succeeded");
     }

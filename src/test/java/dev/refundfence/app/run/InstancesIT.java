@@ -64,7 +64,7 @@ class InstancesIT {
             assertThat(shop.count("running"))
                     .as("claims that the last instance left behind")
                     .isZero();
-            stack.startApplication();
+            stack.application().start();
             accepted = load.stop();
         }
         shop.awaitIdle();

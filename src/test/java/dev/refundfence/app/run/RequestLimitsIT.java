@@ -61,7 +61,7 @@ class RequestLimitsIT {
     void the_lines_of_a_repeated_header_count_together_and_the_ledger_has_the_same_limit() {
         String half = "Signature: " + "a".repeat(1_024);
 
-        assertThat(RawRequest.call(STACK.ledgerUrl(), "GET /ledger/v1/debits/x/refunds", half, half))
+        assertThat(RawRequest.call(STACK.ledger().url(), "GET /ledger/v1/debits/x/refunds", half, half))
                 .contains("request_invalid", "at most 2048 characters");
     }
 

@@ -59,7 +59,7 @@ final class Shop implements AutoCloseable {
         // The pool has auto-commit off, so updates need their own connection.
         updates = JdbcClient.create(new DriverManagerDataSource(access.url(), access.user(), access.password()));
         ledger = RestClient.builder()
-                .baseUrl(stack.ledgerUrl())
+                .baseUrl(stack.ledger().url())
                 .requestInterceptor(new SignedRequests(new Signer("refunds", SigningSecret.of(stack.ledgerSecret()))))
                 .build();
         application = RestClient.create(stack.applicationUrl());

@@ -186,7 +186,7 @@ class TheftIT {
     void application_does_not_have_the_migration_password() throws IOException {
         Stack stack = SharedStack.STACK;
         Path environment =
-                Path.of("/proc/" + stack.applicationProcess().orElseThrow().pid() + "/environ");
+                Path.of("/proc/" + stack.application().process().orElseThrow().pid() + "/environ");
         assumeTrue(Files.exists(environment), "this system has no /proc");
 
         String variables = Files.readString(environment, StandardCharsets.ISO_8859_1);
@@ -209,7 +209,7 @@ class TheftIT {
             for (String url : List.of(
                     stack.applicationUrl(),
                     stack.applicationManagementUrl(),
-                    stack.ledgerUrl(),
+                    stack.ledger().url(),
                     "//" + embedded.address())) {
                 assertThatThrownBy(
                                 () -> new Socket(outside.get(), URI.create(url).getPort()).close(), url)

@@ -96,7 +96,7 @@ public final class Demo {
                         .limit(options.refunds())
                         .toList();
         LedgerShop ledger =
-                new LedgerShop(stack.ledgerUrl(), new Signer(LEDGER_CLIENT, SigningSecret.of(stack.ledgerSecret())));
+                new LedgerShop(stack.ledger().url(), new Signer(LEDGER_CLIENT, SigningSecret.of(stack.ledgerSecret())));
         Demonstration demonstration = new Demonstration(stack, ledger, options.kill(), out);
         boolean clean =
                 demonstration.run(orders, ShopFiles.payments(options.home().resolve("examples/payments.csv")));

@@ -141,8 +141,8 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
     }
 
     private void killAndRestart() {
-        stack.killApplication();
-        stack.startApplication();
+        stack.application().kill();
+        stack.application().start();
     }
 
     /** The end state: all these refunds are closed, and this many are known to be returned. */

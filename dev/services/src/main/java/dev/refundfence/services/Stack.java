@@ -6,7 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -28,18 +27,15 @@ public final class Stack implements AutoCloseable {
     private final List<Instance> others = new ArrayList<>();
     private boolean closed;
 
-    private Stack(Progress progress, StackPlan plan, Services services) {
+    private Stack(Progress progress, StackPlan plan, DatabaseServer database, TemporalServer temporal) {
         this.progress = progress;
         this.plan = plan;
-        this.database = services.database();
-        this.temporal = services.temporal();
-        this.settings = services.settings();
-        this.ledger = services.ledger();
+        this.database = database;
+        this.temporal = temporal;
+        this.settings = StackSettings.of(plan, database, temporal);
+        this.ledger = new Instance(progress, settings.ledger());
         this.application = new Instance(progress, settings.application());
     }
-
-    private record Services(
-            DatabaseServer database, TemporalServer temporal, StackSettings settings, Instance ledger) {}
 
     /**
      * Starts everything and waits until it is ready.
@@ -50,7 +46,9 @@ public final class Stack implements AutoCloseable {
     public static Stack start(Progress progress, StackPlan plan, SchemaAccess.Migration migrate) {
         Deque<Runnable> started = new ConcurrentLinkedDeque<>();
         try {
-            Stack stack = new Stack(progress, plan, services(progress, plan, started));
+            Stack stack = withServers(progress, plan, started);
+            LoginFile.save(plan.folder(), stack.settings);
+            started.push(stack.ledger::stop);
             started.push(stack.application::stop);
             stack.ledger.launch();
             stack.applicationSchema().migrate(migrate);
@@ -64,7 +62,7 @@ public final class Stack implements AutoCloseable {
         }
     }
 
-    private static Services services(Progress progress, StackPlan plan, Deque<Runnable> started) {
+    private static Stack withServers(Progress progress, StackPlan plan, Deque<Runnable> started) {
         refuseBusyPorts(plan);
         Folders.createPrivate(plan.folder());
         TemporalPlace place = new TemporalPlace(
@@ -96,12 +94,7 @@ public final class Stack implements AutoCloseable {
         } catch (CompletionException failed) {
             throw failed.getCause() instanceof RuntimeException cause ? cause : failed;
         }
-        StackSettings settings = StackSettings.of(plan, database, temporal);
-        LoginFile.save(plan.folder(), settings);
-        Instance ledger = new Instance(progress, settings.ledger());
-        started.push(ledger::stop);
-
-        return new Services(database, temporal, settings, ledger);
+        return new Stack(progress, plan, database, temporal);
     }
 
     /** Fails before anything is started. */
@@ -126,11 +119,6 @@ public final class Stack implements AutoCloseable {
         };
     }
 
-    /** Starts the application and waits until it is ready. Does nothing when it runs already. */
-    public void startApplication() {
-        application.start();
-    }
-
     /** The first instance of the application, which receives the ledger's webhooks. */
     public Instance application() {
         return application;
@@ -150,19 +138,9 @@ public final class Stack implements AutoCloseable {
         return another;
     }
 
-    /** Simulates a crash with SIGKILL and waits for the exit. */
-    public void killApplication() {
-        application.kill();
-    }
-
-    /** The process that runs now, empty after it was killed or stopped. */
-    public Optional<ProcessHandle> applicationProcess() {
-        return application.process();
-    }
-
     /** Where the application serves HTTP, without a slash at the end. */
     public String applicationUrl() {
-        return "http://127.0.0.1:" + plan.port(StackPort.APPLICATION);
+        return application.url();
     }
 
     /** Where the application's health and metrics are. */
@@ -172,11 +150,6 @@ public final class Stack implements AutoCloseable {
 
     public Instance ledger() {
         return ledger;
-    }
-
-    /** Where the ledger serves HTTP. */
-    public String ledgerUrl() {
-        return ledger.url();
     }
 
     /** The signing secret of the ledger's only client, {@code refunds}. */
@@ -216,7 +189,7 @@ public final class Stack implements AutoCloseable {
         addresses.put("desk", applicationUrl() + "/desk");
         addresses.put("application", applicationUrl());
         addresses.put("health", applicationManagementUrl() + "/actuator/health");
-        addresses.put("ledger", ledgerUrl());
+        addresses.put("ledger", ledger.url());
         addresses.put("temporal", temporal.address());
         addresses.put("temporal-ui", temporal.uiUrl().orElse("none"));
         addresses.put("database", database.product() + " at " + database.where());

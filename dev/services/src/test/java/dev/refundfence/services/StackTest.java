@@ -28,10 +28,10 @@ class StackTest {
     static final class Owner {
         public static void main(String[] arguments) {
             Stack stack = Stack.start(Progress.to(System.out), StackPlan.passing(Path.of(arguments[0])), NO_MIGRATION);
-            long first = stack.applicationProcess().orElseThrow().pid();
-            stack.killApplication();
-            stack.startApplication();
-            if (stack.applicationProcess().orElseThrow().pid() == first) {
+            long first = stack.application().process().orElseThrow().pid();
+            stack.application().kill();
+            stack.application().start();
+            if (stack.application().process().orElseThrow().pid() == first) {
                 throw new IllegalStateException("the application was not killed");
             }
             Instance second = stack.addApplication();
