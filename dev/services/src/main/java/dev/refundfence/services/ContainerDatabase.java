@@ -1,7 +1,5 @@
 package dev.refundfence.services;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import org.testcontainers.containers.ContainerLaunchException;
 import org.testcontainers.mysql.MySQLContainer;
@@ -23,7 +21,7 @@ final class ContainerDatabase {
         String password = Randoms.letters(24);
         // The container's root gets the same password as its first user.
         MySQLContainer container = new MySQLContainer("mysql" + DIGEST).withPassword(password);
-        container.withCommand(arguments(place).toArray(String[]::new));
+        container.withCommand(place.serverOptions().toArray(String[]::new));
         try {
             container.start();
         } catch (ContainerLaunchException | IllegalStateException e) {
@@ -33,21 +31,8 @@ final class ContainerDatabase {
         DatabaseAddress address = DatabaseAddress.of(
                 container.getHost(), container.getMappedPort(MySQLContainer.MYSQL_PORT), "root", password);
         DatabaseServer server = new DatabaseServer(address, container::stop);
-        progress.started(began, "database: " + server.product() + " at " + server.where() + ", the container " + TAG);
+        progress.started(began, "database: " + server + ", the container " + TAG);
         return Optional.of(server);
-    }
-
-    static List<String> arguments(DatabasePlace place) {
-        List<String> arguments = new ArrayList<>(List.of(
-                "--character-set-server=utf8mb4",
-                "--collation-server=utf8mb4_bin",
-                "--default-time-zone=+00:00",
-                "--max-connections=500"));
-        arguments.addAll(
-                place.durable()
-                        ? List.of("--sync-binlog=1", "--innodb-flush-log-at-trx-commit=1")
-                        : List.of("--skip-log-bin", "--innodb-flush-log-at-trx-commit=2"));
-        return arguments;
     }
 
     private static String rootMessage(Throwable e) {

@@ -1,6 +1,8 @@
 package dev.refundfence.services;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * The folder, port and durability of a database server that we start.
@@ -25,5 +27,19 @@ public record DatabasePlace(Path folder, int port, boolean durable) {
     /** A subfolder for one server product, because MySQL and MariaDB cannot read each other's files. */
     DatabasePlace within(String name) {
         return new DatabasePlace(Folders.createPrivate(folder.resolve(name)), port, durable);
+    }
+
+    /** The options of every server that we start, in a container or not. */
+    List<String> serverOptions() {
+        List<String> options = new ArrayList<>(List.of(
+                "--character-set-server=utf8mb4",
+                "--collation-server=utf8mb4_bin",
+                "--default-time-zone=+00:00",
+                "--max-connections=500"));
+        options.addAll(
+                durable
+                        ? List.of("--sync-binlog=1", "--innodb-flush-log-at-trx-commit=1")
+                        : List.of("--skip-log-bin", "--innodb-flush-log-at-trx-commit=2"));
+        return options;
     }
 }

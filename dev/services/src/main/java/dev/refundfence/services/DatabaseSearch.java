@@ -70,7 +70,7 @@ final class DatabaseSearch {
         String password =
                 environment.getOrDefault(migrates ? "REFUNDS_DB_MIGRATION_PASSWORD" : "REFUNDS_DB_PASSWORD", "");
         DatabaseServer server = new DatabaseServer(DatabaseAddress.given(url, user, password), () -> {});
-        progress.say("database: " + server.product() + " at " + server.where() + ", given by REFUNDS_DB_URL");
+        progress.say("database: " + server + ", given by REFUNDS_DB_URL");
         return Optional.of(server);
     }
 }

@@ -1,6 +1,5 @@
 package dev.refundfence.services;
 
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -53,11 +52,6 @@ public final class DatabaseServer implements AutoCloseable {
         return DatabaseSearch.find(progress, place);
     }
 
-    /** As above: durable, on a free port, in a folder that is kept. */
-    public static DatabaseServer find(Progress progress, Path folder) {
-        return find(progress, DatabasePlace.kept(folder));
-    }
-
     /**
      * Creates the schema and its two users. Idempotent. After a restart of the server the schema remains, and its users get new
      * passwords.
@@ -87,6 +81,11 @@ public final class DatabaseServer implements AutoCloseable {
     /** Host and port, for messages. */
     public String where() {
         return address.server().substring("jdbc:mysql://".length()).replace("/", "");
+    }
+
+    @Override
+    public String toString() {
+        return product + " at " + where();
     }
 
     /** Drops the fresh schemas and stops the server if we started it. Idempotent. */

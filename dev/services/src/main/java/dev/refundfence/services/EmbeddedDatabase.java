@@ -18,10 +18,8 @@ final class EmbeddedDatabase {
     private EmbeddedDatabase() {}
 
     static DatabaseServer start(Progress progress, DatabasePlace root) {
-        long began = System.nanoTime();
         DatabasePlace place = root.within("mariadb");
-        FolderLock lock = FolderLock.take(place.folder());
-        try {
+        return MysqlProcess.start(progress, place, "the embedded one,", () -> {
             DBConfiguration configuration = configuration(place);
             install(progress, configuration, place);
             List<String> command = List.of(
@@ -31,17 +29,8 @@ final class EmbeddedDatabase {
             Map<String, String> libraries = Map.of(
                     configuration.getOSLibraryEnvironmentVarName(),
                     configuration.getLibDir().getPath());
-            DatabaseServer server =
-                    new MysqlProcess(new MysqlProcess.Program(command, libraries, false), place).start(lock);
-            progress.started(
-                    began,
-                    "database: " + server.product() + " at " + server.where() + ", the embedded one, run over "
-                            + place.folder());
-            return server;
-        } catch (RuntimeException e) {
-            lock.close();
-            throw e;
-        }
+            return new MysqlProcess.Program(command, libraries, false);
+        });
     }
 
     /** Whether it ran there before. */

@@ -15,25 +15,13 @@ final class InstalledDatabase {
     private InstalledDatabase() {}
 
     static DatabaseServer start(Progress progress, DatabasePlace root, Path mysqld) {
-        long began = System.nanoTime();
         DatabasePlace place = root.within("mysql");
-        FolderLock lock = FolderLock.take(place.folder());
-        try {
+        return MysqlProcess.start(progress, place, "" + mysqld, () -> {
             refuseMariaDb(mysqld, place);
             initialise(progress, mysqld, place);
             // --no-defaults only counts as the first argument of all.
-            List<String> command = List.of(mysqld.toString(), "--no-defaults");
-            DatabaseServer server =
-                    new MysqlProcess(new MysqlProcess.Program(command, Map.of(), true), place).start(lock);
-            progress.started(
-                    began,
-                    "database: " + server.product() + " at " + server.where() + ", " + mysqld + " run over "
-                            + place.folder());
-            return server;
-        } catch (RuntimeException e) {
-            lock.close();
-            throw e;
-        }
+            return new MysqlProcess.Program(List.of("" + mysqld, "--no-defaults"), Map.of(), true);
+        });
     }
 
     /** Some systems install MariaDB as {@code mysqld}. It is initialised differently, so the search moves on to another source. */

@@ -6,8 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
-/** Runs one server program, MySQL's or MariaDB's, over a data folder that is already initialised. */
+/** Runs one server program, MySQL's or MariaDB's, over its data folder. */
 final class MysqlProcess {
     private static final Duration START = Duration.ofSeconds(90);
     private static final Duration STOP = Duration.ofSeconds(30);
@@ -34,9 +35,28 @@ final class MysqlProcess {
     private final Program program;
     private final DatabasePlace place;
 
-    MysqlProcess(Program program, DatabasePlace place) {
+    private MysqlProcess(Program program, DatabasePlace place) {
         this.program = program;
         this.place = place;
+    }
+
+    /**
+     * Locks the folder, starts the server and waits until it accepts connections. Closing the server releases the lock.
+     *
+     * @param source where the program is from, for the message
+     * @param prepare initialises the data folder if necessary
+     */
+    static DatabaseServer start(Progress progress, DatabasePlace place, String source, Supplier<Program> prepare) {
+        long began = System.nanoTime();
+        FolderLock lock = FolderLock.take(place.folder());
+        try {
+            DatabaseServer server = new MysqlProcess(prepare.get(), place).launch(lock);
+            progress.started(began, "database: " + server + ", " + source + " run over " + place.folder());
+            return server;
+        } catch (RuntimeException e) {
+            lock.close();
+            throw e;
+        }
     }
 
     static Path data(DatabasePlace place) {
@@ -57,8 +77,7 @@ final class MysqlProcess {
         return "root".equals(System.getProperty("user.name")) ? List.of("--user=root") : List.of();
     }
 
-    /** Starts it and waits until it accepts connections. Closing the server releases the lock. */
-    DatabaseServer start(FolderLock lock) {
+    private DatabaseServer launch(FolderLock lock) {
         stopLeftover();
         int port = place.port() == 0 ? Ports.free() : place.port();
         String password = Randoms.letters(24);
@@ -97,10 +116,6 @@ final class MysqlProcess {
                 "--socket=mysql.sock",
                 "--pid-file=" + place.folder().resolve("server.pid"),
                 "--init-file=" + adminFile,
-                "--character-set-server=utf8mb4",
-                "--collation-server=utf8mb4_bin",
-                "--default-time-zone=+00:00",
-                "--max-connections=500",
                 // Without it the users of 127.0.0.1 depend on what this machine calls that address.
                 "--skip-name-resolve"));
         if (program.mysql()) {
@@ -110,10 +125,7 @@ final class MysqlProcess {
             // Else MariaDB makes a new certificate at each start, for up to 15 s.
             arguments.add("--skip-ssl");
         }
-        arguments.addAll(
-                place.durable()
-                        ? List.of("--sync-binlog=1", "--innodb-flush-log-at-trx-commit=1")
-                        : List.of("--skip-log-bin", "--innodb-flush-log-at-trx-commit=2"));
+        arguments.addAll(place.serverOptions());
         return arguments;
     }
 

@@ -192,7 +192,7 @@ public final class Stack implements AutoCloseable {
         addresses.put("ledger", ledger.url());
         addresses.put("temporal", temporal.address());
         addresses.put("temporal-ui", temporal.uiUrl().orElse("none"));
-        addresses.put("database", database.product() + " at " + database.where());
+        addresses.put("database", database.toString());
         addresses.put("logs", plan.folder().toString());
         return addresses;
     }

@@ -98,16 +98,16 @@ class DatabaseServerTest {
     @Tag("crashes")
     void kept_folder_keeps_its_schema_and_belongs_to_one_run_at_a_time(@TempDir Path folder) throws SQLException {
         List<String> said = new ArrayList<>();
-        try (DatabaseServer first = DatabaseServer.find(said::add, folder)) {
+        try (DatabaseServer first = DatabaseServer.find(said::add, DatabasePlace.kept(folder))) {
             SchemaAccess access = first.createSchema("kept");
             run(access.url(), access.migrationUser(), access.migrationPassword(), "CREATE TABLE t (i INT)");
             if (!Folders.lines(folder.resolve("mysql/server.log")).isEmpty()) {
                 // A server that is not ours has no folder to be kept.
-                assertThatThrownBy(() -> DatabaseServer.find(said::add, folder))
+                assertThatThrownBy(() -> DatabaseServer.find(said::add, DatabasePlace.kept(folder)))
                         .hasMessageContaining("another run uses");
             }
         }
-        try (DatabaseServer second = DatabaseServer.find(said::add, folder)) {
+        try (DatabaseServer second = DatabaseServer.find(said::add, DatabasePlace.kept(folder))) {
             SchemaAccess access = second.createSchema("kept");
             run(access.url(), access.migrationUser(), access.migrationPassword(), "SELECT * FROM t");
         }
