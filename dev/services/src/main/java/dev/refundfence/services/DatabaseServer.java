@@ -1,18 +1,24 @@
 package dev.refundfence.services;
 
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * A running database server: external, in a container, or a child process. It creates schemas with their own users, so that many tests
  * can share one server. Thread-safe.
  */
 public final class DatabaseServer implements AutoCloseable {
+    /** User names may have 32 characters, of which the longest ending takes 8. The names need no quoting. */
+    private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9_]{0,23}");
+
     private final DatabaseAddress address;
     private final Runnable stop;
     private final String product;
@@ -24,7 +30,7 @@ public final class DatabaseServer implements AutoCloseable {
     DatabaseServer(DatabaseAddress address, Runnable stop) {
         this.address = address;
         this.stop = stop;
-        this.product = SchemaMaker.product(address);
+        this.product = askProduct();
         AtExit.add(close);
     }
 
@@ -59,7 +65,7 @@ public final class DatabaseServer implements AutoCloseable {
      * @param name small letters, digits and underscores, at most 24
      */
     public synchronized SchemaAccess createSchema(String name) {
-        return schemas.computeIfAbsent(name, wanted -> SchemaMaker.create(address, wanted));
+        return schemas.computeIfAbsent(name, this::create);
     }
 
     /** Creates a schema with a unique name, which {@link #close} drops. */
@@ -92,7 +98,7 @@ public final class DatabaseServer implements AutoCloseable {
     @Override
     public synchronized void close() {
         AtExit.remove(close);
-        SchemaMaker.dropQuietly(address, fresh);
+        dropFresh();
         fresh.clear();
         stop.run();
     }
@@ -111,5 +117,76 @@ public final class DatabaseServer implements AutoCloseable {
     /** A connection as the administrator, for tests that lock the server or change its accounts. */
     public Connection connectAsAdministrator() throws SQLException {
         return address.connect();
+    }
+
+    private SchemaAccess create(String schema) {
+        if (!NAME.matcher(schema).matches()) {
+            throw new IllegalArgumentException(
+                    "a schema's name has small letters, digits and underscores, 24 at most: " + schema);
+        }
+        SchemaAccess access = new SchemaAccess(
+                address.url(schema), schema + "_migrate", Randoms.letters(24), schema + "_app", Randoms.letters(24));
+        run(
+                // A binary collation by default, so that operation keys are case-sensitive in every column.
+                "CREATE DATABASE IF NOT EXISTS " + schema + " CHARACTER SET utf8mb4 COLLATE utf8mb4_bin",
+                createUser(access.migrationUser()),
+                password(access.migrationUser(), access.migrationPassword()),
+                "GRANT ALL PRIVILEGES ON " + schema + ".* TO '" + access.migrationUser()
+                        + "'@'%' WITH GRANT OPTION",
+                createUser(access.user()),
+                password(access.user(), access.password()));
+        return access;
+    }
+
+    private static String createUser(String user) {
+        return "CREATE USER IF NOT EXISTS '" + user + "'@'%' IDENTIFIED BY '" + Randoms.letters(24) + "'";
+    }
+
+    /** Always set, because the user may exist from an earlier run with an unknown password. */
+    private static String password(String user, String password) {
+        return "ALTER USER '" + user + "'@'%' IDENTIFIED BY '" + password + "'";
+    }
+
+    /** Drops the fresh schemas and their users. Does nothing if the server is already down. */
+    private void dropFresh() {
+        for (String schema : fresh) {
+            try {
+                run(
+                        "DROP DATABASE IF EXISTS " + schema,
+                        "DROP USER IF EXISTS '" + schema + "_migrate'@'%', '" + schema + "_app'@'%'");
+            } catch (ServiceMissingException gone) {
+                return;
+            }
+        }
+    }
+
+    private String askProduct() {
+        try (Connection connection = address.connect();
+                Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery("SELECT VERSION()")) {
+            rows.next();
+            String version = rows.getString(1);
+            String name = version.toLowerCase(Locale.ROOT).contains("mariadb") ? "MariaDB " : "MySQL ";
+            return name + version.replaceFirst("-.*", "");
+        } catch (SQLException e) {
+            throw unreachable(e);
+        }
+    }
+
+    private void run(String... statements) {
+        try (Connection connection = address.connect();
+                Statement statement = connection.createStatement()) {
+            for (String sql : statements) {
+                statement.execute(sql);
+            }
+        } catch (SQLException e) {
+            throw unreachable(e);
+        }
+    }
+
+    private ServiceMissingException unreachable(SQLException e) {
+        return new ServiceMissingException(
+                "the database at " + address.server() + " refuses us as user " + address.user() + ": " + e.getMessage(),
+                e);
     }
 }
