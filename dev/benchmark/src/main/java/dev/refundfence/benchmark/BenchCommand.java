@@ -1,5 +1,6 @@
 package dev.refundfence.benchmark;
 
+import dev.refundfence.services.Folders;
 import dev.refundfence.services.ServiceMissingException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,7 +25,6 @@ import picocli.CommandLine.Option;
             "  ./refunds bench --only product --skip crash --product-jvm=-XX:StartFlightRecording=filename=product.jfr"
         })
 public final class BenchCommand implements Callable<Integer> {
-    static final Path HOME = Path.of(System.getProperty("refunds.home", "")).toAbsolutePath();
 
     enum Leg {
         THROUGHPUT,
@@ -63,7 +63,7 @@ public final class BenchCommand implements Callable<Integer> {
     List<String> productJvm = new ArrayList<>();
 
     @Option(names = "--product-jar", paramLabel = "FILE", description = "The build of the product to measure.")
-    Path productJar = HOME.resolve("src/target/refunds-exec.jar");
+    Path productJar = Folders.home().resolve("src/target/refunds-exec.jar");
 
     @Option(names = "--write", description = "Put the table and its picture into docs/benchmark.md.")
     boolean write;
@@ -93,7 +93,7 @@ public final class BenchCommand implements Callable<Integer> {
         try {
             Report report = new Benchmark(this).run();
             if (write) {
-                report.write(HOME.resolve("docs"));
+                report.write(Folders.home().resolve("docs"));
             }
             return report.median(Figure.DUPLICATES, Design.PRODUCT) > 0 ? 1 : 0;
         } catch (ServiceMissingException missing) {

@@ -67,7 +67,7 @@ public final class Compose {
 
     /** Reads the secrets in the file, after generating the missing ones. */
     static Map<String, String> secrets(Path file, Path log) {
-        Child.run(List.of("sh", "" + Home.folder().resolve("src/main/docker/make-secrets"), "" + file), log, DOWN);
+        Child.run(List.of("sh", "" + Folders.home().resolve("src/main/docker/make-secrets"), "" + file), log, DOWN);
         Map<String, String> secrets = new HashMap<>();
         Folders.lines(file).stream()
                 .filter(line -> line.matches("STACK_\\w+_(PASSWORD|SECRET)=.+"))
@@ -78,14 +78,14 @@ public final class Compose {
 
     /** As in compose, the environment wins over the file. Even {@code down} asks for the secrets. */
     private static Map<String, String> variables(Path log) {
-        Map<String, String> variables = secrets(Home.folder().resolve(".env"), log);
+        Map<String, String> variables = secrets(Folders.home().resolve(".env"), log);
         variables.putAll(System.getenv());
         return variables;
     }
 
     private static Child start(Path log, String... arguments) {
         List<String> command = new ArrayList<>(List.of("docker", "compose", "--project-name", PROJECT, "--file"));
-        command.add(Home.folder().resolve("docker-compose.yml").toString());
+        command.add(Folders.home().resolve("docker-compose.yml").toString());
         command.addAll(List.of(arguments));
         return Child.start(new Child.Command("docker compose", command, variables(log), log), Duration.ofSeconds(20));
     }

@@ -40,7 +40,7 @@ enum CondaForge {
         Optional<Path> installer = Stream.of("micromamba", "mamba", "conda")
                 .flatMap(name -> Processes.onPath(name).stream())
                 .findFirst();
-        return program(progress, Home.cache().resolve("conda-forge"), installer);
+        return program(progress, Folders.cache().resolve("conda-forge"), installer);
     }
 
     Optional<Path> program(Progress progress, Path root, Optional<Path> installer) {

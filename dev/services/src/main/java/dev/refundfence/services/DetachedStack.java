@@ -83,7 +83,7 @@ public final class DetachedStack {
     private Process launch(Path log, Map<String, String> containers) {
         List<String> command = new ArrayList<>();
         Processes.onPath("setsid").ifPresent(setsid -> command.add(setsid.toString()));
-        command.addAll(Processes.java(List.of("-Drefunds.home=" + Home.folder(), "-cp", classPath(), main)));
+        command.addAll(Processes.java(List.of("-Drefunds.home=" + Folders.home(), "-cp", classPath(), main)));
         command.addAll(arguments);
         try {
             // No pipe to this JVM: the owner must outlive it.

@@ -58,7 +58,7 @@ final class EmbeddedDatabase {
         Folders.delete(MysqlProcess.data(place));
         Folders.create(MysqlProcess.data(place));
         // One at a time: installations share the system's temporary folder, and delete each other's tables there.
-        FolderLock alone = FolderLock.await(Home.cache().resolve("mariadb-install"));
+        FolderLock alone = FolderLock.await(Folders.cache().resolve("mariadb-install"));
         try (alone) {
             DB.newEmbeddedDB(configuration);
             Folders.write(done, "");

@@ -1,6 +1,7 @@
 package dev.refundfence.services;
 
 import java.io.IOException;
+import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -8,11 +9,22 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Properties;
 import java.util.stream.Stream;
 
-/** File operations that throw unchecked exceptions. */
+/** The project's folders, and file operations that throw unchecked exceptions. */
 public final class Folders {
     private Folders() {}
+
+    /** The project's folder: what the launcher and the build pass as {@code refunds.home}, else the working folder. */
+    public static Path home() {
+        return Path.of(System.getProperty("refunds.home", "")).toAbsolutePath().normalize();
+    }
+
+    /** The folder for generated and downloaded files, which Git ignores. */
+    static Path cache() {
+        return create(home().resolve(".cache"));
+    }
 
     static Path create(Path folder) {
         try {
@@ -72,6 +84,17 @@ public final class Folders {
                             .lines()
                             .toList()
                     : List.of();
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + file, e);
+        }
+    }
+
+    /** The entries of a properties file. */
+    static Properties properties(Path file) {
+        try (Reader reader = Files.newBufferedReader(file)) {
+            Properties properties = new Properties();
+            properties.load(reader);
+            return properties;
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + file, e);
         }

@@ -23,17 +23,17 @@ public final class Jars {
     private Jars() {}
 
     static Path application() {
-        return Home.folder().resolve("src/target/refunds-exec.jar");
+        return Folders.home().resolve("src/target/refunds-exec.jar");
     }
 
     static Path ledger() {
-        return Home.folder().resolve("ledger/target/ledger-exec.jar");
+        return Folders.home().resolve("ledger/target/ledger-exec.jar");
     }
 
     /** The Java arguments that run the ledger's production jar with fault injection on its class path, from copies in the folder. */
     static List<String> ledgerWithFaults(Path folder) {
         Path ledger = unpack(ledger(), folder);
-        Path faults = copy(Home.folder().resolve("dev/ledger-faults/target/ledger-faults.jar"), folder);
+        Path faults = copy(Folders.home().resolve("dev/ledger-faults/target/ledger-faults.jar"), folder);
         try (JarFile jar = new JarFile(ledger.toFile())) {
             String main = jar.getManifest().getMainAttributes().getValue(Attributes.Name.MAIN_CLASS);
             return List.of("-cp", ledger + File.pathSeparator + faults, main);

@@ -1,7 +1,6 @@
 package dev.refundfence.services;
 
 import java.io.IOException;
-import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -40,12 +39,7 @@ public final class LoginFile {
 
     /** The variables that connect a command to the ledger's database. */
     static Map<String, String> ledgerVariables(Path folder) {
-        Properties logins = new Properties();
-        try (Reader in = Files.newBufferedReader(of(folder))) {
-            logins.load(in);
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + of(folder), e);
-        }
+        Properties logins = Folders.properties(of(folder));
         return logins.stringPropertyNames().stream()
                 .filter(name -> name.startsWith("LEDGER_"))
                 .collect(Collectors.toMap(name -> name, logins::getProperty));

@@ -21,7 +21,7 @@ public final class PythonPackages {
      */
     public static Optional<Path> python(String name, List<String> pinned) {
         // The folder depends on the pins, because pip does not check the hashes of installed packages.
-        Path folder = Home.cache().resolve(name + "-" + Integer.toHexString(pinned.hashCode()));
+        Path folder = Folders.cache().resolve(name + "-" + Integer.toHexString(pinned.hashCode()));
         Path installed = folder.resolve("installed.txt");
         Path python = folder.resolve("bin/python");
         if (Folders.lines(installed).equals(pinned)) {

@@ -27,7 +27,7 @@ public record StackPlan(
     /** Read by every JVM at start-up. */
     static final String JAVA_OPTIONS = "JAVA_TOOL_OPTIONS";
 
-    private static final String SHORT_LIVED = Folders.lines(Home.folder().resolve(".mvn/short-lived.options")).stream()
+    private static final String SHORT_LIVED = Folders.lines(Folders.home().resolve(".mvn/short-lived.options")).stream()
             .filter(line -> !line.startsWith("#"))
             .collect(Collectors.joining(" "));
 

@@ -56,7 +56,7 @@ record StackSettings(
         environment.putAll(operators.variables());
         temporal.uiUrl().ifPresent(url -> environment.put("REFUNDS_DESK_TEMPORAL_UI", url));
         // The application runs from a copy of its jar, which has no such folder beside it.
-        Path plugins = Home.folder().resolve("src/target/plugins");
+        Path plugins = Folders.home().resolve("src/target/plugins");
         environment.put("REFUNDS_PLUGINS", given.getOrDefault("REFUNDS_PLUGINS", "" + plugins));
         environment.putAll(LOOPBACK);
         environment.putAll(plan.settings());

@@ -1,7 +1,6 @@
 package dev.refundfence.services;
 
 import java.io.IOException;
-import java.io.Reader;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -100,12 +99,7 @@ public record StackState(long pid, long startedAt, Map<String, String> addresses
         if (!Files.exists(file)) {
             return Optional.empty();
         }
-        Properties properties = new Properties();
-        try (Reader reader = Files.newBufferedReader(file)) {
-            properties.load(reader);
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + file, e);
-        }
+        Properties properties = Folders.properties(file);
         Map<String, String> addresses = new LinkedHashMap<>();
         properties.stringPropertyNames().stream()
                 .filter(name -> name.startsWith("address."))

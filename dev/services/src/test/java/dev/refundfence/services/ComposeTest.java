@@ -46,7 +46,7 @@ class ComposeTest {
     void read() throws IOException {
         LoaderOptions strict = new LoaderOptions();
         strict.setAllowDuplicateKeys(false);
-        try (var reader = Files.newBufferedReader(Home.folder().resolve("docker-compose.yml"))) {
+        try (var reader = Files.newBufferedReader(Folders.home().resolve("docker-compose.yml"))) {
             root = map(new Yaml(new SafeConstructor(strict)).load(reader));
         }
         map(root.get("services")).forEach((name, service) -> services.put(name, map(service)));
@@ -131,7 +131,7 @@ class ComposeTest {
                     .doesNotHaveDuplicates()
                     .allMatch(value -> value.matches(required));
         }
-        assertThat(Home.folder().resolve("src/main/docker/schemas.sh"))
+        assertThat(Folders.home().resolve("src/main/docker/schemas.sh"))
                 .content()
                 .doesNotContainPattern("IDENTIFIED BY '[^$]");
     }
@@ -151,13 +151,13 @@ class ComposeTest {
 
     @Test
     void files_that_it_names_are_there() {
-        Path docker = Home.folder().resolve("src/main/docker");
+        Path docker = Folders.home().resolve("src/main/docker");
         assertThat(docker.resolve("Dockerfile")).exists();
         assertThat(services.values().stream()
                         .filter(service -> service.containsKey("volumes"))
                         .flatMap(service -> strings(service.get("volumes")).stream())
                         .filter(volume -> volume.startsWith("./"))
-                        .map(volume -> Home.folder().resolve(volume.substring(2, volume.indexOf(':')))))
+                        .map(volume -> Folders.home().resolve(volume.substring(2, volume.indexOf(':')))))
                 .hasSize(4)
                 .allSatisfy(file -> assertThat(file).exists());
     }

@@ -25,7 +25,7 @@ class PinsTest {
 
     @Test
     void conda_packages_have_a_version_a_build_and_a_checksum() throws IOException {
-        try (Stream<Path> locks = Files.list(Home.folder().resolve("dev/services/src/main/resources/conda-forge"))) {
+        try (Stream<Path> locks = Files.list(Folders.home().resolve("dev/services/src/main/resources/conda-forge"))) {
             assertThat(locks.flatMap(lock -> Folders.lines(lock).stream()))
                     .isNotEmpty()
                     .allMatch(line -> line.matches("[\\w-]+==[\\w.]+\\[build=\\w+,sha256=" + SUM + "]"));
@@ -64,6 +64,6 @@ class PinsTest {
     }
 
     private static List<String> lines(String file) {
-        return Folders.lines(Home.folder().resolve(file));
+        return Folders.lines(Folders.home().resolve(file));
     }
 }

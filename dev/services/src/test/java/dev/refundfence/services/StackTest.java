@@ -52,7 +52,7 @@ class StackTest {
         // So that nothing is installed a second time.
         Files.createSymbolicLink(
                 Folders.create(home.resolve(".cache")).resolve("conda-forge"),
-                Folders.create(Home.cache().resolve("conda-forge")));
+                Folders.create(Folders.cache().resolve("conda-forge")));
         Process stopped = owner();
         List<ProcessHandle> parts = parts(stopped);
         stopped.destroy();
