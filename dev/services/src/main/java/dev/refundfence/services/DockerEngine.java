@@ -3,7 +3,6 @@ package dev.refundfence.services;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
-import java.net.StandardProtocolFamily;
 import java.net.URI;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
@@ -67,10 +66,7 @@ final class DockerEngine {
     }
 
     private static boolean ping(SocketAddress address) throws IOException {
-        try (SocketChannel channel = address instanceof UnixDomainSocketAddress
-                ? SocketChannel.open(StandardProtocolFamily.UNIX)
-                : SocketChannel.open()) {
-            channel.connect(address);
+        try (SocketChannel channel = SocketChannel.open(address)) {
             channel.write(
                     ByteBuffer.wrap("GET /_ping HTTP/1.0\r\nHost: docker\r\n\r\n".getBytes(StandardCharsets.US_ASCII)));
             ByteBuffer answer = ByteBuffer.allocate(64);

@@ -25,7 +25,7 @@ final class InJvmTemporal {
 
     /** Without time skipping: our workflows wait for real databases and providers. */
     static TemporalServer start(int port) {
-        int chosen = port == 0 ? Ports.free() : port;
+        int chosen = Ports.orFree(port);
         Runnable close = listen(chosen);
         String address = "127.0.0.1:" + chosen;
         TemporalProbe probe = new TemporalProbe(address, "default");

@@ -79,7 +79,7 @@ final class MysqlProcess {
 
     private DatabaseServer launch(FolderLock lock) {
         stopLeftover();
-        int port = place.port() == 0 ? Ports.free() : place.port();
+        int port = Ports.orFree(place.port());
         String password = Randoms.letters(24);
         Path adminFile = adminFile(password);
         Child child = Child.start(

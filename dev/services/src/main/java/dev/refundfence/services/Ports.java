@@ -43,6 +43,11 @@ public final class Ports {
         }
     }
 
+    /** The port itself, or a free one for 0. */
+    static int orFree(int port) {
+        return port == 0 ? free() : port;
+    }
+
     /** Whether a process listens on the port. */
     static boolean isBusy(int port) {
         try (Socket socket = new Socket()) {

@@ -43,11 +43,7 @@ public enum StackPort {
     public static Map<StackPort, Integer> free() {
         Map<StackPort, Integer> ports = new EnumMap<>(StackPort.class);
         for (StackPort port : values()) {
-            int free = Ports.free();
-            while (ports.containsValue(free)) {
-                free = Ports.free();
-            }
-            ports.put(port, free);
+            ports.put(port, Ports.free());
         }
         return ports;
     }
@@ -59,7 +55,6 @@ public enum StackPort {
         if (!text.matches("\\d{1,5}") || Integer.parseInt(text) > 65_535) {
             throw new IllegalArgumentException(setting() + " must be a port, 0 to 65535, but is " + text);
         }
-        int port = Integer.parseInt(text);
-        return port == 0 ? Ports.free() : port;
+        return Ports.orFree(Integer.parseInt(text));
     }
 }

@@ -130,7 +130,7 @@ record StackSettings(
     }
 
     private static Instance.Recipe ledger(StackPlan plan, SchemaAccess schema, Peers peers) {
-        Map<String, String> environment = new HashMap<>(ledgerVariables(plan, schema, peers));
+        Map<String, String> environment = ledgerVariables(plan, schema, peers);
         environment.putAll(LOOPBACK);
         // The ledger gets the same JVM options as the application, and none of its other settings.
         environment.put(StackPlan.JAVA_OPTIONS, plan.settings().getOrDefault(StackPlan.JAVA_OPTIONS, ""));
@@ -145,25 +145,16 @@ record StackSettings(
 
     /** The ledger migrates its own schema with its only user. The profile dev enables fault injection. */
     static Map<String, String> ledgerVariables(StackPlan plan, SchemaAccess schema, Peers peers) {
-        return Map.of(
-                "LEDGER_DB_URL",
-                schema.url(),
-                "LEDGER_DB_USER",
-                schema.migrationUser(),
-                "LEDGER_DB_PASSWORD",
-                schema.migrationPassword(),
-                "LEDGER_CLIENTS_REFUNDS_SECRETS_0",
-                peers.ledgerSecret(),
+        Map<String, String> variables = new HashMap<>(LedgerCommand.environment(schema));
+        variables.put("LEDGER_CLIENTS_REFUNDS_SECRETS_0", peers.ledgerSecret());
+        variables.put(
                 "LEDGER_CLIENTS_REFUNDS_WEBHOOK_URL",
-                "http://127.0.0.1:" + plan.port(StackPort.APPLICATION) + "/webhooks/ledger",
-                "LEDGER_CLIENTS_REFUNDS_WEBHOOK_SECRET",
-                peers.webhookSecret(),
-                "SERVER_PORT",
-                "" + plan.port(StackPort.LEDGER),
-                "MANAGEMENT_SERVER_PORT",
-                "" + plan.port(StackPort.LEDGER_MANAGEMENT),
-                "SPRING_PROFILES_ACTIVE",
-                "dev");
+                "http://127.0.0.1:" + plan.port(StackPort.APPLICATION) + "/webhooks/ledger");
+        variables.put("LEDGER_CLIENTS_REFUNDS_WEBHOOK_SECRET", peers.webhookSecret());
+        variables.put("SERVER_PORT", "" + plan.port(StackPort.LEDGER));
+        variables.put("MANAGEMENT_SERVER_PORT", "" + plan.port(StackPort.LEDGER_MANAGEMENT));
+        variables.put("SPRING_PROFILES_ACTIVE", "dev");
+        return variables;
     }
 
     /** Without the secret, and without what the recipes hold: passwords. */

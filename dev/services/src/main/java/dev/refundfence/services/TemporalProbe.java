@@ -29,8 +29,7 @@ final class TemporalProbe {
 
     /** Waits until the namespace can be used; false when the time is over or {@code alive} no longer holds. */
     boolean awaitNamespace(Duration atMost, BooleanSupplier alive) {
-        WorkflowServiceStubs stubs = WorkflowServiceStubs.newServiceStubs(
-                WorkflowServiceStubsOptions.newBuilder().setTarget(address).validateAndBuildWithDefaults());
+        WorkflowServiceStubs stubs = connect();
         try {
             long deadline = System.nanoTime() + atMost.toNanos();
             while (System.nanoTime() < deadline && alive.getAsBoolean()) {
@@ -47,8 +46,7 @@ final class TemporalProbe {
 
     /** Lets another database use the namespace. A failure is reported, not thrown. */
     void releaseNamespace(Progress progress) {
-        WorkflowServiceStubs stubs = WorkflowServiceStubs.newServiceStubs(
-                WorkflowServiceStubsOptions.newBuilder().setTarget(address).validateAndBuildWithDefaults());
+        WorkflowServiceStubs stubs = connect();
         try {
             stubs.blockingStub()
                     .withDeadlineAfter(5, TimeUnit.SECONDS)
@@ -62,6 +60,11 @@ final class TemporalProbe {
         } finally {
             stubs.shutdownNow();
         }
+    }
+
+    private WorkflowServiceStubs connect() {
+        return WorkflowServiceStubs.newServiceStubs(
+                WorkflowServiceStubsOptions.newBuilder().setTarget(address).validateAndBuildWithDefaults());
     }
 
     private boolean hasNamespace(WorkflowServiceStubs stubs) {

@@ -28,8 +28,8 @@ final class TemporalProcess {
 
     static TemporalServer start(Path program, TemporalPlace place) {
         Folders.create(place.folder());
-        int port = place.port() == 0 ? Ports.free() : place.port();
-        int uiPort = place.uiPort() == 0 ? Ports.free() : place.uiPort();
+        int port = Ports.orFree(place.port());
+        int uiPort = Ports.orFree(place.uiPort());
         Path log = place.folder().resolve("temporal.log");
         Child child = Child.start(
                 new Child.Command("temporal", arguments(program, place, port, uiPort), ENVIRONMENT, log),
