@@ -47,10 +47,10 @@ public final class Child {
     private final Command command;
     private final Process process;
     private final Duration grace;
-    private final int loggedBefore;
+    private final long loggedBefore;
     private final Runnable stop = this::stop;
 
-    private Child(Command command, Process process, Duration grace, int loggedBefore) {
+    private Child(Command command, Process process, Duration grace, long loggedBefore) {
         this.command = command;
         this.process = process;
         this.grace = grace;
@@ -72,7 +72,7 @@ public final class Child {
         builder.environment().putAll(command.environment());
         try {
             Files.createDirectories(command.log().toAbsolutePath().getParent());
-            int loggedBefore = Folders.lines(command.log()).size();
+            long loggedBefore = command.log().toFile().length();
             Child child = new Child(command, builder.start(), grace, loggedBefore);
             AtExit.add(child.stop);
             return child;
@@ -107,7 +107,7 @@ public final class Child {
 
     /** Why it failed: the first three errors that it logged; without any, its last line. */
     String errors() {
-        List<String> lines = Folders.lines(log()).stream().skip(loggedBefore).toList();
+        List<String> lines = Folders.lines(log(), loggedBefore);
         List<String> errors = lines.stream()
                 .filter(line -> line.contains("[ERROR]") || line.contains("ERROR:") || line.contains("rror:"))
                 .map(line -> line.replaceFirst("^.*\\[ERROR] ", "").strip())

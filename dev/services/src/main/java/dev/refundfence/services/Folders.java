@@ -78,12 +78,17 @@ public final class Folders {
 
     /** The lines of a text file; empty if it does not exist. Invalid UTF-8 is replaced, because logs may contain any bytes. */
     static List<String> lines(Path file) {
+        return lines(file, 0);
+    }
+
+    /** The same without the first bytes. */
+    static List<String> lines(Path file, long skipped) {
         try {
-            return Files.exists(file)
-                    ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
-                            .lines()
-                            .toList()
-                    : List.of();
+            byte[] all = Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
+            int from = (int) Math.min(skipped, all.length);
+            return new String(all, from, all.length - from, StandardCharsets.UTF_8)
+                    .lines()
+                    .toList();
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + file, e);
         }
