@@ -1,5 +1,7 @@
 package dev.refundfence.demo;
 
+import dev.refundfence.app.cli.ExitStatus;
+import dev.refundfence.app.cli.LocalStack;
 import dev.refundfence.app.startup.DatabaseStart;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
@@ -15,59 +17,81 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import org.springframework.util.FileSystemUtils;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** Runs the demo on a temporary stack, with the example files and the ledger as the faulty provider. */
-public final class Demo {
+@Command(
+        name = "demo",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Brings up everything it needs, pays the refunds of examples/refunds.csv through a ledger that cuts every tenth reply after the",
+            "money moved, kills the application half way and starts it again, and ends with a table of what was asked, what moved at the",
+            "ledger and what the books say. Exit status 1 if they differ or anything stays open."
+        })
+final class Demo implements Callable<Integer> {
 
     private static final String LEDGER_CLIENT = "refunds";
 
+    @Option(
+            names = "--refunds",
+            paramLabel = "N",
+            description = "The first N of the file's 300 lines (${DEFAULT-VALUE}, which show every story).")
+    private int refunds = 60;
+
+    @Option(names = "--keep", description = "Leave the stack up afterwards, until Ctrl-C, and print its addresses.")
+    private boolean keep;
+
+    @Option(names = "--no-kill", description = "Do not kill the application on the way.")
+    private boolean noKill;
+
+    @Override
+    public Integer call() throws SQLException {
+        if (refunds < 1) {
+            throw new IllegalArgumentException("--refunds must be at least 1, but is " + refunds);
+        }
+        refuseOthers(System.getenv());
+        return run(System.out) ? ExitStatus.DONE : ExitStatus.WRONG;
+    }
+
     /**
-     * What to demonstrate.
-     *
-     * @param home the project's folder
-     * @param refunds how many lines of the file at most
-     * @param keep whether the stack stays up afterwards, until Ctrl-C
-     * @param kill whether the application is killed and started again half way
+     * The demo uses a database and a Temporal server that the environment names. In a real application's shell these hold real
+     * refunds.
      */
-    public record Options(Path home, int refunds, boolean keep, boolean kill) {}
-
-    private final Options options;
-    private final PrintStream out;
-
-    private Demo(Options options, PrintStream out) {
-        this.options = options;
-        this.out = out;
+    static void refuseOthers(Map<String, String> environment) {
+        if (environment.containsKey("REFUNDS_DB_USER")) {
+            throw new IllegalArgumentException("REFUNDS_DB_USER is set, so this shell belongs to an application:"
+                    + " the demo's ledger would answer for its refunds. Unset it, or take another shell");
+        }
     }
 
     /** Runs it; returns whether the records agree and nothing is left open. */
-    public static boolean run(Options options, PrintStream out) throws SQLException {
-        return new Demo(options, out).run();
-    }
-
-    private boolean run() throws SQLException {
+    boolean run(PrintStream out) throws SQLException {
         long started = System.nanoTime();
-        Path folder = options.home().resolve(".cache/demo/" + System.currentTimeMillis());
+        Path folder = LocalStack.home().resolve(".cache/demo/" + System.currentTimeMillis());
         boolean clean;
         try (Stack stack = Stack.start(Progress.to(out), plan(folder), DatabaseStart::migrate)) {
-            clean = demonstrate(stack);
+            clean = demonstrate(stack, out);
             out.printf(
                     Locale.ROOT,
                     "took %d s%n",
                     Duration.ofNanos(System.nanoTime() - started).toSeconds());
-            if (options.keep()) {
+            if (keep) {
                 // So that commands find this stack.
                 StackState.ofThisProcess(stack.addresses()).save(folder);
-                keep(stack);
+                stayUp(stack, out);
             }
         }
-        tidyUp(folder, clean);
+        tidyUp(folder, clean, out);
         return clean;
     }
 
     /** Keeps the database and the logs (half a gigabyte) only after a failed run. */
-    private void tidyUp(Path folder, boolean clean) {
+    private static void tidyUp(Path folder, boolean clean, PrintStream out) {
         try {
             if (clean) {
                 FileSystemUtils.deleteRecursively(folder);
@@ -87,26 +111,26 @@ public final class Demo {
                 .with("REFUNDS_SWEEP_AFTER", "5s");
     }
 
-    private boolean demonstrate(Stack stack) throws SQLException {
+    private boolean demonstrate(Stack stack, PrintStream out) throws SQLException {
         List<RefundOrder> orders =
                 ShopFiles.refunds(
-                                options.home().resolve("examples/refunds.csv"),
+                                LocalStack.home().resolve("examples/refunds.csv"),
                                 stack.client().scope())
                         .stream()
-                        .limit(options.refunds())
+                        .limit(refunds)
                         .toList();
         LedgerShop ledger =
                 new LedgerShop(stack.ledger().url(), new Signer(LEDGER_CLIENT, SigningSecret.of(stack.ledgerSecret())));
-        Demonstration demonstration = new Demonstration(stack, ledger, options.kill(), out);
+        Demonstration demonstration = new Demonstration(stack, ledger, !noKill, out);
         boolean clean =
-                demonstration.run(orders, ShopFiles.payments(options.home().resolve("examples/payments.csv")));
+                demonstration.run(orders, ShopFiles.payments(LocalStack.home().resolve("examples/payments.csv")));
         if (clean) {
             demonstration.leaveTwoForPeople();
         }
         return clean;
     }
 
-    private void keep(Stack stack) {
+    private void stayUp(Stack stack, PrintStream out) {
         out.println("\nthe stack stays up until Ctrl-C:");
         stack.addresses().forEach((what, where) -> out.printf("  %-14s %s%n", what, where));
         // These passwords open only this stack, which listens on loopback and ends with this process.

@@ -18,7 +18,7 @@ public final class DevMain {
     static CommandLine commandLine() {
         CommandLine line = Main.commandLine();
         List<String> production = List.copyOf(line.getSubcommands().keySet());
-        line.addSubcommand(new DemoCommand()).addSubcommand(new Up()).addSubcommand(new Down());
+        line.addSubcommand(new Demo()).addSubcommand(new Up()).addSubcommand(new Down());
         // The help lists commands in the order in which they were added.
         for (String name : production) {
             line.addSubcommand(name, line.getCommandSpec().removeSubcommand(name));

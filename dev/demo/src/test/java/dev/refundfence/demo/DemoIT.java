@@ -21,10 +21,7 @@ class DemoIT {
     @Test
     void the_books_agree_although_replies_are_cut_and_the_application_is_killed() throws Exception {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
-        Path home = Path.of(System.getProperty("refunds.home"));
-
-        boolean clean =
-                Demo.run(new Demo.Options(home, 60, false, true), new PrintStream(said, true, StandardCharsets.UTF_8));
+        boolean clean = new Demo().run(new PrintStream(said, true, StandardCharsets.UTF_8));
 
         System.out.println(said.toString(StandardCharsets.UTF_8));
         assertThat(clean).as(said.toString(StandardCharsets.UTF_8)).isTrue();

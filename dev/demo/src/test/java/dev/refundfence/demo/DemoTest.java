@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class DemoCommandTest {
+class DemoTest {
 
     @Test
     void demonstration_never_joins_a_real_application() {
-        assertThatThrownBy(() -> DemoCommand.refuseOthers(Map.of("REFUNDS_DB_USER", "refunds_app")))
+        assertThatThrownBy(() -> Demo.refuseOthers(Map.of("REFUNDS_DB_USER", "refunds_app")))
                 .hasMessageContaining("Unset it");
-        assertThatCode(() -> DemoCommand.refuseOthers(Map.of("REFUNDS_DB_URL", "jdbc:mysql://127.0.0.1/")))
+        assertThatCode(() -> Demo.refuseOthers(Map.of("REFUNDS_DB_URL", "jdbc:mysql://127.0.0.1/")))
                 .doesNotThrowAnyException();
     }
 }
