@@ -1,6 +1,5 @@
 package dev.refundfence.demo;
 
-import dev.refundfence.app.cli.call.SignedRequests;
 import dev.refundfence.app.cli.submit.Bar;
 import dev.refundfence.demo.ShopFiles.PaidOrder;
 import dev.refundfence.services.Stack;
@@ -18,8 +17,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
-import org.springframework.http.HttpHeaders;
-import org.springframework.http.MediaType;
 import org.springframework.web.client.RestClient;
 
 /**
@@ -58,7 +55,7 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
         Submission.Result submitted = submit(orders, kill ? this::killAndRestart : () -> {});
         try (OurBooks books = new OurBooks(stack.applicationSchema())) {
             long returns = scenarios.stream().filter(Scenario::isReturn).count();
-            awaitEnd(books, new Expected(submitted.accepted(), returns), Reviewer.of(stack));
+            awaitEnd(books, submitted.accepted(), returns);
             List<Long> injectionCounts = provider.injectionCounts();
             // Clearing the faults makes hidden refunds visible, so that they are counted.
             provider.inject(List.of());
@@ -97,7 +94,7 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
                         null))
                 .toList();
         submit(orders, () -> {});
-        Reviewer reviewer = Reviewer.of(stack);
+        Reviewer reviewer = new Reviewer(stack);
         long deadline = System.nanoTime() + STUCK.toNanos();
         while (reviewer.waiting() < orders.size() && System.nanoTime() < deadline) {
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
@@ -110,11 +107,7 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
     private void register(List<PaidOrder> orders) {
         Signer shop = new Signer(
                 stack.client().scope(), SigningSecret.of(stack.client().secret()));
-        RestClient application = RestClient.builder()
-                .baseUrl(stack.applicationUrl())
-                .requestInterceptor(new SignedRequests(shop))
-                .defaultHeader(HttpHeaders.CONTENT_TYPE, MediaType.APPLICATION_JSON_VALUE)
-                .build();
+        RestClient application = LedgerShop.signedClient(stack.applicationUrl(), shop);
         orders.forEach(order -> application
                 .put()
                 .uri("/v1/payments/{payment}", order.paymentId())
@@ -132,7 +125,7 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
     }
 
     private Submission.Result submit(List<RefundOrder> orders, Runnable half) {
-        try (Submission submission = Submission.to(
+        try (Submission submission = new Submission(
                 stack.temporal().address(),
                 stack.temporal().namespace(),
                 stack.client().secret())) {
@@ -145,26 +138,25 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
         stack.application().start();
     }
 
-    /** The end state: all these refunds are closed, and this many are known to be returned. */
-    private record Expected(List<RefundOrder> accepted, long returned) {}
-
-    private void awaitEnd(OurBooks books, Expected expected, Reviewer reviewer) throws SQLException {
+    /** Waits until all these refunds are closed, and this many are known to be returned. */
+    private void awaitEnd(OurBooks books, List<RefundOrder> accepted, long returned) throws SQLException {
+        Reviewer reviewer = new Reviewer(stack);
         long deadline = System.nanoTime() + TIME_LIMIT.toNanos();
         long stuckAt = System.nanoTime() + STUCK.toNanos();
-        try (Bar bar = new Bar("closing", expected.accepted().size())) {
+        try (Bar bar = new Bar("closing", accepted.size())) {
             while (System.nanoTime() < deadline) {
                 Map<String, Long> states = books.states();
-                bar.reach(expected.accepted().size() - Report.undecided(states));
+                bar.reach(accepted.size() - Report.undecided(states));
                 // A refund whose reply was lost and that was returned before its look-up is never booked: it ends as
                 // failed.
-                if (Report.undecided(states) == 0 && books.failedOrReturned() >= expected.returned()) {
+                if (Report.undecided(states) == 0 && books.failedOrReturned() >= returned) {
                     return;
                 }
                 reviewer.lookUpAgain();
                 // On a busy machine that server can refuse a run's tasks for ever ("invalid history builder state").
                 if (stack.temporal().isEmbedded() && System.nanoTime() > stuckAt) {
                     out.println("the embedded Temporal server may have lost track of a run: starting new runs");
-                    expected.accepted().forEach(reviewer::unwedge);
+                    accepted.forEach(reviewer::unwedge);
                     stuckAt = System.nanoTime() + STUCK.toNanos();
                 }
                 LockSupport.parkNanos(POLL_INTERVAL.toNanos());

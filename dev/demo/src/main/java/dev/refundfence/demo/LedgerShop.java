@@ -20,7 +20,12 @@ final class LedgerShop implements FaultyProvider {
     private final RestClient ledger;
 
     LedgerShop(String baseUrl, Signer signer) {
-        ledger = RestClient.builder()
+        ledger = signedClient(baseUrl, signer);
+    }
+
+    /** A client that signs its requests and sends JSON. */
+    static RestClient signedClient(String baseUrl, Signer signer) {
+        return RestClient.builder()
                 .baseUrl(baseUrl)
                 .requestInterceptor(new SignedRequests(signer))
                 .defaultHeader(HttpHeaders.CONTENT_TYPE, MediaType.APPLICATION_JSON_VALUE)

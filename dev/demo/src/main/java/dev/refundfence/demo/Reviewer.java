@@ -18,16 +18,12 @@ final class Reviewer {
 
     private final RestClient desk;
 
-    private Reviewer(RestClient desk) {
-        this.desk = desk;
-    }
-
-    static Reviewer of(Stack stack) {
+    Reviewer(Stack stack) {
         var operator = stack.operators().second();
-        return new Reviewer(RestClient.builder()
+        desk = RestClient.builder()
                 .baseUrl(stack.applicationUrl() + "/operator/v1")
                 .requestInterceptor(new BasicAuthenticationInterceptor(operator.name(), operator.secret()))
-                .build());
+                .build();
     }
 
     private record Review(String scope, String operation_key, String state, String version) {}

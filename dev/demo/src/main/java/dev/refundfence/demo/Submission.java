@@ -80,17 +80,12 @@ final class Submission implements AutoCloseable {
     private final WorkflowServiceStubs stubs;
     private final RefundClient client;
 
-    private Submission(WorkflowServiceStubs stubs, RefundClient client) {
-        this.stubs = stubs;
-        this.client = client;
-    }
-
-    static Submission to(String address, String namespace, String secret) {
-        WorkflowServiceStubs stubs = WorkflowServiceStubs.newServiceStubs(
+    Submission(String address, String namespace, String secret) {
+        stubs = WorkflowServiceStubs.newServiceStubs(
                 WorkflowServiceStubsOptions.newBuilder().setTarget(address).build());
         WorkflowClientOptions options =
                 WorkflowClientOptions.newBuilder().setNamespace(namespace).build();
-        return new Submission(stubs, new RefundClient(WorkflowClient.newInstance(stubs, options), secret));
+        client = new RefundClient(WorkflowClient.newInstance(stubs, options), secret);
     }
 
     /** Submits all orders. {@code half} runs on another thread once half of them have a response, and ends before this returns. */
