@@ -12,6 +12,8 @@
 
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
+    <!-- SHA-256, the form of a key, and the largest amount. -->
+    <dependency><groupId>dev.refundfence</groupId><artifactId>core</artifactId></dependency>
     <!-- Authenticates and parses signed requests. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>signature</artifactId></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>http</artifactId></dependency>

@@ -14,6 +14,8 @@
   <dependencies>
     <!-- Read by NullAway, and at run time by the parser of request bodies. -->
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
+    <!-- The form of a key. -->
+    <dependency><groupId>dev.refundfence</groupId><artifactId>core</artifactId></dependency>
     <!-- Authenticates signed requests. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>signature</artifactId></dependency>
     <!-- The table of used nonces, which NoncePruning keeps small. -->

@@ -13,6 +13,8 @@
 
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
+    <!-- SHA-256, and the form of a scope. -->
+    <dependency><groupId>dev.refundfence</groupId><artifactId>core</artifactId></dependency>
     <!-- Reads and writes structured fields (RFC 9651), which both headers of a signature are made of. -->
     <dependency><groupId>org.greenbytes.http</groupId><artifactId>structured-fields</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>

@@ -1,9 +1,6 @@
 package dev.refundfence.ledger.book;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
+import dev.refundfence.core.Sha256;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -61,19 +58,11 @@ public sealed interface Order {
                 // The length prefix keeps ("ab", "c") distinct from ("a", "bc").
                 .map(part -> part.length() + ":" + part)
                 .collect(Collectors.joining());
-        return HexFormat.of().formatHex(sha256().digest(fields.getBytes(StandardCharsets.UTF_8)));
+        return Sha256.hex(fields);
     }
 
     private static Stream<String> parts(Movement movement, String reference) {
         return Stream.of(movement.accountId(), Long.toString(movement.amountMinor()), movement.currency(), reference);
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every Java platform has SHA-256", impossible);
-        }
     }
 
     /**

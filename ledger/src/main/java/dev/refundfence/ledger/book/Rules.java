@@ -1,5 +1,6 @@
 package dev.refundfence.ledger.book;
 
+import dev.refundfence.core.Money;
 import dev.refundfence.ledger.book.Book.Changed.Why;
 import dev.refundfence.ledger.book.Order.Movement;
 import dev.refundfence.ledger.book.RefundChange.Transition;
@@ -12,9 +13,6 @@ import java.util.stream.Collectors;
 
 /** The ledger's decisions, as pure functions of the locked rows. */
 final class Rules {
-
-    /** Far above any real amount, and far below where a sum of entries could overflow. */
-    static final long MAX_AMOUNT_MINOR = 1_000_000_000_000_000L;
 
     // Metals, test codes and "no currency" have no minor unit, so an integer amount of them means nothing.
     private static final Set<String> CURRENCIES = Currency.getAvailableCurrencies().stream()
@@ -40,8 +38,8 @@ final class Rules {
         if (!CURRENCIES.contains(movement.currency())) {
             return unknownCurrency();
         }
-        if (movement.amountMinor() < 1 || movement.amountMinor() > MAX_AMOUNT_MINOR) {
-            return refuse(Reason.AMOUNT_INVALID, "amount_minor must be from 1 to " + MAX_AMOUNT_MINOR + " minor units");
+        if (movement.amountMinor() < 1 || movement.amountMinor() > Money.MAX_MINOR) {
+            return refuse(Reason.AMOUNT_INVALID, "amount_minor must be from 1 to " + Money.MAX_MINOR + " minor units");
         }
         return Optional.empty();
     }
@@ -50,9 +48,9 @@ final class Rules {
         if (!CURRENCIES.contains(opening.currency())) {
             return unknownCurrency();
         }
-        if (opening.balanceMinor() < 0 || opening.balanceMinor() > MAX_AMOUNT_MINOR) {
+        if (opening.balanceMinor() < 0 || opening.balanceMinor() > Money.MAX_MINOR) {
             return refuse(
-                    Reason.AMOUNT_INVALID, "balance_minor must be from 0 to " + MAX_AMOUNT_MINOR + " minor units");
+                    Reason.AMOUNT_INVALID, "balance_minor must be from 0 to " + Money.MAX_MINOR + " minor units");
         }
         return Optional.empty();
     }

@@ -3,8 +3,8 @@ package dev.refundfence.ledger.http;
 import static dev.refundfence.http.SignedPaths.CLIENT;
 import static dev.refundfence.http.SignedPaths.KEY;
 
-import dev.refundfence.http.Names;
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.StrictJson;
 import dev.refundfence.ledger.book.Answer;
 import dev.refundfence.ledger.book.Book;
 import dev.refundfence.ledger.book.Book.Booked;
@@ -69,7 +69,7 @@ class BookController {
             @RequestHeader(KEY) String key,
             @RequestBody(required = true) RefundBody body,
             HttpServletResponse response) {
-        String refTx = Names.inBody("ref_tx", body.refTx());
+        String refTx = StrictJson.name("ref_tx", body.refTx());
         Movement movement = movement(body.accountId(), body.amountMinor(), body.currency());
         return book(new Order.Refund(new EntryKey(client, key), refTx, movement), response);
     }
@@ -81,12 +81,12 @@ class BookController {
             @RequestHeader(KEY) String key,
             @RequestBody(required = true) SettlementBody body,
             HttpServletResponse response) {
-        String refTx = Names.inBody("ref_tx", body.refTx());
+        String refTx = StrictJson.name("ref_tx", body.refTx());
         return book(new Order.Settlement(new EntryKey(client, key), refTx), response);
     }
 
     private static Movement movement(String accountId, long amountMinor, String currency) {
-        return new Movement(Names.inBody("account_id", accountId), amountMinor, currency);
+        return new Movement(StrictJson.name("account_id", accountId), amountMinor, currency);
     }
 
     private Answer book(Order order, HttpServletResponse response) {

@@ -2,7 +2,7 @@ package dev.refundfence.ledger.http;
 
 import static dev.refundfence.http.SignedPaths.CLIENT;
 
-import dev.refundfence.http.Names;
+import dev.refundfence.core.OperationKey;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.ledger.book.Answer;
@@ -64,7 +64,7 @@ class LookUpController {
     }
 
     private static @Nullable String cursor(@Nullable String cursor) {
-        if (cursor != null && !Names.isName(cursor)) {
+        if (cursor != null && !OperationKey.isValid(cursor)) {
             throw new ProblemException(
                     RequestProblem.PARAMETER_INVALID, "cursor must be a next_cursor of this listing, or be left out");
         }

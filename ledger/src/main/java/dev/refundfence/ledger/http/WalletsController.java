@@ -2,9 +2,9 @@ package dev.refundfence.ledger.http;
 
 import static dev.refundfence.http.SignedPaths.CLIENT;
 
-import dev.refundfence.http.Names;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
+import dev.refundfence.http.StrictJson;
 import dev.refundfence.ledger.book.Wallet;
 import dev.refundfence.ledger.book.Wallets;
 import dev.refundfence.ledger.book.Wallets.Opened;
@@ -40,7 +40,7 @@ class WalletsController {
     @ApiResponse(responseCode = "201", description = "Made")
     ResponseEntity<Wallet> open(
             @RequestAttribute(CLIENT) String client, @RequestBody(required = true) OpeningBody body) {
-        String account = Names.inBody("account_id", body.accountId());
+        String account = StrictJson.name("account_id", body.accountId());
         return switch (wallets.open(new Opening(client, account, body.currency(), body.balanceMinor()))) {
             case Opened.Made made -> ResponseEntity.status(HttpStatus.CREATED).body(made.wallet());
             case Opened.AlreadyExists existing -> ResponseEntity.ok(existing.wallet());

@@ -14,8 +14,11 @@ public record OperationKey(String value) {
     /** The format of a key, for error messages. */
     public static final String RULE = "1 to 128 characters of A-Z a-z 0-9 . _ : @ - (and not . or .. alone)";
 
+    /** The allowed characters and length, as a regular expression. */
+    public static final String CHARACTERS = "[A-Za-z0-9._:@-]{1,128}";
+
     // "." and ".." are path segments, so such a refund could not be read over HTTP.
-    private static final Pattern FORM = Pattern.compile("(?!\\.{1,2}$)[A-Za-z0-9._:@-]{1,128}");
+    private static final Pattern FORM = Pattern.compile("(?!\\.{1,2}$)" + CHARACTERS);
 
     /** Throws {@link IllegalArgumentException} for a malformed key. */
     public OperationKey {
@@ -25,7 +28,7 @@ public record OperationKey(String value) {
         }
     }
 
-    /** Whether {@code value} has the form of a key. Payment ids have the same form. */
+    /** Whether {@code value} has the form of a key. Payment ids and the ledger's names have the same form. */
     public static boolean isValid(String value) {
         return FORM.matcher(value).matches();
     }

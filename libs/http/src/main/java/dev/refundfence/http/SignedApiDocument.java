@@ -1,5 +1,6 @@
 package dev.refundfence.http;
 
+import dev.refundfence.core.OperationKey;
 import io.swagger.v3.oas.models.OpenAPI;
 import io.swagger.v3.oas.models.Operation;
 import io.swagger.v3.oas.models.info.Info;
@@ -50,7 +51,7 @@ public final class SignedApiDocument implements GlobalOperationCustomizer, Globa
                 parameter
                         .description("Names the business fact, the same in every repetition")
                         .getSchema()
-                        .pattern("^" + Names.FORM + "$");
+                        .pattern("^" + OperationKey.CHARACTERS + "$");
             }
         });
         var problem = new Content()

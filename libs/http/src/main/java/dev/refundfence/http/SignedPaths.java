@@ -1,5 +1,6 @@
 package dev.refundfence.http;
 
+import dev.refundfence.core.OperationKey;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -96,10 +97,10 @@ public final class SignedPaths implements WebMvcConfigurer, HandlerInterceptor, 
                     RequestProblem.IDEMPOTENCY_KEY_MISSING,
                     "the header " + KEY + " must name the business fact, the same in every repetition");
         }
-        if (given.size() > 1 || !Names.isName(given.getFirst())) {
+        if (given.size() > 1 || !OperationKey.isValid(given.getFirst())) {
             throw new ProblemException(
                     RequestProblem.IDEMPOTENCY_KEY_INVALID,
-                    "the header " + KEY + " must be given once and be " + Names.RULE);
+                    "the header " + KEY + " must be given once and be " + OperationKey.RULE);
         }
     }
 }

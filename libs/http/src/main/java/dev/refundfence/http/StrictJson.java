@@ -1,5 +1,6 @@
 package dev.refundfence.http;
 
+import dev.refundfence.core.OperationKey;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -72,6 +73,14 @@ public final class StrictJson {
     /** The problem for an invalid body; {@code detail} names the field and what it must be. */
     public static ProblemException invalid(String detail) {
         return new ProblemException(RequestProblem.BODY_INVALID, detail);
+    }
+
+    /** Returns the text of a field; throws a {@link ProblemException} unless it has the form of a key. */
+    public static String name(String field, String text) {
+        if (!OperationKey.isValid(text)) {
+            throw invalid("the field " + field + " must be " + OperationKey.RULE);
+        }
+        return text;
     }
 
     /** {@code paymentId} as it is written on the wire: {@code payment_id}. */

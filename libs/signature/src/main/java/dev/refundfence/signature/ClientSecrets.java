@@ -1,13 +1,11 @@
 package dev.refundfence.signature;
 
+import dev.refundfence.core.Scope;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /** Reads a client's signing secrets from the settings and collects all faults. */
 public final class ClientSecrets {
-
-    private static final Pattern SCOPE = Pattern.compile("[a-z0-9-]{1,64}");
 
     private ClientSecrets() {}
 
@@ -21,7 +19,7 @@ public final class ClientSecrets {
      */
     public static List<SigningSecret> read(String clients, String scope, List<String> texts, List<String> faults) {
         String key = clients + "." + scope;
-        if (!SCOPE.matcher(scope).matches()) {
+        if (!Scope.isValid(scope)) {
             faults.add(key + ": a client is named by 1 to 64 characters of a-z 0-9 -");
         }
         if (texts.isEmpty() || texts.size() > SignatureVerifier.MAX_SECRETS) {

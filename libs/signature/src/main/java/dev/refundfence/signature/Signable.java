@@ -1,8 +1,10 @@
 package dev.refundfence.signature;
 
+import dev.refundfence.core.Sha256;
 import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.greenbytes.http.sfv.ByteSequenceItem;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,8 +31,13 @@ public record Signable(
                 method,
                 path == null || path.isEmpty() ? "/" : path,
                 address.getRawQuery(),
-                body.length == 0 ? null : ContentDigest.of(body),
+                body.length == 0 ? null : digestOf(body),
                 idempotencyKey);
+    }
+
+    /** The header {@code Content-Digest} (RFC 9530) of that body, in the only form that the profile accepts: SHA-256. */
+    static String digestOf(byte[] body) {
+        return "sha-256=" + ByteSequenceItem.valueOf(Sha256.digest(body)).serialize();
     }
 
     /** The covered components by name, in the order of the profile. A header that the request has is always covered. */

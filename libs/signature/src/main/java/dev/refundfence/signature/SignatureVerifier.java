@@ -94,7 +94,7 @@ public final class SignatureVerifier {
     private static boolean digestMatches(Signable request, byte[] body) {
         return request.contentDigest() == null
                 ? body.length == 0
-                : request.contentDigest().equals(ContentDigest.of(body));
+                : request.contentDigest().equals(Signable.digestOf(body));
     }
 
     /**

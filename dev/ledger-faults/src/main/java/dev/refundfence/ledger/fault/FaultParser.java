@@ -1,8 +1,8 @@
 package dev.refundfence.ledger.fault;
 
-import dev.refundfence.http.Names;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
+import dev.refundfence.http.StrictJson;
 import dev.refundfence.ledger.fault.Fault.Choice;
 import dev.refundfence.ledger.fault.FaultKind.Field;
 import dev.refundfence.ledger.fault.FaultKind.Moment;
@@ -81,7 +81,7 @@ final class FaultParser {
     }
 
     private String name(String field, String text) {
-        return Names.inBody(name + "." + field, text);
+        return StrictJson.name(name + "." + field, text);
     }
 
     private double probability(double given) {
