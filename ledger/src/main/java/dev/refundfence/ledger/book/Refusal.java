@@ -1,30 +1,59 @@
 package dev.refundfence.ledger.book;
 
+import dev.refundfence.http.ProblemCode;
+import dev.refundfence.http.ProblemException;
+
 /**
- * Why an invalid request was not booked. Nothing is stored, so the key can be used again.
+ * Why a request was not booked. Nothing is stored, so the key can be used again.
  *
  * @param reason the rule that it breaks
  * @param detail a sentence that names the field and the fix
  */
 public record Refusal(Reason reason, String detail) {
 
-    /** The rules that a request can break. */
-    public enum Reason {
+    /** Ends an HTTP request with this refusal. */
+    public ProblemException problem() {
+        return new ProblemException(reason, detail);
+    }
+
+    /** The ledger's own problem codes, in the order in which they are checked. */
+    public enum Reason implements ProblemCode {
         /** The key was used for a different request. */
-        IDEMPOTENCY_KEY_CONFLICT,
-        /** The amount is out of range. */
-        AMOUNT_INVALID,
-        /** The currency is not an ISO 4217 code with a minor unit. */
-        CURRENCY_INVALID,
-        /** The client has no such wallet. */
-        ACCOUNT_UNKNOWN,
-        /** The referenced entry belongs to another wallet. */
-        ACCOUNT_MISMATCH,
-        /** The wallet, or the referenced entry, is in another currency. */
-        CURRENCY_MISMATCH,
+        IDEMPOTENCY_KEY_CONFLICT(422, "Idempotency-Key used for something else"),
         /** The referenced entry is not a debit. */
-        REF_TX_INVALID,
+        REF_TX_INVALID(422, "ref_tx invalid"),
+        /** The currency is not an ISO 4217 code with a minor unit. */
+        CURRENCY_INVALID(422, "Currency invalid"),
+        /** The amount is out of range. */
+        AMOUNT_INVALID(422, "Amount invalid"),
+        /** The client has no such wallet. */
+        ACCOUNT_UNKNOWN(422, "Account unknown"),
+        /** The referenced entry belongs to another wallet. */
+        ACCOUNT_MISMATCH(422, "Account differs from the debit's"),
+        /** The wallet, or the referenced entry, is in another currency. */
+        CURRENCY_MISMATCH(422, "Currency differs"),
         /** The referenced debit has not arrived. */
-        REF_TX_UNKNOWN
+        REF_TX_UNKNOWN(422, "Debit unknown"),
+        REQUEST_IN_PROGRESS(409, "Request in progress"),
+        WALLET_CONFLICT(409, "Wallet exists and differs"),
+        BUSY(503, "Busy");
+
+        private final int status;
+        private final String title;
+
+        Reason(int status, String title) {
+            this.status = status;
+            this.title = title;
+        }
+
+        @Override
+        public int status() {
+            return status;
+        }
+
+        @Override
+        public String title() {
+            return title;
+        }
     }
 }

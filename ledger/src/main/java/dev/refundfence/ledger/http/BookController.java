@@ -13,6 +13,7 @@ import dev.refundfence.ledger.book.Execution;
 import dev.refundfence.ledger.book.Executions;
 import dev.refundfence.ledger.book.Order;
 import dev.refundfence.ledger.book.Order.Movement;
+import dev.refundfence.ledger.book.Refusal.Reason;
 import dev.refundfence.ledger.book.Status;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
@@ -98,10 +99,10 @@ class BookController {
             }
             case Booked.InProgress again ->
                 throw new ProblemException(
-                        LedgerProblem.REQUEST_IN_PROGRESS,
+                        Reason.REQUEST_IN_PROGRESS,
                         "another request with Idempotency-Key " + order.key().txId()
                                 + " is being executed; send the same request again to get its result");
-            case Booked.Refused refused -> throw LedgerProblem.of(refused.refusal());
+            case Booked.Refused refused -> throw refused.refusal().problem();
         };
     }
 }

@@ -4,6 +4,7 @@ import dev.refundfence.http.Problem;
 import dev.refundfence.http.ProblemResponses;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.ledger.book.LedgerTransactions.Busy;
+import dev.refundfence.ledger.book.Refusal.Reason;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
 import org.slf4j.Logger;
@@ -22,7 +23,7 @@ class Problems extends ProblemResponses {
     ResponseEntity<Problem> busy(Busy busy) {
         LOG.warn("Busy: {}", busy.getMessage());
         return respond(
-                LedgerProblem.BUSY.with(
+                Reason.BUSY.with(
                         "the rows are locked or all connections are in use; nothing was booked, send the same request again"),
                 retryAfter(SOON));
     }

@@ -5,6 +5,7 @@ import static dev.refundfence.http.SignedPaths.CLIENT;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.StrictJson;
+import dev.refundfence.ledger.book.Refusal.Reason;
 import dev.refundfence.ledger.book.Wallet;
 import dev.refundfence.ledger.book.Wallets;
 import dev.refundfence.ledger.book.Wallets.Opened;
@@ -45,8 +46,8 @@ class WalletsController {
             case Opened.Made made -> ResponseEntity.status(HttpStatus.CREATED).body(made.wallet());
             case Opened.AlreadyExists existing -> ResponseEntity.ok(existing.wallet());
             case Opened.Different different ->
-                throw new ProblemException(LedgerProblem.WALLET_CONFLICT, different.detail());
-            case Opened.Refused refused -> throw LedgerProblem.of(refused.refusal());
+                throw new ProblemException(Reason.WALLET_CONFLICT, different.detail());
+            case Opened.Refused refused -> throw refused.refusal().problem();
         };
     }
 

@@ -1,6 +1,7 @@
 package dev.refundfence.ledger.http;
 
 import dev.refundfence.http.SignedApiDocument;
+import dev.refundfence.ledger.book.Refusal.Reason;
 import java.util.List;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -14,7 +15,7 @@ class WebConfiguration implements WebMvcConfigurer {
 
     @Bean
     SignedApiDocument ledgerDocument() {
-        return new SignedApiDocument("Ledger", List.of(LedgerProblem.values()));
+        return new SignedApiDocument("Ledger", List.of(Reason.values()));
     }
 
     /**

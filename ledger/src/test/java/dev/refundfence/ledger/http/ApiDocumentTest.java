@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.http.ProblemCode;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.ledger.TestLedger;
+import dev.refundfence.ledger.book.Refusal.Reason;
 import dev.refundfence.ledger.http.Caller.Reply;
 import dev.refundfence.services.DatabaseServer;
 import java.net.http.HttpRequest;
@@ -59,7 +60,7 @@ class ApiDocumentTest {
         assertThat(document.at("/components/schemas/Problem/properties/code/enum")
                         .values())
                 .map(JsonNode::asString)
-                .containsExactlyInAnyOrderElementsOf(Stream.of(RequestProblem.values(), LedgerProblem.values())
+                .containsExactlyInAnyOrderElementsOf(Stream.of(RequestProblem.values(), Reason.values())
                         .<ProblemCode>flatMap(Arrays::stream)
                         .map(ProblemCode::word)
                         .toList());
