@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.NestedExceptionUtils;
 
 /** Refuses to start on a database whose settings, or a proxy in front of it, would break the ledger's guarantees. */
 final class DatabaseCheck {
@@ -72,10 +73,7 @@ final class DatabaseCheck {
 
     /** The innermost cause has the shortest message; the driver's own runs to five lines. */
     private static String reason(Throwable failure) {
-        Throwable innermost = failure;
-        while (innermost.getCause() != null) {
-            innermost = innermost.getCause();
-        }
+        Throwable innermost = NestedExceptionUtils.getMostSpecificCause(failure);
         return String.valueOf(innermost.getMessage()).lines().findFirst().orElse("no reason given");
     }
 

@@ -5,6 +5,7 @@ import dev.refundfence.http.ErrorPage;
 import dev.refundfence.http.HeaderLimit;
 import dev.refundfence.http.NoncePruning;
 import dev.refundfence.http.RequestAuthenticator;
+import dev.refundfence.http.SignedApiDocument;
 import dev.refundfence.http.SignedPaths;
 import dev.refundfence.http.webhook.HttpWebhookSender;
 import dev.refundfence.http.webhook.Relay;
@@ -13,10 +14,12 @@ import dev.refundfence.http.webhook.WebhookSender;
 import dev.refundfence.ledger.book.Audit;
 import dev.refundfence.ledger.book.Book;
 import dev.refundfence.ledger.book.LedgerTransactions;
+import dev.refundfence.ledger.book.Refusal.Reason;
 import dev.refundfence.ledger.book.Wallets;
 import dev.refundfence.ledger.book.WebhookEvents;
 import dev.refundfence.sql.SeenNonces;
 import java.time.Clock;
+import java.util.List;
 import javax.sql.DataSource;
 import org.flywaydb.core.api.FlywayException;
 import org.springframework.beans.factory.annotation.Value;
@@ -26,9 +29,14 @@ import org.springframework.boot.flyway.autoconfigure.FlywayMigrationStrategy;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.env.Environment;
+import org.springframework.http.MediaType;
 import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.util.ClassUtils;
+import org.springframework.web.servlet.config.annotation.ContentNegotiationConfigurer;
+import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
-/** Wires the book to its database. */
+/** Wires the book to its database and to HTTP. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(LedgerProperties.class)
 @EnableScheduling
@@ -42,7 +50,7 @@ import org.springframework.scheduling.annotation.EnableScheduling;
     SeenNonces.class,
     WebhookEvents.class
 })
-class LedgerConfiguration {
+class LedgerConfiguration implements WebMvcConfigurer {
 
     @Bean
     SignedPaths signedPaths(LedgerProperties.Checked settings, SeenNonces nonces, Clock clock) {
@@ -51,8 +59,17 @@ class LedgerConfiguration {
                 new RequestAuthenticator(settings.verifier(), nonces::take, ClientLimits.UNLIMITED, clock));
     }
 
+    /** Also refuses a fault plan that would be ignored. Fault injection is in the module {@code ledger-faults}. */
     @Bean
-    LedgerProperties.Checked checkedSettings(LedgerProperties settings) {
+    LedgerProperties.Checked checkedSettings(LedgerProperties settings, Environment environment) {
+        if (!environment.getProperty("ledger.faults.plan", "").isBlank()) {
+            if (!environment.matchesProfiles("dev", "test")) {
+                throw StartRefused.faultPlan("is set, and faults exist only in the profiles dev and test");
+            }
+            if (!ClassUtils.isPresent("dev.refundfence.ledger.fault.FaultPlan", null)) {
+                throw StartRefused.faultPlan("is set, but the production jar has no fault injection");
+            }
+        }
         return settings.checked();
     }
 
@@ -100,5 +117,18 @@ class LedgerConfiguration {
             }
             check.countsMatchedRows();
         };
+    }
+
+    @Bean
+    SignedApiDocument ledgerDocument() {
+        return new SignedApiDocument("Ledger", List.of(Reason.values()));
+    }
+
+    /**
+     * Responds with JSON regardless of the Accept header. A 406 would come after the booking, and report a failure although money moved.
+     */
+    @Override
+    public void configureContentNegotiation(ContentNegotiationConfigurer negotiation) {
+        negotiation.ignoreAcceptHeader(true).defaultContentType(MediaType.APPLICATION_JSON);
     }
 }
