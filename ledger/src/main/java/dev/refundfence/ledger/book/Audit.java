@@ -5,6 +5,7 @@ import static dev.refundfence.ledger.schema.Tables.WALLET_TX;
 import static org.jooq.impl.DSL.coalesce;
 import static org.jooq.impl.DSL.count;
 import static org.jooq.impl.DSL.inline;
+import static org.jooq.impl.DSL.noCondition;
 import static org.jooq.impl.DSL.sum;
 import static org.jooq.impl.DSL.when;
 
@@ -47,8 +48,8 @@ public final class Audit {
             sql.connection(connection -> connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ));
             return Stream.of(
                             balances(sql),
-                            refundedSums(sql),
-                            pendingSums(sql),
+                            sums(sql, DEBIT.REFUNDED_MINOR, REFUND.REFUNDED_MINOR, noCondition()),
+                            sums(sql, DEBIT.PENDING_MINOR, REFUND.AMOUNT_MINOR, REFUND.STATUS.eq(Status.PENDING.name())),
                             settlements(sql),
                             strayReferences(sql),
                             strayEntries(sql))
@@ -71,30 +72,17 @@ public final class Audit {
                 .fetch(row -> difference("balance_minor of a wallet", row));
     }
 
-    /** A debit's refunded amount is the sum of what its refunds moved. */
-    private static List<Difference> refundedSums(DSLContext sql) {
-        Field<BigDecimal> recomputed = coalesce(sum(REFUND.REFUNDED_MINOR), inline(BigDecimal.ZERO));
-        return sql.select(DEBIT.SCOPE, DEBIT.TX_ID, DEBIT.REFUNDED_MINOR, recomputed)
+    /** A debit's refunded amount is the sum of what its refunds moved, and its reserved amount that of its pending refunds. */
+    private static List<Difference> sums(DSLContext sql, Field<Long> stored, Field<Long> summed, Condition refunds) {
+        Field<BigDecimal> recomputed = coalesce(sum(summed), inline(BigDecimal.ZERO));
+        return sql.select(DEBIT.SCOPE, DEBIT.TX_ID, stored, recomputed)
                 .from(DEBIT)
                 .leftJoin(REFUND)
-                .on(references(REFUND, DEBIT), isRefund())
+                .on(references(REFUND, DEBIT), REFUND.OP.eq(Op.REFUND.name()), refunds)
                 .where(DEBIT.OP.eq(Op.DEBIT.name()))
-                .groupBy(DEBIT.SCOPE, DEBIT.TX_ID, DEBIT.REFUNDED_MINOR)
-                .having(DEBIT.REFUNDED_MINOR.cast(BigDecimal.class).ne(recomputed))
-                .fetch(row -> difference("refunded_minor of a debit", row));
-    }
-
-    /** A debit's reserved amount is the sum of its pending refunds. */
-    private static List<Difference> pendingSums(DSLContext sql) {
-        Field<BigDecimal> recomputed = coalesce(sum(REFUND.AMOUNT_MINOR), inline(BigDecimal.ZERO));
-        return sql.select(DEBIT.SCOPE, DEBIT.TX_ID, DEBIT.PENDING_MINOR, recomputed)
-                .from(DEBIT)
-                .leftJoin(REFUND)
-                .on(references(REFUND, DEBIT), isRefund(), REFUND.STATUS.eq(Status.PENDING.name()))
-                .where(DEBIT.OP.eq(Op.DEBIT.name()))
-                .groupBy(DEBIT.SCOPE, DEBIT.TX_ID, DEBIT.PENDING_MINOR)
-                .having(DEBIT.PENDING_MINOR.cast(BigDecimal.class).ne(recomputed))
-                .fetch(row -> difference("pending_minor of a debit", row));
+                .groupBy(DEBIT.SCOPE, DEBIT.TX_ID, stored)
+                .having(stored.cast(BigDecimal.class).ne(recomputed))
+                .fetch(row -> difference(stored.getName() + " of a debit", row));
     }
 
     /** A settled debit has exactly one settlement; any other debit has none. */
@@ -144,10 +132,6 @@ public final class Audit {
 
     private static Condition references(WalletTx entry, WalletTx debit) {
         return entry.SCOPE.eq(debit.SCOPE).and(entry.REF_TX.eq(debit.TX_ID));
-    }
-
-    private static Condition isRefund() {
-        return REFUND.OP.eq(Op.REFUND.name());
     }
 
     private static Difference difference(String rule, Record row) {

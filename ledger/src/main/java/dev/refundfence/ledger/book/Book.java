@@ -71,7 +71,7 @@ public final class Book {
      * @throws CommitUnknownException if the COMMIT was not acknowledged; look the refund up to learn what happened
      */
     public Changed finish(EntryKey refund, Ending ending) {
-        return change(refund, ending.transition());
+        return change(refund, ending == Ending.OK ? Transition.SUCCEED : Transition.FAIL);
     }
 
     /**
@@ -171,18 +171,8 @@ public final class Book {
     /** How a pending refund ends. */
     public enum Ending {
         /** The money moves now. */
-        OK(Transition.SUCCEED),
+        OK,
         /** No money moves, and the amount reserved on the debit is released. */
-        FAILED(Transition.FAIL);
-
-        private final Transition transition;
-
-        Ending(Transition transition) {
-            this.transition = transition;
-        }
-
-        Transition transition() {
-            return transition;
-        }
+        FAILED
     }
 }

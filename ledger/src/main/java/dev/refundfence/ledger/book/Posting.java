@@ -34,7 +34,7 @@ final class Posting {
             case Order.Debit debit -> new Posting(sql, debit, debit.movement()).debit();
             case Order.Refund refund ->
                 new Posting(sql, refund, refund.movement()).refund(refund.key().other(refund.refTx()), execution);
-            case Order.Settlement settlement -> new SettlementPosting(sql, settlement).settle();
+            case Order.Settlement settlement -> settle(sql, settlement);
         };
     }
 
@@ -94,6 +94,28 @@ final class Posting {
         return decide(Status.OK, balance, 0);
     }
 
+    /** A settlement takes its wallet and amount from its debit. */
+    private static Booked settle(DSLContext sql, Order.Settlement order) {
+        Entries entries = new Entries(sql);
+        EntryKey debitKey = order.key().other(order.refTx());
+        if (!entries.exists(debitKey)) {
+            return new Booked.Refused(Rules.unknownDebit(debitKey));
+        }
+        StoredEntry debit = entries.lock(debitKey);
+        Optional<Refusal> refusal = Rules.requireDebit(debit);
+        if (refusal.isPresent()) {
+            return new Booked.Refused(refusal.get());
+        }
+        Posting posting = new Posting(sql, order, debit.movement());
+        // Locked, so that the reported balance is the one right after this entry.
+        long balance = posting.lockWallet().orElseThrow().balanceMinor();
+        Status status = Rules.settle(debit);
+        if (status == Status.OK) {
+            entries.updateTotals(debit, Cause.SETTLE, debit.totals().asSettled());
+        }
+        return posting.decide(status, balance, 0);
+    }
+
     private Optional<Wallet> lockWallet() {
         return balances.lock(order.key().scope(), movement.accountId());
     }
@@ -144,54 +166,5 @@ final class Posting {
                 balance,
                 0,
                 false);
-    }
-
-    /** Books a settlement whose key is already reserved. */
-    private static final class SettlementPosting {
-
-        private final Entries entries;
-        private final Balances balances;
-        private final Order.Settlement order;
-
-        SettlementPosting(DSLContext sql, Order.Settlement order) {
-            this.entries = new Entries(sql);
-            this.balances = new Balances(sql);
-            this.order = order;
-        }
-
-        Booked settle() {
-            EntryKey debitKey = order.key().other(order.refTx());
-            if (!entries.exists(debitKey)) {
-                return new Booked.Refused(Rules.unknownDebit(debitKey));
-            }
-            StoredEntry debit = entries.lock(debitKey);
-            Optional<Refusal> refusal = Rules.requireDebit(debit);
-            return refusal.isPresent() ? new Booked.Refused(refusal.get()) : decide(debit);
-        }
-
-        private Booked decide(StoredEntry debit) {
-            Movement settled = debit.movement();
-            // Locked, so that the reported balance is the one right after this entry.
-            long balance = balances.lock(order.key().scope(), settled.accountId())
-                    .orElseThrow()
-                    .balanceMinor();
-            Status status = Rules.settle(debit);
-            if (status == Status.OK) {
-                entries.updateTotals(debit, Cause.SETTLE, debit.totals().asSettled());
-            }
-            Answer answer = new Answer(
-                    order.op(),
-                    status,
-                    order.key().txId(),
-                    order.refTx(),
-                    settled.accountId(),
-                    settled.amountMinor(),
-                    settled.currency(),
-                    balance,
-                    0,
-                    false);
-            entries.decide(order.key(), Cause.SETTLE, answer);
-            return new Booked.Answered(answer);
-        }
     }
 }

@@ -48,8 +48,6 @@ record StoredEntry(
      */
     record Totals(long refundedMinor, long pendingMinor, boolean settled) {
 
-        static final Totals UNTOUCHED = new Totals(0, 0, false);
-
         /** The amount that is no longer refundable. */
         long takenMinor() {
             return refundedMinor + pendingMinor;

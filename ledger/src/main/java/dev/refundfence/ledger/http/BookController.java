@@ -10,7 +10,6 @@ import dev.refundfence.ledger.book.Book;
 import dev.refundfence.ledger.book.Book.Booked;
 import dev.refundfence.ledger.book.EntryKey;
 import dev.refundfence.ledger.book.Execution;
-import dev.refundfence.ledger.book.Executions;
 import dev.refundfence.ledger.book.Order;
 import dev.refundfence.ledger.book.Order.Movement;
 import dev.refundfence.ledger.book.Refusal.Reason;
@@ -19,6 +18,7 @@ import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletResponse;
+import java.util.function.Function;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -36,11 +36,11 @@ import org.springframework.web.bind.annotation.RestController;
 class BookController {
 
     private final Book book;
-    private final Executions executions;
+    private final Function<Order, Execution> executions;
 
-    BookController(Book book, ObjectProvider<Executions> executions) {
+    BookController(Book book, ObjectProvider<Function<Order, Execution>> executions) {
         this.book = book;
-        // Refunds are pending only if an Executions bean exists, as with fault injection.
+        // Refunds are pending only if a bean chooses so for their order, as fault injection does.
         this.executions = executions.getIfAvailable(() -> order -> Execution.AT_ONCE);
     }
 
@@ -91,7 +91,7 @@ class BookController {
     }
 
     private Answer book(Order order, HttpServletResponse response) {
-        return switch (book.book(order, executions.of(order))) {
+        return switch (book.book(order, executions.apply(order))) {
             case Booked.Answered answered -> {
                 Answer answer = answered.answer();
                 response.setStatus((answer.status() == Status.PENDING ? HttpStatus.ACCEPTED : HttpStatus.OK).value());

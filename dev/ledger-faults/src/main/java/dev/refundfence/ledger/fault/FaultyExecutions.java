@@ -3,12 +3,12 @@ package dev.refundfence.ledger.fault;
 import dev.refundfence.ledger.book.Book;
 import dev.refundfence.ledger.book.EntryKey;
 import dev.refundfence.ledger.book.Execution;
-import dev.refundfence.ledger.book.Executions;
 import dev.refundfence.ledger.book.Order;
 import dev.refundfence.ledger.fault.Fault.Target;
 import dev.refundfence.ledger.fault.FaultKind.Moment;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 import org.springframework.web.context.request.RequestAttributes;
@@ -17,7 +17,7 @@ import org.springframework.web.context.request.RequestContextHolder;
 /** Injects faults before a refund is executed. No transaction is open, so a delay blocks no other request. */
 @Component
 @Profile({"dev", "test"})
-class FaultyExecutions implements Executions {
+class FaultyExecutions implements Function<Order, Execution> {
 
     private final FaultPlan plan;
     private final Book book;
@@ -35,7 +35,7 @@ class FaultyExecutions implements Executions {
     }
 
     @Override
-    public Execution of(Order order) {
+    public Execution apply(Order order) {
         return order instanceof Order.Refund refund ? of(refund) : Execution.AT_ONCE;
     }
 
