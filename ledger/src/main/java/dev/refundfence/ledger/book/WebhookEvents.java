@@ -43,7 +43,7 @@ public final class WebhookEvents {
 
     /** The events of that client, for its relay. */
     public EventSource of(String scope) {
-        return new ClientEvents(this, scope);
+        return new ClientEvents(scope);
     }
 
     /** An event's data, with the field names of {@link Answer}. The balance is left out, because it would be stale on arrival. */
@@ -58,51 +58,13 @@ public final class WebhookEvents {
 
     /** Queues the event for this result, if it has one, in the transaction of {@code sql}. */
     static void enqueue(DSLContext sql, EntryKey key, Answer answer) {
-        EventType.of(answer)
+        eventType(answer)
                 .ifPresent(type -> sql.insertInto(WEBHOOK_EVENTS)
                         .set(WEBHOOK_EVENTS.ID, UUID.randomUUID().toString())
                         .set(WEBHOOK_EVENTS.SCOPE, key.scope())
-                        .set(WEBHOOK_EVENTS.TYPE, type.word())
+                        .set(WEBHOOK_EVENTS.TYPE, type)
                         .set(WEBHOOK_EVENTS.DATA, StoredJson.write(data(answer)))
                         .execute());
-    }
-
-    /**
-     * Takes a client's due events, oldest first, and hides them from other relays for {@code hold}. Skips rows that another relay has
-     * locked.
-     */
-    public List<DueEvent> take(String scope, int atMost, Duration hold) {
-        return transactions.write(sql -> {
-            List<DueEvent> due = due(sql, scope, atMost);
-            if (due.isEmpty()) {
-                return due;
-            }
-            sql.update(WEBHOOK_EVENTS)
-                    .set(WEBHOOK_EVENTS.TRIES, WEBHOOK_EVENTS.TRIES.plus(1))
-                    .set(WEBHOOK_EVENTS.NEXT_TRY_AT, in(hold))
-                    .where(WEBHOOK_EVENTS.ID.in(due.stream().map(DueEvent::id).toList()))
-                    .execute();
-            return due;
-        });
-    }
-
-    /** Marks the event as delivered, even if another relay has taken it since. */
-    public void delivered(DueEvent event) {
-        finish(WEBHOOK_EVENTS.ID.eq(event.id()), NOW, null);
-    }
-
-    /** Schedules a retry, unless the event was delivered or taken again since. */
-    public void later(DueEvent event, String error, Duration delay) {
-        transactions.write(sql -> sql.update(WEBHOOK_EVENTS)
-                .set(WEBHOOK_EVENTS.NEXT_TRY_AT, in(delay))
-                .set(WEBHOOK_EVENTS.LAST_ERROR, error)
-                .where(isCurrentTry(event))
-                .execute());
-    }
-
-    /** Stops retrying, unless the event was delivered or taken again since. */
-    public void dead(DueEvent event, String error) {
-        finish(isCurrentTry(event), DSL.inline((LocalDateTime) null), error);
     }
 
     /** Deletes the events older than {@code age}, delivered or not, and returns how many. */
@@ -181,26 +143,48 @@ public final class WebhookEvents {
                 Duration.ofSeconds(row.get(AGE)));
     }
 
-    private record ClientEvents(WebhookEvents events, String scope) implements EventSource {
+    /** Takes the oldest events first, and skips rows that another relay has locked. */
+    private final class ClientEvents implements EventSource {
+
+        private final String scope;
+
+        ClientEvents(String scope) {
+            this.scope = scope;
+        }
 
         @Override
         public List<DueEvent> take(int atMost, Duration hold) {
-            return events.take(scope, atMost, hold);
+            return transactions.write(sql -> {
+                List<DueEvent> due = due(sql, scope, atMost);
+                if (due.isEmpty()) {
+                    return due;
+                }
+                sql.update(WEBHOOK_EVENTS)
+                        .set(WEBHOOK_EVENTS.TRIES, WEBHOOK_EVENTS.TRIES.plus(1))
+                        .set(WEBHOOK_EVENTS.NEXT_TRY_AT, in(hold))
+                        .where(WEBHOOK_EVENTS.ID.in(due.stream().map(DueEvent::id).toList()))
+                        .execute();
+                return due;
+            });
         }
 
         @Override
         public void delivered(DueEvent event) {
-            events.delivered(event);
+            finish(WEBHOOK_EVENTS.ID.eq(event.id()), NOW, null);
         }
 
         @Override
         public void later(DueEvent event, String error, Duration delay) {
-            events.later(event, error, delay);
+            transactions.write(sql -> sql.update(WEBHOOK_EVENTS)
+                    .set(WEBHOOK_EVENTS.NEXT_TRY_AT, in(delay))
+                    .set(WEBHOOK_EVENTS.LAST_ERROR, error)
+                    .where(isCurrentTry(event))
+                    .execute());
         }
 
         @Override
         public void dead(DueEvent event, String error) {
-            events.dead(event, error);
+            finish(isCurrentTry(event), DSL.inline((LocalDateTime) null), error);
         }
 
         @Override
@@ -211,38 +195,20 @@ public final class WebhookEvents {
         }
     }
 
-    private enum EventType {
-        /** The refund is booked; {@code refunded_minor} is the amount moved. */
-        REFUND_SUCCEEDED("refund.succeeded"),
-        /** The refund moved no money or was returned; its status says which. */
-        REFUND_FAILED("refund.failed");
-
-        private final String word;
-
-        EventType(String word) {
-            this.word = word;
+    /** The type of a result's event, as receivers see it; empty for debits and settlements, whose response is already final. */
+    private static Optional<String> eventType(Answer answer) {
+        if (answer.op() != Op.REFUND) {
+            return Optional.empty();
         }
-
-        /** The type as receivers see it. */
-        String word() {
-            return word;
-        }
-
-        /** The event for a result; empty for debits and settlements, whose response is already final. */
-        static Optional<EventType> of(Answer answer) {
-            return answer.op() == Op.REFUND ? ofRefund(answer.status()) : Optional.empty();
-        }
-
-        private static Optional<EventType> ofRefund(Status status) {
-            return switch (status) {
-                case OK -> Optional.of(REFUND_SUCCEEDED);
-                case FAILED, RETURNED, NOTHING_TO_REFUND, EXCEEDS_REFUNDABLE, ALREADY_SETTLED ->
-                    Optional.of(REFUND_FAILED);
-                // The event follows when the refund ends.
-                case PENDING -> Optional.empty();
-                // A refund never has these statuses.
-                case INSUFFICIENT_FUNDS, CANCELLED, ALREADY_REFUNDED, NOTHING_TO_SETTLE -> Optional.empty();
-            };
-        }
+        return switch (answer.status()) {
+            case OK -> Optional.of("refund.succeeded");
+            // The refund moved no money or was returned; its status says which.
+            case FAILED, RETURNED, NOTHING_TO_REFUND, EXCEEDS_REFUNDABLE, ALREADY_SETTLED ->
+                Optional.of("refund.failed");
+            // The event follows when the refund ends.
+            case PENDING -> Optional.empty();
+            // A refund never has these statuses.
+            case INSUFFICIENT_FUNDS, CANCELLED, ALREADY_REFUNDED, NOTHING_TO_SETTLE -> Optional.empty();
+        };
     }
 }
