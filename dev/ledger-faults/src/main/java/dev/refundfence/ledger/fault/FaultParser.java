@@ -1,7 +1,6 @@
 package dev.refundfence.ledger.fault;
 
 import dev.refundfence.http.ProblemException;
-import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.StrictJson;
 import dev.refundfence.ledger.fault.Fault.Choice;
 import dev.refundfence.ledger.fault.FaultKind.Field;
@@ -73,9 +72,7 @@ final class FaultParser {
             given.add(new Choice.EveryNth(every(body.every, moment)));
         }
         if (given.size() != 1) {
-            throw new ProblemException(
-                    RequestProblem.BODY_INVALID,
-                    name + " must have exactly one of for_key, for_ref_tx, probability and every");
+            throw StrictJson.invalid(name + " must have exactly one of for_key, for_ref_tx, probability and every");
         }
         return given.getFirst();
     }
@@ -123,7 +120,6 @@ final class FaultParser {
     }
 
     private ProblemException wrong(String field, String must) {
-        return new ProblemException(
-                RequestProblem.BODY_INVALID, "the field " + name + "." + field + " must be " + must);
+        return StrictJson.invalid("the field " + name + "." + field + " must be " + must);
     }
 }

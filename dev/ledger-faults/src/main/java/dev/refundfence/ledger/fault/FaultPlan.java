@@ -5,14 +5,17 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.Nulls;
 import dev.refundfence.http.ProblemException;
-import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.StrictJson;
 import dev.refundfence.ledger.StartRefused;
 import dev.refundfence.ledger.fault.Fault.Target;
 import dev.refundfence.ledger.fault.FaultKind.Moment;
 import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -33,12 +36,14 @@ class FaultPlan {
     private static final Logger LOG = LoggerFactory.getLogger(FaultPlan.class);
     private static final int MAX_FAULTS = 100;
 
-    private final HiddenRefunds hidden;
+    // Refunds that look-ups do not find, and until when.
+    private final Map<String, Instant> hidden = new ConcurrentHashMap<>();
+    private final Clock clock;
     private volatile Plan now;
 
     /** Starts with the {@code configured} plan, in JSON; blank for none. */
-    FaultPlan(@Value("${ledger.faults.plan:}") String configured, HiddenRefunds hidden) {
-        this.hidden = hidden;
+    FaultPlan(@Value("${ledger.faults.plan:}") String configured, Clock clock) {
+        this.clock = clock;
         now = new Plan(0, List.of(), new CountDownLatch(1));
         if (!configured.isBlank()) {
             try {
@@ -69,8 +74,7 @@ class FaultPlan {
     /** Replaces the plan and resets the counts. */
     Shown replace(PlanBody body) {
         if (body.faults.size() > MAX_FAULTS) {
-            throw new ProblemException(
-                    RequestProblem.BODY_INVALID, "the field faults must have at most " + MAX_FAULTS + " entries");
+            throw StrictJson.invalid("the field faults must have at most " + MAX_FAULTS + " entries");
         }
         long seed = Objects.requireNonNullElseGet(
                 body.seed, () -> ThreadLocalRandom.current().nextLong(1_000_000));
@@ -80,7 +84,7 @@ class FaultPlan {
         Plan before = now;
         now = new Plan(seed, faults, new CountDownLatch(1));
         before.over().countDown();
-        hidden.showAll();
+        hidden.clear();
         LOG.info("Faults: {}, seed {}", faults.size(), seed);
         return shown();
     }
@@ -110,6 +114,15 @@ class FaultPlan {
                 Thread.currentThread().interrupt();
             }
         }
+    }
+
+    /** Hides the refund for {@code ms} milliseconds; if null, until the plan is replaced. */
+    void hide(String key, @Nullable Long ms) {
+        hidden.put(key, ms == null ? Instant.MAX : clock.instant().plusMillis(ms));
+    }
+
+    boolean hides(String key) {
+        return hidden.getOrDefault(key, Instant.MIN).isAfter(clock.instant());
     }
 
     /** The JSON of a plan. */

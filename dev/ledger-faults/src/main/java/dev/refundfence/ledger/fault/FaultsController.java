@@ -3,6 +3,7 @@ package dev.refundfence.ledger.fault;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.RequestReader;
+import dev.refundfence.http.StrictJson;
 import dev.refundfence.http.StrictQuery;
 import dev.refundfence.ledger.book.Answer;
 import dev.refundfence.ledger.book.Book;
@@ -81,7 +82,7 @@ class FaultsController implements WebMvcConfigurer {
             case "failed" -> book.finish(refund, Ending.FAILED);
             case "return" -> book.returnRefund(refund);
             default ->
-                throw new ProblemException(RequestProblem.BODY_INVALID, "the field turn must be ok, failed or return");
+                throw StrictJson.invalid("the field turn must be ok, failed or return");
         };
         return switch (changed) {
             case Changed.Made made -> new Turned(true, made.answer());

@@ -21,16 +21,14 @@ class FaultyExecutions implements Function<Order, Execution> {
 
     private final FaultPlan plan;
     private final Book book;
-    private final HiddenRefunds hidden;
-    private final WebhookFaults webhookFaults;
+    private final FaultyWebhookSender webhooks;
     private final ForgottenKeys forgotten;
 
     FaultyExecutions(
-            FaultPlan plan, Book book, HiddenRefunds hidden, WebhookFaults webhookFaults, ForgottenKeys forgotten) {
+            FaultPlan plan, Book book, FaultyWebhookSender webhooks, ForgottenKeys forgotten) {
         this.plan = plan;
         this.book = book;
-        this.hidden = hidden;
-        this.webhookFaults = webhookFaults;
+        this.webhooks = webhooks;
         this.forgotten = forgotten;
     }
 
@@ -62,10 +60,10 @@ class FaultyExecutions implements Function<Order, Execution> {
         List<Fault> struck = plan.toInject(Moment.EXECUTION, target).toList();
         for (Fault fault : struck) {
             switch (fault.kind()) {
-                case HIDE -> hidden.hide(key, fault.written().ms);
+                case HIDE -> plan.hide(key, fault.written().ms);
                 case PEND -> {}
                 case WEBHOOK_FIRST, WEBHOOK_TWICE, WEBHOOK_LATE, WEBHOOK_NEVER ->
-                    webhookFaults.choose(key, fault.kind());
+                    webhooks.choose(key, fault.kind());
                 default -> throw new IllegalStateException("not an execution fault: " + fault.kind());
             }
         }

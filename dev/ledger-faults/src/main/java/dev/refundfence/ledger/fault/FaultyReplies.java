@@ -30,20 +30,17 @@ import org.springframework.web.servlet.mvc.method.annotation.ResponseBodyAdvice;
 class FaultyReplies implements ResponseBodyAdvice<Object> {
 
     private final FaultPlan plan;
-    private final HiddenRefunds hidden;
-    private final WebhookFaults webhookFaults;
+    private final FaultyWebhookSender webhooks;
     private final ForgottenKeys forgotten;
     private final DelayedChanges later;
 
     FaultyReplies(
             FaultPlan plan,
-            HiddenRefunds hidden,
-            WebhookFaults webhookFaults,
+            FaultyWebhookSender webhooks,
             ForgottenKeys forgotten,
             DelayedChanges later) {
         this.plan = plan;
-        this.hidden = hidden;
-        this.webhookFaults = webhookFaults;
+        this.webhooks = webhooks;
         this.forgotten = forgotten;
         this.later = later;
     }
@@ -78,7 +75,7 @@ class FaultyReplies implements ResponseBodyAdvice<Object> {
         if (!answer.replayed()) {
             onExecuted(answer, refund, target);
         }
-        webhookFaults.awaitArrival(answer.txId());
+        webhooks.awaitArrival(answer.txId());
         inject(Moment.REPLY, target, request);
         return withWrongAmount(answer, Moment.REPLY_TEXT, target);
     }
@@ -100,7 +97,7 @@ class FaultyReplies implements ResponseBodyAdvice<Object> {
     }
 
     private Answer onLookUp(Answer answer, HttpServletRequest request) {
-        if (hidden.hides(answer.txId())) {
+        if (plan.hides(answer.txId())) {
             throw new ProblemException(RequestProblem.NOT_FOUND, "this client has no transaction " + answer.txId());
         }
         Target target = new Target(answer.txId(), answer.refTx(), true);
@@ -111,7 +108,7 @@ class FaultyReplies implements ResponseBodyAdvice<Object> {
     private Page onLookUp(Page page, HttpServletRequest request) {
         inject(Moment.LOOK_UP, new Target(null, debit(request), true), request);
         List<Answer> items = page.items().stream()
-                .filter(item -> !hidden.hides(item.txId()))
+                .filter(item -> !plan.hides(item.txId()))
                 .map(item -> withWrongAmount(item, Moment.LOOK_UP_TEXT, new Target(item.txId(), item.refTx(), true)))
                 .toList();
         return new Page(items, page.nextCursor());

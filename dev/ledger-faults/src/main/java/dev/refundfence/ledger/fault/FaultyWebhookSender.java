@@ -3,14 +3,18 @@ package dev.refundfence.ledger.fault;
 import dev.refundfence.http.webhook.DueEvent;
 import dev.refundfence.http.webhook.Webhook;
 import dev.refundfence.http.webhook.WebhookSender;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.context.annotation.Primary;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Wraps the real webhook sender, and drops, repeats or delays the webhooks of chosen refunds. */
+/** Wraps the real webhook sender, and drops, repeats or delays the webhooks of chosen refunds. Thread-safe. */
 @Component
 @Primary
 @Profile({"dev", "test"})
@@ -19,19 +23,43 @@ class FaultyWebhookSender implements WebhookSender {
     private static final JsonMapper JSON = new JsonMapper();
 
     private final WebhookSender real;
-    private final WebhookFaults webhookFaults;
+    private final Map<String, FaultKind> faults = new ConcurrentHashMap<>();
+    private final Map<String, CountDownLatch> awaited = new ConcurrentHashMap<>();
 
-    FaultyWebhookSender(@Qualifier("webhookSender") WebhookSender real, WebhookFaults webhookFaults) {
+    FaultyWebhookSender(@Qualifier("webhookSender") WebhookSender real) {
         this.real = real;
-        this.webhookFaults = webhookFaults;
+    }
+
+    /** Call before the refund is booked, because its event may be sent as soon as that commits. */
+    void choose(String key, FaultKind fault) {
+        if (fault == FaultKind.WEBHOOK_FIRST) {
+            awaited.put(key, new CountDownLatch(1));
+        } else {
+            faults.put(key, fault);
+        }
+    }
+
+    /** For {@code webhook_first}, waits until the refund's webhook is delivered, at most as long as one try may take. */
+    void awaitArrival(String key) {
+        CountDownLatch waiting = awaited.get(key);
+        if (waiting != null) {
+            try {
+                var unused = waiting.await(WebhookSender.AT_MOST.toMillis(), TimeUnit.MILLISECONDS);
+            } catch (InterruptedException stopping) {
+                Thread.currentThread().interrupt();
+            }
+            // Removed only now, so that a delivery during the wait finds it.
+            awaited.remove(key, waiting);
+        }
     }
 
     @Override
     public Tried send(Webhook webhook, DueEvent event) {
         String key = JSON.readTree(event.data()).path("tx_id").asString();
-        Tried tried = send(webhook, event, webhookFaults.fault(key));
-        if (tried instanceof Arrived) {
-            webhookFaults.arrived(key);
+        Tried tried = send(webhook, event, Optional.ofNullable(faults.get(key)));
+        CountDownLatch waiting = awaited.get(key);
+        if (tried instanceof Arrived && waiting != null) {
+            waiting.countDown();
         }
         return tried;
     }

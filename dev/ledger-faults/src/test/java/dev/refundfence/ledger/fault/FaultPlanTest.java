@@ -114,7 +114,7 @@ class FaultPlanTest {
     }
 
     private static FaultPlan configured(String plan) {
-        return new FaultPlan(plan, new HiddenRefunds(Clock.systemUTC()));
+        return new FaultPlan(plan, Clock.systemUTC());
     }
 
     private static FaultPlan plan(String json) {

@@ -1,0 +1,30 @@
+package dev.refundfence.ledger.fault;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.http.webhook.DueEvent;
+import dev.refundfence.http.webhook.Webhook;
+import dev.refundfence.http.webhook.WebhookSender;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+
+class FaultyWebhookSenderTest {
+
+    @Test
+    void reply_that_waits_already_goes_on_when_the_webhook_arrives_and_not_when_it_could_have_been_tried()
+            throws InterruptedException {
+        FaultyWebhookSender sender = new FaultyWebhookSender((webhook, event) -> new WebhookSender.Arrived());
+        sender.choose("refund-1", FaultKind.WEBHOOK_FIRST);
+        Thread reply = Thread.ofPlatform().start(() -> sender.awaitArrival("refund-1"));
+        while (reply.getState() != Thread.State.TIMED_WAITING) {
+            Thread.onSpinWait();
+        }
+        sender.send(
+                Webhook.of(URI.create("http://shop/hook"), new byte[32]),
+                new DueEvent("1", "refund.succeeded", Instant.EPOCH, "{\"tx_id\":\"refund-1\"}", 1, Duration.ZERO));
+        Duration wellBefore = WebhookSender.AT_MOST.dividedBy(2);
+        assertThat(reply.join(wellBefore)).isTrue();
+    }
+}
