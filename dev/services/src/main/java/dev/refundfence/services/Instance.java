@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The application or the ledger as a child process on the current JDK, which can be stopped, killed, suspended and restarted. Thread-safe. */
+/** One Java service in a child process that can be stopped, killed, suspended and restarted. Thread-safe. */
 public final class Instance {
 
     private static final long SIGNAL_SECONDS = 10;
