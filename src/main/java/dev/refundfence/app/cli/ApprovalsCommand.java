@@ -25,7 +25,6 @@ import tools.jackson.databind.JsonNode;
 final class ApprovalsCommand implements Callable<Integer> {
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // Set by picocli.
     private CommandSpec spec;
 
     @Option(names = "--json", scope = ScopeType.INHERIT, description = "Print JSON.")

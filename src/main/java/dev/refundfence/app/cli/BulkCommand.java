@@ -34,7 +34,6 @@ abstract class BulkCommand implements Callable<Integer> {
     private static final int BATCH = 100;
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // Set by picocli.
     private CommandSpec spec;
 
     @Mixin

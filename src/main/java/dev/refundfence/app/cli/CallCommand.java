@@ -29,15 +29,12 @@ final class CallCommand implements Callable<Integer> {
     private static final int FIRST_FAULT = 400;
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // Set by picocli.
     private CommandSpec spec;
 
     @Parameters(index = "0", paramLabel = "METHOD", description = "GET, POST, PUT, …")
-    @SuppressWarnings("NullAway.Init") // Set by picocli.
     private String method;
 
     @Parameters(index = "1", paramLabel = "PATH", description = "Starts with a slash; may include a query.")
-    @SuppressWarnings("NullAway.Init") // Set by picocli.
     private String path;
 
     @Parameters(

@@ -28,14 +28,12 @@ final class Events implements Callable<Integer> {
     private static final String ALL = "all";
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // Set by picocli.
     private CommandSpec spec;
 
     @Option(
             names = "--state",
             defaultValue = "dead",
             description = "dead (default), or waiting: still retried, or queued behind an earlier event.")
-    @SuppressWarnings("NullAway.Init") // Set by picocli.
     private String state;
 
     @Option(names = "--cursor", description = "Continue after this cursor.")
@@ -55,11 +53,9 @@ final class Events implements Callable<Integer> {
                 split = ",",
                 paramLabel = "ID",
                 description = "Send these dead events again; 'all' selects every dead event.")
-        @SuppressWarnings("NullAway.Init") // Set by picocli.
         List<String> ids;
 
         @Option(names = "--reason", required = true, description = "The reason, for the record.")
-        @SuppressWarnings("NullAway.Init") // Set by picocli.
         String reason;
     }
 

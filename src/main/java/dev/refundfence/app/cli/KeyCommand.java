@@ -17,11 +17,9 @@ import tools.jackson.databind.JsonNode;
 abstract class KeyCommand implements Callable<Integer> {
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // Set by picocli.
     private CommandSpec spec;
 
     @Parameters(paramLabel = "KEY", description = "The refund's operation key.")
-    @SuppressWarnings("NullAway.Init") // Set by picocli.
     private String key;
 
     @Option(names = "--json", description = "Print JSON.")

@@ -38,7 +38,6 @@ final class ListCommand implements Callable<Integer> {
             "updated_at");
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // Set by picocli.
     private CommandSpec spec;
 
     @Option(

@@ -57,7 +57,6 @@ import picocli.CommandLine.Spec;
         })
 public final class Main implements Runnable {
     @Spec
-    @SuppressWarnings("NullAway.Init") // Set by picocli.
     private CommandSpec spec;
 
     /** Runs the command and exits with its status. After {@code serve} the JVM keeps running. */

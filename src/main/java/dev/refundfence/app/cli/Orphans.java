@@ -20,7 +20,6 @@ import tools.jackson.databind.JsonNode;
 final class Orphans implements Callable<Integer> {
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // Set by picocli.
     private CommandSpec spec;
 
     @Option(names = "--json", description = "Print JSON.")

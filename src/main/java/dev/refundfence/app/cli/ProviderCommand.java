@@ -19,11 +19,9 @@ import tools.jackson.databind.JsonNode;
 abstract class ProviderCommand implements Callable<Integer> {
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // Set by picocli.
     CommandSpec spec;
 
     @Parameters(index = "0", paramLabel = "PROVIDER", description = "The provider's configured name, such as ledger.")
-    @SuppressWarnings("NullAway.Init") // Set by picocli.
     private String provider;
 
     @Option(names = "--json", description = "Print JSON.")
@@ -61,7 +59,6 @@ abstract class ProviderCommand implements Callable<Integer> {
     static final class Pause extends ProviderCommand {
 
         @Option(names = "--reason", required = true, description = "The reason, for the record.")
-        @SuppressWarnings("NullAway.Init") // Set by picocli.
         private String reason;
 
         @Override
@@ -78,7 +75,6 @@ abstract class ProviderCommand implements Callable<Integer> {
     static final class Resume extends ProviderCommand {
 
         @Option(names = "--reason", required = true, description = "The reason, for the record.")
-        @SuppressWarnings("NullAway.Init") // Set by picocli.
         private String reason;
 
         @Option(

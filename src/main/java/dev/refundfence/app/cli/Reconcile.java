@@ -49,15 +49,12 @@ final class Reconcile implements Callable<Integer> {
     private static final long MANY_LINES = 10_000;
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // Set by picocli.
     private CommandSpec spec;
 
     @Parameters(index = "0", paramLabel = "PROVIDER", description = "The provider's name in the configuration.")
-    @SuppressWarnings("NullAway.Init") // Set by picocli.
     private String provider;
 
     @Parameters(index = "1", paramLabel = "FILE", description = "The file; - for standard input.")
-    @SuppressWarnings("NullAway.Init") // Set by picocli.
     private String file;
 
     @Option(names = "--since", paramLabel = "DAY", description = "Compare from this day on (2026-12-24, UTC).")

@@ -36,7 +36,6 @@ final class Review implements Runnable {
     private static final int PAGE = 500;
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // Set by picocli.
     private CommandSpec spec;
 
     @Override
@@ -106,15 +105,12 @@ final class Review implements Runnable {
                 names = "--resolution",
                 required = true,
                 description = "One of those below; review show says which apply.")
-        @SuppressWarnings("NullAway.Init") // Set by picocli.
         String resolution;
 
         @Option(names = "--evidence", required = true, description = "A reference to the proof, such as a ticket.")
-        @SuppressWarnings("NullAway.Init") // Set by picocli.
         String evidence;
 
         @Option(names = "--reason", required = true, description = "The reason for the decision.")
-        @SuppressWarnings("NullAway.Init") // Set by picocli.
         String reason;
 
         @Option(names = "--provider-refund-id", description = "The provider's refund id, for confirm_succeeded.")

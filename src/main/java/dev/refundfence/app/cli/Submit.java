@@ -50,11 +50,9 @@ final class Submit implements Callable<Integer> {
     private static final int MAX_AT_ONCE = 256;
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // Set by picocli.
     private CommandSpec spec;
 
     @Parameters(paramLabel = "FILE", description = "The file; - for standard input.")
-    @SuppressWarnings("NullAway.Init") // Set by picocli.
     private String file;
 
     @Option(names = "--check", description = "Only check the lines; nothing is sent.")

@@ -22,11 +22,9 @@ import tools.jackson.databind.JsonNode;
 final class Unwedge implements Callable<Integer> {
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // Set by picocli.
     private CommandSpec spec;
 
     @Parameters(paramLabel = "KEY", description = "The refund's operation key.")
-    @SuppressWarnings("NullAway.Init") // Set by picocli.
     private String key;
 
     @Option(
@@ -35,7 +33,6 @@ final class Unwedge implements Callable<Integer> {
     private @Nullable String scope;
 
     @Option(names = "--reason", defaultValue = "it made no progress", description = "The reason, for the record.")
-    @SuppressWarnings("NullAway.Init") // Set by picocli.
     private String reason;
 
     @Override

@@ -29,7 +29,6 @@ import tools.jackson.databind.json.JsonMapper;
 final class Verify implements Callable<Integer> {
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // Set by picocli.
     private CommandSpec spec;
 
     @Option(names = "--json", description = "Print JSON.")
