@@ -3,18 +3,13 @@ package dev.refundfence.app.cli;
 import dev.refundfence.app.cli.call.Call;
 import dev.refundfence.app.cli.call.RefusedException;
 import dev.refundfence.app.text.Cells;
-import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ScopeType;
-import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
 /** The {@code approvals} commands. See docs/approvals.md for the rules. */
@@ -22,13 +17,7 @@ import tools.jackson.databind.JsonNode;
         name = "approvals",
         mixinStandardHelpOptions = true,
         description = "Lists refunds that wait for an approval before they are sent, oldest first.")
-final class ApprovalsCommand implements Callable<Integer> {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Option(names = "--json", scope = ScopeType.INHERIT, description = "Print JSON.")
-    private boolean json;
+final class ApprovalsCommand extends PrintingCommand {
 
     @Option(names = "--cursor", defaultValue = "0", description = "Continue after this id.")
     private long cursor;
@@ -48,26 +37,9 @@ final class ApprovalsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        JsonNode page = OperatorClient.ofEnvironment().get("/approvals?limit=500&cursor=" + cursor);
-        return print(page, () -> {
-            Cells.print(
-                    out(),
-                    page.path("items"),
-                    List.of(
-                            "scope",
-                            "operation_key",
-                            "payment_id",
-                            "amount_minor",
-                            "currency",
-                            "outside_minor",
-                            "provider",
-                            "requested_by",
-                            "since"));
-            if (!page.path("next_cursor").isNull()) {
-                out().println("  … and more: --cursor "
-                        + page.path("next_cursor").asString(""));
-            }
-        });
+        return printPage(
+                OperatorClient.ofEnvironment().get("/approvals?limit=" + PAGE + "&cursor=" + cursor),
+                "scope operation_key payment_id amount_minor currency outside_minor provider requested_by since");
     }
 
     @Command(
@@ -135,27 +107,10 @@ final class ApprovalsCommand implements Callable<Integer> {
             throw new RefusedException(result.path("code").asString() + ": "
                     + result.path("detail").asString());
         }
-        return print(
-                result,
-                () -> out().println("  " + result.path("status").asString()
-                        + (dryRun ? " (a dry run: nothing was stored)" : "")));
+        return printLine(result, result.path("status").asString() + (dryRun ? " (a dry run: nothing was stored)" : ""));
     }
 
     private int status(JsonNode answer) {
-        return print(answer, () -> out().println("  " + answer.path("status").asString()));
-    }
-
-    private int print(JsonNode answer, Runnable text) {
-        if (json) {
-            out().println(answer);
-        } else {
-            text.run();
-        }
-        out().flush();
-        return ExitStatus.DONE;
-    }
-
-    private PrintWriter out() {
-        return spec.commandLine().getOut();
+        return printLine(answer, answer.path("status").asString());
     }
 }

@@ -19,9 +19,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
+import picocli.CommandLine.ParentCommand;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
@@ -33,14 +32,11 @@ abstract class BulkCommand implements Callable<Integer> {
     // This many fit into one request and finish well within its time-out.
     private static final int BATCH = 100;
 
-    @Spec
-    private CommandSpec spec;
+    @ParentCommand
+    Review parent;
 
     @Mixin
     ReviewSelection selection = new ReviewSelection();
-
-    @Option(names = "--json", description = "Print the results as one JSON list.")
-    boolean json;
 
     /** Returns the {@code items} of all responses. */
     static <T> ArrayNode inBatches(List<T> all, Function<List<T>, JsonNode> request) {
@@ -58,10 +54,8 @@ abstract class BulkCommand implements Callable<Integer> {
         Map<String, Long> counts = results.valueStream()
                 .collect(Collectors.groupingBy(
                         result -> result.path("status").asString(), TreeMap::new, Collectors.counting()));
-        if (json) {
-            out().println(results.objectNode().set("items", results));
-        } else {
-            Cells.print(out(), results, List.of("scope", "operation_key", "id", "status", "code"));
+        parent.print(results.objectNode().set("items", results), () -> {
+            Cells.print(out(), results, "scope operation_key id status code");
             results.valueStream()
                     .filter(result -> result.hasNonNull("code"))
                     .map(result -> result.path("code").asString() + ": "
@@ -72,13 +66,12 @@ abstract class BulkCommand implements Callable<Integer> {
             if (counts.containsKey("awaiting_approval")) {
                 out().println("  another person must approve: ./refunds review approve-all");
             }
-        }
-        out().flush();
+        });
         return counts.containsKey("refused") ? ExitStatus.WRONG : ExitStatus.DONE;
     }
 
     PrintWriter out() {
-        return spec.commandLine().getOut();
+        return parent.out();
     }
 
     @Command(
@@ -201,12 +194,8 @@ abstract class BulkCommand implements Callable<Integer> {
                                 ? "not_found: none of these reviews waits for approval"
                                 : "not_in_bulk: " + others);
             }
-            if (json) {
-                out().println(proposals
-                        .objectNode()
-                        .put("effect", total(proposals))
-                        .set("items", proposals));
-            } else {
+            JsonNode answer = proposals.objectNode().put("effect", total(proposals)).set("items", proposals);
+            parent.print(answer, () -> {
                 printByDecision(proposals);
                 if (ids.size() < waiting.size()) {
                     out().println("Left out: " + others);
@@ -215,8 +204,7 @@ abstract class BulkCommand implements Callable<Integer> {
                 // The line is pasted into a shell.
                 out().println("  ./refunds review approve-all --proposals " + joined(ids) + " --effect '"
                         + total(proposals).replaceAll("[^A-Za-z0-9., ]", "_") + "'");
-            }
-            out().flush();
+            });
         }
 
         /** Prints each decision once, above its refunds, so that one that differs from the rest stands out. */
@@ -230,7 +218,7 @@ abstract class BulkCommand implements Callable<Integer> {
             }
             groups.forEach((decision, rows) -> {
                 Cells.fields(out(), decision);
-                Cells.print(out(), rows, List.of("id", "scope", "operation_key", "provider", "effect"));
+                Cells.print(out(), rows, "id scope operation_key provider effect");
                 out().println();
             });
         }

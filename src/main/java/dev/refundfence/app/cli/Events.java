@@ -1,18 +1,13 @@
 package dev.refundfence.app.cli;
 
 import dev.refundfence.app.cli.call.Call;
-import dev.refundfence.app.text.Cells;
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
 /** Lists and redrives undelivered events. */
@@ -21,14 +16,9 @@ import tools.jackson.databind.JsonNode;
         mixinStandardHelpOptions = true,
         description = "Lists undelivered events, or sends dead ones again.",
         footer = "An event is dead after three days of failed deliveries; see docs/events.md.")
-final class Events implements Callable<Integer> {
+final class Events extends PrintingCommand {
 
-    // The API's largest page.
-    private static final int PAGE = 500;
     private static final String ALL = "all";
-
-    @Spec
-    private CommandSpec spec;
 
     @Option(
             names = "--state",
@@ -38,9 +28,6 @@ final class Events implements Callable<Integer> {
 
     @Option(names = "--cursor", description = "Continue after this cursor.")
     private @Nullable String cursor;
-
-    @Option(names = "--json", description = "Print JSON.")
-    private boolean json;
 
     @ArgGroup(exclusive = false)
     private @Nullable Redrive redrive;
@@ -69,25 +56,13 @@ final class Events implements Callable<Integer> {
         } else {
             redrive(api, redrive.ids, redrive.reason);
         }
-        spec.commandLine().getOut().flush();
         return ExitStatus.DONE;
     }
 
     private void list(OperatorClient api) {
         JsonNode page =
                 api.get("/events?limit=" + PAGE + Call.parameter("state", state) + Call.parameter("cursor", cursor));
-        PrintWriter out = spec.commandLine().getOut();
-        if (json) {
-            out.println(page);
-            return;
-        }
-        Cells.print(
-                out,
-                page.path("items"),
-                List.of("event_id", "type", "scope", "operation_key", "happened_at", "tries", "last_error"));
-        if (!page.path("next_cursor").isNull()) {
-            out.println("  … and more: --cursor " + page.path("next_cursor").asString(""));
-        }
+        printPage(page, "event_id type scope operation_key happened_at tries last_error");
     }
 
     /** Redrives page by page, until no dead event is left or a page changes nothing. */
@@ -107,13 +82,7 @@ final class Events implements Callable<Integer> {
         JsonNode answer = api.post("/events/redrive", Map.of("event_ids", ids, "reason", reason));
         long redriven = answer.path("redriven").asLong();
         long others = answer.path("passed_over").asLong();
-        spec.commandLine()
-                .getOut()
-                .println(
-                        json
-                                ? answer.toString()
-                                : "  sent once more: " + redriven
-                                        + (others == 0 ? "" : "; not dead, or not there: " + others));
+        printLine(answer, "sent once more: " + redriven + (others == 0 ? "" : "; not dead, or not there: " + others));
         return redriven;
     }
 }

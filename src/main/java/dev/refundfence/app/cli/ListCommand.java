@@ -5,13 +5,9 @@ import dev.refundfence.app.cli.call.Connection;
 import dev.refundfence.app.cli.call.Reply;
 import dev.refundfence.app.text.Cells;
 import java.io.PrintWriter;
-import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
@@ -22,23 +18,10 @@ import tools.jackson.databind.node.ArrayNode;
         mixinStandardHelpOptions = true,
         description = "Lists your refunds.",
         footer = "With --json, each page is printed as one line.")
-final class ListCommand implements Callable<Integer> {
+final class ListCommand extends PrintingCommand {
 
-    // The API's largest page.
-    private static final int PAGE = 500;
-
-    private static final List<String> COLUMNS = List.of(
-            "operation_key",
-            "payment_id",
-            "amount_minor",
-            "currency",
-            "state",
-            "provider",
-            "provider_refund_id",
-            "updated_at");
-
-    @Spec
-    private CommandSpec spec;
+    private static final String COLUMNS =
+            "operation_key payment_id amount_minor currency state provider provider_refund_id updated_at";
 
     @Option(
             names = "--state",
@@ -60,16 +43,13 @@ final class ListCommand implements Callable<Integer> {
     @Option(names = "--limit", defaultValue = "50", description = "Maximum number of refunds (${DEFAULT-VALUE}).")
     private int limit;
 
-    @Option(names = "--json", description = "Print JSON.")
-    private boolean json;
-
     @Override
     public Integer call() {
         if (limit < 1) {
             throw new IllegalArgumentException("--limit must be at least 1, but is " + limit);
         }
         Connection connection = ClientLogin.connect();
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = out();
         ArrayNode rows = JsonMapper.shared().createArrayNode();
         String cursor = null;
         int left = limit;

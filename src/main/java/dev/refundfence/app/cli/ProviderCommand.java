@@ -5,27 +5,18 @@ import dev.refundfence.app.text.Cells;
 import java.io.PrintWriter;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
 /** Base of {@code pause}, {@code resume} and {@code rate-limit}. Each prints the provider's controls afterwards. */
-abstract class ProviderCommand implements Callable<Integer> {
-
-    @Spec
-    CommandSpec spec;
+abstract class ProviderCommand extends PrintingCommand {
 
     @Parameters(index = "0", paramLabel = "PROVIDER", description = "The provider's configured name, such as ledger.")
     private String provider;
-
-    @Option(names = "--json", description = "Print JSON.")
-    private boolean json;
 
     /** The controls to change; empty to only show them. */
     abstract Map<String, Object> change();
@@ -41,14 +32,7 @@ abstract class ProviderCommand implements Callable<Integer> {
         String path = "/providers/" + Call.part(provider);
         OperatorClient api = OperatorClient.ofEnvironment();
         JsonNode now = change.isEmpty() ? api.get(path) : send(api, path, change);
-        PrintWriter out = spec.commandLine().getOut();
-        if (json) {
-            out.println(now);
-        } else {
-            Cells.fields(out, now);
-        }
-        out.flush();
-        return ExitStatus.DONE;
+        return print(now, () -> Cells.fields(out(), now));
     }
 
     @Command(

@@ -18,13 +18,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
 /** Brings a settlement file to the application and prints its statement. Progress goes to standard error. */
@@ -40,16 +37,13 @@ import tools.jackson.databind.JsonNode;
             "provider_refund_id,amount_minor,currency,status. See docs/closing-the-day.md.",
             "Exit status: 0 nothing is open, 1 a difference is open, 2 the file is refused and nothing was stored."
         })
-final class Reconcile implements Callable<Integer> {
+final class Reconcile extends PrintingCommand {
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final int POLLS_PER_LINE = 5;
 
     // Smaller files need no word of progress.
     private static final long MANY_LINES = 10_000;
-
-    @Spec
-    private CommandSpec spec;
 
     @Parameters(index = "0", paramLabel = "PROVIDER", description = "The provider's name in the configuration.")
     private String provider;
@@ -65,9 +59,6 @@ final class Reconcile implements Callable<Integer> {
             paramLabel = "N",
             description = "Refuse the file unless it has this many refunds, as the provider's summary shows.")
     private @Nullable Long refunds;
-
-    @Option(names = "--json", description = "Print the statement as JSON.")
-    private boolean json;
 
     @Option(names = "--force", description = "Take a file that seems to be cut off or of another account.")
     private boolean force;
@@ -101,13 +92,7 @@ final class Reconcile implements Callable<Integer> {
             explain(api, path, statement, reason);
             statement = statement(api, path);
         }
-        PrintWriter out = spec.commandLine().getOut();
-        if (json) {
-            out.println(statement);
-        } else {
-            new StatementText(out, statement).print();
-        }
-        out.flush();
+        print(statement, new StatementText(out(), statement)::print);
         return statement.path("open").asLong() == 0 ? ExitStatus.DONE : ExitStatus.WRONG;
     }
 

@@ -5,19 +5,15 @@ import dev.refundfence.app.cli.BulkCommand.ResolveAll;
 import dev.refundfence.app.cli.call.Call;
 import dev.refundfence.app.cli.call.RefusedException;
 import dev.refundfence.app.text.Cells;
-import java.io.PrintWriter;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
 /** The {@code review} commands. See docs/reviews.md for the rules. */
@@ -30,16 +26,10 @@ import tools.jackson.databind.JsonNode;
             "Uses REFUNDS_URL, REFUNDS_OPERATOR and REFUNDS_OPERATOR_PASSWORD. A stack started by ./refunds up is",
             "found without them."
         })
-final class Review implements Runnable {
-
-    private static final String JSON = "Print JSON.";
-    private static final int PAGE = 500;
-
-    @Spec
-    private CommandSpec spec;
+final class Review extends PrintingCommand {
 
     @Override
-    public void run() {
+    public Integer call() {
         throw new ParameterException(
                 spec.commandLine(), "Which one: list, show, resolve, approve, reject, resolve-all or approve-all?");
     }
@@ -51,31 +41,17 @@ final class Review implements Runnable {
     int list(
             @Option(names = "--reason", description = "Filter by the reason of the review or case.") @Nullable
                     String reason,
-            @Option(names = "--provider", description = "Filter by provider.") @Nullable String provider,
-            @Option(names = "--json", description = JSON) boolean json) {
+            @Option(names = "--provider", description = "Filter by provider.") @Nullable String provider) {
         String path =
                 "/reviews?limit=" + PAGE + Call.parameter("reason", reason) + Call.parameter("provider", provider);
-        JsonNode page = OperatorClient.ofEnvironment().get(path);
-        print(
-                json,
-                page,
-                () -> Cells.print(
-                        out(),
-                        page.path("items"),
-                        List.of(
-                                "scope",
-                                "operation_key",
-                                "payment_id",
-                                "reason",
-                                "age_seconds",
-                                "amount_minor",
-                                "currency",
-                                "provider",
-                                "awaiting_approval")));
-        if (!json && !page.path("next_cursor").isNull()) {
-            out().println("  … and more; narrow it with --reason or --provider");
-        }
-        return ExitStatus.DONE;
+        return printPage(
+                OperatorClient.ofEnvironment().get(path),
+                "scope operation_key payment_id reason age_seconds amount_minor currency provider awaiting_approval");
+    }
+
+    @Override
+    String howToGoOn(String cursor) {
+        return "; narrow it with --reason or --provider";
     }
 
     @Command(
@@ -85,11 +61,10 @@ final class Review implements Runnable {
                 "Shows everything about one refund or payment: its history, outflows, suspects and cases,",
                 "the resolutions that apply with what stops each, and the version to decide on."
             })
-    int show(@Mixin ReviewSubject subject, @Option(names = "--json", description = JSON) boolean json) {
+    int show(@Mixin ReviewSubject subject) {
         OperatorClient api = OperatorClient.ofEnvironment();
         ReviewText text = read(api, subject.paths(api));
-        print(json, text.details(), text::print);
-        return ExitStatus.DONE;
+        return print(text.details(), text::print);
     }
 
     /** The options of {@code resolve}. */
@@ -188,13 +163,11 @@ final class Review implements Runnable {
             })
     int resolve(
             @Mixin ReviewSubject subject,
-            @Mixin ResolutionOptions options,
-            @Option(names = "--json", description = JSON) boolean json) {
+            @Mixin ResolutionOptions options) {
         OperatorClient api = OperatorClient.ofEnvironment();
         ReviewSubject.Paths paths = subject.paths(api);
         ReviewText text = read(api, paths);
-        Map<String, Object> body = options.body();
-        return outcome(json, text, api.post(paths.resolutions(), body));
+        return outcome(text, api.post(paths.resolutions(), options.body()));
     }
 
     /** What the approver was shown. */
@@ -222,8 +195,7 @@ final class Review implements Runnable {
             })
     int approve(
             @Mixin ReviewSubject subject,
-            @ArgGroup(exclusive = false) @Nullable Shown shown,
-            @Option(names = "--json", description = JSON) boolean json) {
+            @ArgGroup(exclusive = false) @Nullable Shown shown) {
         OperatorClient api = OperatorClient.ofEnvironment();
         ReviewText text = read(api, subject.paths(api));
         if (shown == null) {
@@ -232,11 +204,11 @@ final class Review implements Runnable {
                 throw new RefusedException(
                         "not_found: nothing waits for approval; a proposal lapses when the facts change");
             }
-            print(json, proposal, text::print);
+            print(proposal, text::print);
             throw new IllegalArgumentException(
                     "nothing was approved: name what you approve with --proposal and --effect");
         }
-        return outcome(json, text, api.post(path(text, shown.proposal) + "/approve", Map.of("effect", shown.effect)));
+        return outcome(text, api.post(path(text, shown.proposal) + "/approve", Map.of("effect", shown.effect)));
     }
 
     @Command(
@@ -250,11 +222,10 @@ final class Review implements Runnable {
             @Mixin ReviewSubject subject,
             @Option(names = "--proposal", required = true, paramLabel = "ID", description = "As review show prints it.")
                     long proposal,
-            @Option(names = "--reason", required = true, description = "Why it is wrong.") String reason,
-            @Option(names = "--json", description = JSON) boolean json) {
+            @Option(names = "--reason", required = true, description = "Why it is wrong.") String reason) {
         OperatorClient api = OperatorClient.ofEnvironment();
         ReviewText text = read(api, subject.paths(api));
-        return outcome(json, text, api.post(path(text, proposal) + "/reject", Map.of("reason", reason)));
+        return outcome(text, api.post(path(text, proposal) + "/reject", Map.of("reason", reason)));
     }
 
     private ReviewText read(OperatorClient api, ReviewSubject.Paths paths) {
@@ -269,28 +240,11 @@ final class Review implements Runnable {
         return "/resolutions/" + proposal;
     }
 
-    private int outcome(boolean json, ReviewText text, JsonNode outcome) {
+    private int outcome(ReviewText text, JsonNode outcome) {
         String status = outcome.path("status").asString();
         String said = status.equals("awaiting_approval")
                 ? "waits for another person: ./refunds review approve " + text.name()
                 : Cells.clean(status);
-        print(
-                json,
-                outcome,
-                () -> out().println("  resolution " + outcome.path("id").asLong() + ": " + said));
-        return ExitStatus.DONE;
-    }
-
-    private void print(boolean json, JsonNode answer, Runnable table) {
-        if (json) {
-            out().println(answer);
-        } else {
-            table.run();
-        }
-        out().flush();
-    }
-
-    private PrintWriter out() {
-        return spec.commandLine().getOut();
+        return printLine(outcome, "resolution " + outcome.path("id").asLong() + ": " + said);
     }
 }

@@ -2,7 +2,6 @@ package dev.refundfence.app.cli;
 
 import dev.refundfence.app.text.Cells;
 import java.io.PrintWriter;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -104,7 +103,7 @@ record ReviewText(PrintWriter out, JsonNode details) {
     }
 
     private void section(String title, String field, String columns) {
-        Cells.section(out, title, details.path(field), List.of(columns.split(" ")));
+        Cells.section(out, title, details.path(field), columns);
     }
 
     /** Replaces what a shell would interpret, because these lines are pasted into one. */

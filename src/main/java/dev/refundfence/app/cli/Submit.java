@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -188,7 +187,7 @@ final class Submit implements Callable<Integer> {
             Cells.print(
                     spec.commandLine().getOut(),
                     JsonMapper.shared().valueToTree(tally.sums()),
-                    List.of("answer", "code", "lines"));
+                    "answer code lines");
         }
         if (before > 0) {
             print(String.format(Locale.ROOT, "%d of them were answered in an earlier run", before));

@@ -8,11 +8,7 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Reads the database directly, so that a restored backup can be checked before the application runs on it. */
@@ -26,19 +22,13 @@ import tools.jackson.databind.json.JsonMapper;
             "Only reads, and may run beside the application. The database is REFUNDS_DB_URL with",
             "REFUNDS_DB_USER and REFUNDS_DB_PASSWORD, else that of the stack that is up."
         })
-final class Verify implements Callable<Integer> {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Option(names = "--json", description = "Print JSON.")
-    private boolean json;
+final class Verify extends PrintingCommand {
 
     @Override
     public Integer call() {
         Findings findings = DatabaseStart.readBooks(
                 login(System.getenv()), audit -> new Findings(audit.differences(), audit.openCases()));
-        return report(findings, spec.commandLine().getOut());
+        return report(findings, out());
     }
 
     record Findings(List<BookDifference> differences, int openCases) {}

@@ -78,7 +78,7 @@ public record StatementText(PrintWriter out, JsonNode statement) {
                 row.put(sum, count == 0 ? "-" : amount + " (" + count + ")");
             }
         }
-        Cells.section(out, "Totals (and number of refunds)", rows, SUMS);
+        Cells.section(out, "Totals (and number of refunds)", rows, String.join(" ", SUMS));
         if (statement.path("amounts_not_compared").asLong() > 0) {
             line("  The file has " + text(statement, "amounts_not_compared")
                     + " refunds only in the payout's currency, so their"
@@ -118,7 +118,7 @@ public record StatementText(PrintWriter out, JsonNode statement) {
         line(text(kind, "title") + " [" + text(kind, "name") + "]: " + text(kind, "count") + ", of which "
                 + text(kind, "open") + " open");
         line("  " + text(kind, "advice"));
-        Cells.print(out, rows, List.of("open", "refund_id", "line", "in_file", "in_books", "state", "our_refund"));
+        Cells.print(out, rows, "open refund_id line in_file in_books state our_refund");
         for (JsonNode difference : differences) {
             JsonNode given = difference.path("explanation");
             if (given.isObject()) {

@@ -22,7 +22,7 @@ public final class Cells {
     }
 
     /** Prints a table with a title, or nothing if there are no rows. */
-    public static void section(PrintWriter out, String title, JsonNode rows, List<String> columns) {
+    public static void section(PrintWriter out, String title, JsonNode rows, String columns) {
         if (!rows.isEmpty()) {
             out.println();
             out.println(title);
@@ -30,8 +30,9 @@ public final class Cells {
         }
     }
 
-    /** Prints a table. {@code columns} are JSON field names. */
-    public static void print(PrintWriter out, JsonNode rows, List<String> columns) {
+    /** Prints a table. {@code fields}: the columns' JSON field names, with blanks between. */
+    public static void print(PrintWriter out, JsonNode rows, String fields) {
+        List<String> columns = List.of(fields.split(" "));
         List<List<String>> lines = new ArrayList<>();
         lines.add(columns.stream()
                 .map(name -> name.toUpperCase(Locale.ROOT).replace('_', ' '))
