@@ -15,7 +15,7 @@ record ClientLogin(String url, String scope, String secret) {
 
     /** Throws an {@link IllegalArgumentException} that names any missing variable. */
     static ClientLogin find(Map<String, String> environment, Path folder) {
-        String url = ApplicationUrl.find(environment, folder);
+        String url = LocalStack.applicationUrl(environment, folder);
         String scope = environment.get("REFUNDS_CLIENT");
         String secret = environment.get("REFUNDS_SECRET");
         if (scope != null && secret != null) {

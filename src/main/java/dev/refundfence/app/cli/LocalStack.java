@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
@@ -73,7 +74,19 @@ public final class LocalStack {
                 .map(owner -> new LocalStack(folder, state));
     }
 
-    Optional<String> applicationUrl() {
+    /** The application's address: {@code REFUNDS_URL}, else the running stack's address, else the default; without a trailing slash. */
+    static String applicationUrl(Map<String, String> environment, Path folder) {
+        String url = environment.getOrDefault(
+                "REFUNDS_URL",
+                running(folder).flatMap(LocalStack::address).orElse("http://127.0.0.1:8080"));
+        if (!url.matches("https?://[^/?#]+/*")) {
+            throw new IllegalArgumentException(
+                    "REFUNDS_URL must be like http://127.0.0.1:8080, with nothing behind the port, but is " + url);
+        }
+        return url.replaceFirst("/+$", "");
+    }
+
+    private Optional<String> address() {
         return state.stringPropertyNames().stream()
                 .filter(name -> name.matches("address\\.\\d+\\.application"))
                 .map(state::getProperty)

@@ -14,7 +14,7 @@ record OperatorLogin(String url, String name, String password) {
 
     /** Throws an {@link IllegalArgumentException} that names any missing variable. */
     static OperatorLogin find(Map<String, String> environment, Path folder) {
-        String url = ApplicationUrl.find(environment, folder);
+        String url = LocalStack.applicationUrl(environment, folder);
         if (!url.startsWith("https://") && !LOOPBACK.matcher(url).matches()) {
             throw new IllegalArgumentException(
                     "REFUNDS_URL must begin with https:// unless it names this machine (127.0.0.1, [::1], localhost):"
