@@ -31,7 +31,7 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /** Wires the intake and the authentication of its callers. */
 @Configuration(proxyBeanMethods = false)
-@Import({ErrorPage.class, HeaderLimit.class, Intake.class})
+@Import({ErrorPage.class, HeaderLimit.class})
 class OrdersConfiguration implements WebMvcConfigurer {
 
     /**

@@ -3,15 +3,22 @@ package dev.refundfence.app.orders;
 import static dev.refundfence.http.SignedPaths.CLIENT;
 import static dev.refundfence.http.SignedPaths.KEY;
 
+import dev.refundfence.app.temporal.WorkflowWaker;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Scope;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.CancelAnswer;
+import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.store.intake.Cancellations;
+import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.workflow.contract.RefundOrder;
+import dev.refundfence.workflow.contract.RefundOrders;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
@@ -19,6 +26,7 @@ import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -36,17 +44,24 @@ import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The refund API. Requests are idempotent, and a caller sees only its own refunds. */
+/**
+ * The refund API. Requests are idempotent, and a caller sees only its own refunds. A response waits only for MySQL; the workflow is started
+ * or woken in the background, or by the sweep if that fails.
+ */
 @RestController
 @RequestMapping("/v1/refunds")
 class RefundsController {
 
-    private final Intake intake;
+    private final RefundIntake intake;
+    private final Cancellations cancellations;
     private final RefundQueries refunds;
+    private final WorkflowWaker waker;
 
-    RefundsController(Intake intake, RefundQueries refunds) {
+    RefundsController(RefundIntake intake, Cancellations cancellations, RefundQueries refunds, WorkflowWaker waker) {
         this.intake = intake;
+        this.cancellations = cancellations;
         this.refunds = refunds;
+        this.waker = waker;
     }
 
     /** The body of a refund request. The operation key is in the {@code Idempotency-Key} header. */
@@ -67,10 +82,31 @@ class RefundsController {
             @RequestAttribute(CLIENT) String client,
             @RequestHeader(KEY) String key,
             @RequestBody(required = true) RefundBody body) {
-        RefundAnswer answer = intake.accept(new RefundOrder(
+        RefundAnswer answer = accept(new RefundOrder(
                 client, key, body.paymentId(), body.amountMinor(), body.currency(), body.reason(), body.metadata()));
         return ResponseEntity.status(answer.replayed() ? HttpStatus.OK : HttpStatus.CREATED)
                 .body(answer);
+    }
+
+    /** Stores the refund, or returns the one already stored under its key. */
+    private RefundAnswer accept(RefundOrder order) {
+        RefundRequest request = switch (RefundOrders.parse(order)) {
+            case RefundOrders.Parsed fine -> fine.request();
+            case RefundOrders.Refused wrong -> throw OrderProblem.of(wrong.code(), wrong.message());
+        };
+        return switch (intake.accept(request)) {
+            case AcceptAnswer.Accepted accepted -> {
+                waker.start(request);
+                yield RefundAnswer.accepted(request.key(), accepted);
+            }
+            case AcceptAnswer.AlreadyAccepted before -> answer(request.key(), true);
+            case AcceptAnswer.Refused refused -> throw OrderProblem.of(refused.code(), refused.message());
+            case AcceptAnswer.Conflict conflict ->
+                throw new ProblemException(
+                        OrderProblem.OPERATION_KEY_CONFLICT,
+                        "Idempotency-Key " + request.key().operationKey()
+                                + " was used for another refund before: a new decision needs a key of its own");
+        };
     }
 
     @GetMapping("/{operationKey}")
@@ -110,7 +146,33 @@ class RefundsController {
     @PostMapping("/{operationKey}/cancel")
     @Operation(operationId = "cancelRefund", summary = "Cancel a refund that was never sent")
     RefundAnswer cancel(@RequestAttribute(CLIENT) String client, @PathVariable String operationKey) {
-        return intake.cancel(key(client, operationKey));
+        RefundKey key = key(client, operationKey);
+        return switch (cancellations.cancel(key)) {
+            case CancelAnswer.Cancelled cancelled -> {
+                waker.wake(key);
+                yield answer(key, false);
+            }
+            case CancelAnswer.AlreadyBegun begun ->
+                throw new ProblemException(
+                        OrderProblem.ALREADY_BEGUN, "it was already sent to its provider and cannot be cancelled");
+            case CancelAnswer.Closed closed ->
+                throw new ProblemException(
+                        OrderProblem.ALREADY_CLOSED,
+                        "it is " + closed.status().state().word() + ", and stays so");
+            case CancelAnswer.InProgress busy ->
+                throw new ProblemException(
+                        OrderProblem.IN_PROGRESS,
+                        "a worker is processing it; try again after Retry-After",
+                        busy.retryAfter());
+            case CancelAnswer.SignatureInvalid never ->
+                throw new IllegalStateException("the store checks no signatures");
+            case CancelAnswer.NotFound unknown -> throw notFound(operationKey);
+        };
+    }
+
+    private RefundAnswer answer(RefundKey key, boolean replayed) {
+        RefundDetails.Refund refund = Objects.requireNonNull(refunds.find(key), "refunds are never deleted");
+        return RefundAnswer.of(refund, replayed);
     }
 
     private static RefundKey key(String scope, String operationKey) {
@@ -127,7 +189,7 @@ class RefundsController {
         return refund;
     }
 
-    static ProblemException notFound(String operationKey) {
+    private static ProblemException notFound(String operationKey) {
         return new ProblemException(RequestProblem.NOT_FOUND, "this client has no refund " + operationKey);
     }
 

@@ -2,7 +2,6 @@ package dev.refundfence.app.reviews;
 
 import dev.refundfence.app.operator.OperatorProblem;
 import dev.refundfence.app.operator.ResolutionBody;
-import dev.refundfence.app.operator.Runs;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
@@ -11,6 +10,10 @@ import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.database.OperatorActions.Action;
 import dev.refundfence.store.query.RefundQueries;
+import dev.refundfence.workflow.contract.RefundStarts;
+import dev.refundfence.workflow.contract.WorkflowIds;
+import io.temporal.client.WorkflowClient;
+import io.temporal.client.WorkflowNotFoundException;
 import io.temporal.client.WorkflowServiceException;
 import jakarta.servlet.http.HttpServletRequest;
 import java.security.Principal;
@@ -23,7 +26,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Replaces a refund's stuck workflow run. */
+/** Replaces a refund's stuck workflow run. The fence makes this safe at any time. */
 @RestController
 class RunsController {
 
@@ -31,12 +34,12 @@ class RunsController {
     private static final Duration SOON = Duration.ofSeconds(5);
 
     private final RefundQueries refunds;
-    private final Runs runs;
+    private final WorkflowClient client;
     private final OperatorActions actions;
 
-    RunsController(RefundQueries refunds, Runs runs, OperatorActions actions) {
+    RunsController(RefundQueries refunds, WorkflowClient client, OperatorActions actions) {
         this.refunds = refunds;
-        this.runs = runs;
+        this.client = client;
         this.actions = actions;
     }
 
@@ -63,12 +66,23 @@ class RunsController {
         var about = OperatorActions.About.refund(key, refund.amount());
         actions.record(new Action(operator.getName(), OperatorActions.Kind.UNWEDGE, about, null, why));
         try {
-            boolean ended = runs.replace(refund, operator.getName() + ": " + why);
+            boolean ended = terminate(key, operator.getName() + ": " + why);
+            RefundStarts.wake(client, refund);
             LOG.info("The run of {} was replaced by {}", key, operator.getName());
             return OperatorJson.write(new Unwedged(operationKey, ended));
         } catch (WorkflowServiceException unavailable) {
             throw new ProblemException(
                     OperatorProblem.TEMPORAL_UNAVAILABLE, "Temporal is unavailable; it is safe to try again", SOON);
+        }
+    }
+
+    /** Returns whether there was a run. {@code why} is recorded in its history. */
+    private boolean terminate(RefundKey key, String why) {
+        try {
+            client.newUntypedWorkflowStub(WorkflowIds.of(key)).terminate(why);
+            return true;
+        } catch (WorkflowNotFoundException none) {
+            return false;
         }
     }
 }
