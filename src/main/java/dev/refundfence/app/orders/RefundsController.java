@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springdoc.core.annotations.ParameterObject;
@@ -213,15 +214,15 @@ class RefundsController {
             return new RefundQueries.Page(
                     scope,
                     read(state, RefundState::of, "state must be one of " + states()),
-                    read(paymentId, RefundFilter::name, "payment_id must be " + OperationKey.RULE),
-                    read(provider, RefundFilter::name, "provider must be a provider's name"),
-                    read(
+                    text(paymentId, OperationKey::isValid, "payment_id must be " + OperationKey.RULE),
+                    text(provider, OperationKey::isValid, "provider must be a provider's name"),
+                    text(
                             providerRefundId,
-                            RefundFilter::providerId,
+                            id -> id.matches("\\p{Graph}{1,255}"),
                             "provider_refund_id must be 1 to 255 printable characters without blanks"),
-                    read(
+                    text(
                             bankReference,
-                            RefundFilter::reference,
+                            reference -> reference.matches("\\p{Print}{1,255}"),
                             "bank_reference must be 1 to 255 printable characters"),
                     read(cursor, Long::parseLong, "cursor must be the next_cursor of the page before, or be left out"),
                     size());
@@ -239,23 +240,9 @@ class RefundsController {
             return given;
         }
 
-        private static String name(String text) {
-            if (!OperationKey.isValid(text)) {
-                throw new IllegalArgumentException("no name");
-            }
-            return text;
-        }
-
-        private static String providerId(String text) {
-            if (!text.matches("\\p{Graph}{1,255}")) {
-                throw new IllegalArgumentException("no id");
-            }
-            return text;
-        }
-
-        private static String reference(String text) {
-            if (!text.matches("\\p{Print}{1,255}")) {
-                throw new IllegalArgumentException("no reference");
+        private static @Nullable String text(@Nullable String text, Predicate<String> isValid, String must) {
+            if (text != null && !isValid.test(text)) {
+                throw new ProblemException(RequestProblem.PARAMETER_INVALID, must);
             }
             return text;
         }
