@@ -4,7 +4,7 @@ import dev.refundfence.app.cli.call.Call;
 import dev.refundfence.app.cli.call.RefusedException;
 import dev.refundfence.app.cli.call.Reply;
 import dev.refundfence.app.cli.submit.InputFile;
-import dev.refundfence.app.settlement.SettlementProblem;
+import dev.refundfence.app.operator.OperatorProblem;
 import dev.refundfence.app.settlement.Settlements;
 import dev.refundfence.app.settlement.StatementText;
 import dev.refundfence.app.text.Cells;
@@ -125,7 +125,7 @@ final class Reconcile extends PrintingCommand {
 
     /** Wrong input must not have the exit status of an open difference. */
     private static JsonNode checked(OperatorClient api, Reply reply) {
-        if (reply.code().equals(SettlementProblem.FILE_DOUBTFUL.word())) {
+        if (reply.code().equals(OperatorProblem.FILE_DOUBTFUL.word())) {
             throw new IllegalArgumentException(reply.detail() + ". If the file is right, add --force");
         }
         if (List.of(400, 404, 413, 422).contains(reply.status())

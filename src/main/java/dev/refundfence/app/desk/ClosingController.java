@@ -1,7 +1,7 @@
 package dev.refundfence.app.desk;
 
+import dev.refundfence.app.operator.OperatorProblem;
 import dev.refundfence.app.settings.InstalledProviders;
-import dev.refundfence.app.settlement.SettlementProblem;
 import dev.refundfence.app.settlement.Settlements;
 import dev.refundfence.app.settlement.StatementText;
 import dev.refundfence.core.Bounded;
@@ -114,7 +114,7 @@ class ClosingController {
                             lines.stream().skip(1).map(ErrorPages::sentence).toList())
                     .addAttribute("provider", provider)
                     .addAttribute("refunds", refunds)
-                    .addAttribute("doubtful", refused.problem().code().equals(SettlementProblem.FILE_DOUBTFUL.word()));
+                    .addAttribute("doubtful", refused.problem().code().equals(OperatorProblem.FILE_DOUBTFUL.word()));
             return files(reader, model);
         }
     }
@@ -166,7 +166,7 @@ class ClosingController {
                 settlements.explain(
                         view.id(), difference.substring(digest.length()).strip(), digest, reason, reader.name());
             } catch (ProblemException refused) {
-                if (!refused.problem().code().equals(SettlementProblem.DIFFERENCE_CHANGED.word())) {
+                if (!refused.problem().code().equals(OperatorProblem.DIFFERENCE_CHANGED.word())) {
                     throw refused;
                 }
                 changed++;

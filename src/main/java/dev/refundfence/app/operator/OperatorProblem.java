@@ -3,7 +3,7 @@ package dev.refundfence.app.operator;
 import dev.refundfence.http.ProblemCode;
 import java.util.Locale;
 
-/** The problem codes specific to the operator API, listed in docs/reviews.md. Codes are stable; titles may change. */
+/** The problem codes specific to the operator API, listed in docs/reviews.md and docs/settlement-files.md. Codes are stable; titles may change. */
 public enum OperatorProblem implements ProblemCode {
     HTTPS_REQUIRED(403, "HTTPS required"),
     ORIGIN_FOREIGN(403, "Foreign origin"),
@@ -36,6 +36,11 @@ public enum OperatorProblem implements ProblemCode {
     DAILY_LIMIT_EXCEEDED(409, "Daily limit exceeded"),
     PAUSE_CHANGED(409, "Pause changed"),
     DATABASE_CHANGED(409, "Database changed"),
+    FILE_REFUSED(422, "File refused"),
+    FILE_DOUBTFUL(422, "File doubtful"),
+    FILE_NOT_DONE(409, "File not done"),
+    DIFFERENCE_CHANGED(409, "Difference changed"),
+    TOO_MANY_FILES(429, "Too many files"),
     TEMPORAL_UNAVAILABLE(503, "Temporal unavailable");
 
     private final int status;

@@ -1,6 +1,7 @@
 package dev.refundfence.app.settlement;
 
 import dev.refundfence.app.limits.Bulkhead;
+import dev.refundfence.app.operator.OperatorProblem;
 import dev.refundfence.core.Bounded;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.csv.CsvFile;
@@ -117,7 +118,7 @@ public final class Settlements {
             }
             String doubt = known == null ? doubt(check, account) : null;
             if (doubt != null && !label.force()) {
-                throw new ProblemException(SettlementProblem.FILE_DOUBTFUL, "nothing was stored, because " + doubt);
+                throw new ProblemException(OperatorProblem.FILE_DOUBTFUL, "nothing was stored, because " + doubt);
             }
             SettlementFile file =
                     files.begin(check.content(sha256, Bounded.text(label.name(), LONGEST_NAME), doubt), operator);
@@ -149,7 +150,7 @@ public final class Settlements {
         if (!room.tryAcquire()) {
             own.close();
             throw new ProblemException(
-                    SettlementProblem.TOO_MANY_FILES,
+                    OperatorProblem.TOO_MANY_FILES,
                     "other files are being stored; bring this one again in a minute",
                     Duration.ofMinutes(1));
         }
@@ -195,7 +196,7 @@ public final class Settlements {
         if (!statements.explain(
                 file, account(file.content().provider()).delay(), providerRefundId, digest, operator, reason.strip())) {
             throw new ProblemException(
-                    SettlementProblem.DIFFERENCE_CHANGED,
+                    OperatorProblem.DIFFERENCE_CHANGED,
                     "this refund has no such open difference now; look at the statement again");
         }
     }
@@ -224,7 +225,7 @@ public final class Settlements {
             return check;
         } catch (IllegalArgumentException wrong) {
             throw new ProblemException(
-                    SettlementProblem.FILE_REFUSED, "nothing was stored, because " + wrong.getMessage());
+                    OperatorProblem.FILE_REFUSED, "nothing was stored, because " + wrong.getMessage());
         }
     }
 
@@ -283,7 +284,7 @@ public final class Settlements {
         SettlementFile file = file(id);
         if (!file.state().equals(SettlementFile.DONE)) {
             throw new ProblemException(
-                    SettlementProblem.FILE_NOT_DONE, "the file has no statement yet: its state is " + file.state());
+                    OperatorProblem.FILE_NOT_DONE, "the file has no statement yet: its state is " + file.state());
         }
         return file;
     }
