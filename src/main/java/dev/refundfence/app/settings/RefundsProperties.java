@@ -273,6 +273,13 @@ public record RefundsProperties(
         }
     }
 
+    /** The providers that this process calls, by name. */
+    public Map<String, ProviderProperties> enabledProviders() {
+        Map<String, ProviderProperties> enabled = new LinkedHashMap<>(providers);
+        enabled.values().removeIf(provider -> !provider.enabled());
+        return enabled;
+    }
+
     /** Returns every validation error, each with its key and the fix; empty if the settings are valid. */
     public List<String> faults() {
         return SettingsRules.faults(this);

@@ -2,12 +2,15 @@ package dev.refundfence.app.settlement;
 
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.operator.OperatorProblem;
+import dev.refundfence.app.settings.RefundsProperties;
+import dev.refundfence.app.temporal.WorkflowWaker;
 import dev.refundfence.core.Bounded;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.csv.CsvFile;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.provider.SettlementLine;
+import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.settlement.SettlementFile;
 import dev.refundfence.store.settlement.SettlementFiles;
 import dev.refundfence.store.settlement.Statement;
@@ -32,11 +35,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
 
 /**
  * Imports settlement files and makes their statements. A refusal is a {@link ProblemException}, and stores nothing. The
  * caller checks the operator's role. Thread-safe.
  */
+@Component
 public final class Settlements {
 
     /** In characters. */
@@ -64,16 +69,14 @@ public final class Settlements {
     private final Semaphore room = new Semaphore(FILES_AT_ONCE);
     private final Set<Long> running = ConcurrentHashMap.newKeySet();
 
-    Settlements(
-            List<SettlementAccount> accounts,
-            SettlementFiles files,
-            Statements statements,
-            Consumer<RefundKey> wake,
-            Bulkhead bulkhead) {
-        this.accounts = List.copyOf(accounts);
-        this.files = files;
-        this.statements = statements;
-        this.wake = wake;
+    Settlements(RefundsProperties properties, Transactions transactions, WorkflowWaker waker, Bulkhead bulkhead) {
+        List<SettlementAccount> enabled = new ArrayList<>();
+        properties.enabledProviders().forEach((name, provider) ->
+                enabled.add(new SettlementAccount(name, provider.account(), provider.report(), provider.settlementDelay())));
+        this.accounts = List.copyOf(enabled);
+        this.files = new SettlementFiles(transactions);
+        this.statements = new Statements(transactions);
+        this.wake = waker::wake;
         this.bulkhead = bulkhead;
     }
 

@@ -1,6 +1,7 @@
 package dev.refundfence.app.sweep;
 
 import dev.refundfence.activity.OutflowCalls;
+import dev.refundfence.activity.Providers;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
 import java.util.Set;
@@ -8,8 +9,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
 
 /** Starts the due look-ups of outflows. Each provider has its own thread, so a slow one delays nothing else. */
+@Component
 final class OutflowSweep {
     private static final Logger LOG = LoggerFactory.getLogger(OutflowSweep.class);
 
@@ -17,9 +20,9 @@ final class OutflowSweep {
     private final Set<String> providers;
     private final Set<String> busy = ConcurrentHashMap.newKeySet();
 
-    OutflowSweep(OutflowCalls calls, Set<String> providers) {
+    OutflowSweep(OutflowCalls calls, Providers providers) {
         this.calls = calls;
-        this.providers = providers;
+        this.providers = providers.names();
     }
 
     @Scheduled(fixedRateString = "${refunds.sweep-every:5s}", initialDelayString = "${refunds.sweep-every:5s}")

@@ -9,8 +9,10 @@ import io.temporal.client.WorkflowServiceException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
 
 /** Starts a run for each refund in review that has none, because operators find reviews by their runs in Temporal. */
+@Component
 record ReviewSweep(OverdueRefunds overdueRefunds, WorkflowClient client) {
     private static final Logger LOG = LoggerFactory.getLogger(ReviewSweep.class);
     private static final int PAGE = 100;

@@ -23,6 +23,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.scheduling.annotation.Scheduled;
 
 /**
  * Wakes or restarts the workflows of refunds that are overdue. Instances need no
@@ -123,6 +124,8 @@ public final class Sweep {
     }
 
     /** Runs one pass. If the database or Temporal is unavailable, logs it and leaves the rest to the next pass. */
+    // A fixed delay, so that a slow pass is not followed by a burst.
+    @Scheduled(fixedDelayString = "${refunds.sweep-every:5s}", initialDelayString = "${refunds.sweep-every:5s}")
     public void pass() {
         try {
             for (int pages = 0; pages < MAX_PAGES && hadLostTheirRuns(overdue.get()); pages++) {

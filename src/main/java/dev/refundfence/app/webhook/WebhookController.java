@@ -1,18 +1,23 @@
 package dev.refundfence.app.webhook;
 
+import dev.refundfence.activity.Providers;
 import dev.refundfence.app.limits.Bulkhead;
+import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.temporal.WorkflowWaker;
-import dev.refundfence.app.webhook.WebhookEndpoints.Endpoint;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.RequestReader;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.WebhookMessage;
+import dev.refundfence.provider.WebhookReader;
 import dev.refundfence.store.inbox.EvidenceInbox;
+import dev.refundfence.store.inbox.EvidenceInbox.EvidenceSource;
 import dev.refundfence.store.inbox.EvidenceInbox.InboxAnswer;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -36,13 +41,23 @@ class WebhookController {
 
     private static final Logger LOG = LoggerFactory.getLogger(WebhookController.class);
 
-    private final Map<String, Endpoint> endpoints;
+    // By provider. One without webhook secrets has none.
+    private final Map<String, Endpoint> endpoints = new HashMap<>();
     private final EvidenceInbox inbox;
     private final WorkflowWaker waker;
     private final Bulkhead bulkhead;
 
-    WebhookController(WebhookEndpoints endpoints, EvidenceInbox inbox, WorkflowWaker waker, Bulkhead bulkhead) {
-        this.endpoints = endpoints.byProvider();
+    /** {@code source}: the provider and account that its evidence is stored under. */
+    private record Endpoint(EvidenceSource source, WebhookReader reader) {}
+
+    WebhookController(RefundsProperties properties, Providers providers, EvidenceInbox inbox, WorkflowWaker waker, Bulkhead bulkhead) {
+        properties.enabledProviders().forEach((name, provider) -> {
+            ProviderSettings settings = provider.settings();
+            if (!settings.webhookSecrets().isEmpty()) {
+                var source = new EvidenceSource(name, settings.account(), providers.get(name).contract());
+                endpoints.put(name, new Endpoint(source, provider.installedType().webhooks(settings)));
+            }
+        });
         this.inbox = inbox;
         this.waker = waker;
         this.bulkhead = bulkhead;

@@ -8,7 +8,7 @@ import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.limits.RateLimits;
 import dev.refundfence.app.operator.ApprovalService;
 import dev.refundfence.app.settings.RefundsProperties;
-import dev.refundfence.app.settlement.SettlementConfiguration;
+import dev.refundfence.app.settlement.Settlements;
 import dev.refundfence.app.startup.Problems;
 import dev.refundfence.app.temporal.WorkflowWaker;
 import dev.refundfence.core.Money;
@@ -116,7 +116,7 @@ final class ReviewApiFixture implements AutoCloseable {
         OperatorApiConfiguration.class,
         ReviewController.class,
         SettlementController.class,
-        SettlementConfiguration.class,
+        Settlements.class,
         BulkController.class,
         ApprovalsController.class,
         ApprovalService.class,

@@ -2,7 +2,7 @@ package dev.refundfence.app.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.startup.ProvidersConfiguration;
+import dev.refundfence.app.startup.ProcessingConfiguration;
 import dev.refundfence.http.webhook.Webhook;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ledger.LedgerContract;
@@ -188,7 +188,7 @@ class RefundsPropertiesTest {
         assertThat(properties.faults()).isEmpty();
         assertThat(properties.toString()).contains("type=stripe").doesNotContain("hidden");
         ProviderGateway stripe =
-                new ProvidersConfiguration().providers(properties).get("stripe");
+                new ProcessingConfiguration().providers(properties).get("stripe");
         assertThat(stripe.account()).isEqualTo("acct_1A2b3C/test");
         assertThat(stripe.contract()).isEqualTo(StripeContract.USUAL);
     }
@@ -342,7 +342,7 @@ class RefundsPropertiesTest {
         Map<String, String> slow = Map.of("refunds.providers.ledger.read-timeout", readTimeout);
 
         assertThat(faults(slow)).isEmpty();
-        assertThat(new ProvidersConfiguration()
+        assertThat(new ProcessingConfiguration()
                         .providers(bind(slow))
                         .lease("ledger", bind(slow).lease()))
                 .isEqualTo(lease);
