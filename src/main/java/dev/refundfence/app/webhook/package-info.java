@@ -1,4 +1,4 @@
-/** Receives providers' webhooks and stores them as evidence. */
+/** Receives providers' webhooks and stores them as evidence, and delivers our own from the outbox. */
 @NullMarked
 package dev.refundfence.app.webhook;
 

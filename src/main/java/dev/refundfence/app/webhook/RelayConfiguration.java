@@ -1,4 +1,4 @@
-package dev.refundfence.app.relay;
+package dev.refundfence.app.webhook;
 
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.http.webhook.DueEvent;

@@ -1,8 +1,8 @@
-package dev.refundfence.app.relay;
+package dev.refundfence.app.webhook;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.refundfence.app.relay.RelayConfiguration.OutboxSource;
 import dev.refundfence.app.startup.SharedTables;
+import dev.refundfence.app.webhook.RelayConfiguration.OutboxSource;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;

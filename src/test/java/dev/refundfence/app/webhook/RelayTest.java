@@ -1,4 +1,4 @@
-package dev.refundfence.app.relay;
+package dev.refundfence.app.webhook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
