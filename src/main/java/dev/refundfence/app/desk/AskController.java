@@ -103,11 +103,11 @@ class AskController {
         LineResult result = service.request(List.of(line), !step.equals("send"), reader.name())
                 .items()
                 .getFirst();
-        if (Asking.isRefused(result)) {
+        if (result.status().equals("refused")) {
             String left = reader.money(stored.refundableMinor(), line.currency());
             return show(
                     form,
-                    Asking.refusal(result)
+                    Words.refusal(result)
                             + ("exceeds_refundable".equals(result.code()) ? " " + left + " is left." : ""),
                     model);
         }

@@ -128,12 +128,12 @@ class AskFileController {
         List<Outcome> outcomes = new ArrayList<>();
         for (Row row : rows) {
             LineResult result = row.fault() == null ? results.next() : null;
-            if (result == null || Asking.isRefused(result)) {
+            if (result == null || result.status().equals("refused")) {
                 outcomes.add(new Outcome(
                         row.number(),
                         row.line(),
                         Status.REFUSED,
-                        result == null ? row.fault() : Asking.refusal(result)));
+                        result == null ? row.fault() : Words.refusal(result)));
             } else {
                 Status status = result.status().equals("accepted") ? Status.ACCEPTED : Status.ALREADY_ACCEPTED;
                 outcomes.add(new Outcome(row.number(), row.line(), status, null));

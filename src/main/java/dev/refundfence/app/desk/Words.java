@@ -1,5 +1,6 @@
 package dev.refundfence.app.desk;
 
+import dev.refundfence.app.operator.ApprovalService.LineResult;
 import dev.refundfence.core.Money;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.rules.Cause;
@@ -38,6 +39,12 @@ final class Words {
         return WORDS.containsKey(key)
                 ? WORDS.getString(key).replace("%s", reader.age(wait.plusSeconds(1)))
                 : ErrorPages.sentence(refused.problem().detail());
+    }
+
+    /** Why a request for a refund is refused, and what to do. */
+    static String refusal(LineResult refused) {
+        String key = "request." + refused.code();
+        return WORDS.containsKey(key) ? WORDS.getString(key) : ErrorPages.sentence(String.valueOf(refused.detail()));
     }
 
     /** {@code €45.00 + US$10.00}. */
