@@ -68,7 +68,7 @@ record DecisionForm(
             case ACCEPT_DIFFERENCE ->
                 new ResolutionBody(resolution, version, evidence, reason, null, null, null, null, id());
             case LOOK_UP_AGAIN, SEND_AGAIN, BOTH_OWED, CONFIRM_NOTHING_MOVED, PAID_ANOTHER_WAY ->
-                new ResolutionBody(resolution, version, evidence, reason, null, null, null, null, null);
+                ResolutionBody.plain(resolution, version, evidence, reason);
         };
     }
 

@@ -28,7 +28,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.http.HttpStatusCode;
 import org.springframework.stereotype.Controller;
 import org.springframework.util.MultiValueMap;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -134,16 +133,7 @@ class ManyController {
             RefundKey key = Stories.key(refund.group(1), refund.group(2));
             return service.resolve(
                     new Subject.OfRefund(key),
-                    new ResolutionBody(
-                            form.resolution(),
-                            refund.group(3),
-                            form.evidence(),
-                            form.reason(),
-                            null,
-                            null,
-                            null,
-                            null,
-                            null),
+                    ResolutionBody.plain(form.resolution(), refund.group(3), form.evidence(), form.reason()),
                     reader.name());
         });
     }
@@ -247,10 +237,7 @@ class ManyController {
         try {
             return action.get();
         } catch (ProblemException refused) {
-            ModelAndView page = page(form, reader).addObject("all", false);
-            page.setStatus(HttpStatusCode.valueOf(refused.problem().status()));
-            return page.addObject(
-                    Notice.ATTRIBUTE, Notice.refusal("Nothing was saved. " + Words.refusal(refused, reader)));
+            return DecisionForm.refused(page(form, reader).addObject("all", false), refused, reader);
         }
     }
 

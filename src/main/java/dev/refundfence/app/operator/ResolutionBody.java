@@ -27,6 +27,12 @@ public record ResolutionBody(
 
     private static final int MAX_ID_LENGTH = 255;
 
+    /** For a resolution that names no refund id, amount, outflow or case. */
+    public static ResolutionBody plain(
+            @Nullable String resolution, String version, @Nullable String evidence, @Nullable String reason) {
+        return new ResolutionBody(resolution, version, evidence, reason, null, null, null, null, null);
+    }
+
     /** Throws a {@link ProblemException} that names the first field which is missing or malformed. */
     public Proposal proposal(Subject subject, String operator) {
         Resolution wanted = wanted();

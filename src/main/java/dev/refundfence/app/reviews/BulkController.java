@@ -174,7 +174,7 @@ class BulkController {
         }
 
         ResolutionBody about(Target target) {
-            return new ResolutionBody(resolution, target.version(), evidence, reason, null, null, null, null, null);
+            return ResolutionBody.plain(resolution, target.version(), evidence, reason);
         }
     }
 }
