@@ -1,5 +1,8 @@
 package dev.refundfence.provider;
 
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -19,5 +22,14 @@ public interface WebhookReader {
     /** The text that the provider expects with status 200 once its webhook is stored; null if it takes a 204. */
     default @Nullable String acknowledgement() {
         return null;
+    }
+
+    /** The body as text; null unless it is UTF-8. A lenient decoder could give different bytes the same text, and so the same signature. */
+    static @Nullable String text(byte[] body) {
+        try {
+            return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(body)).toString();
+        } catch (CharacterCodingException noText) {
+            return null;
+        }
     }
 }

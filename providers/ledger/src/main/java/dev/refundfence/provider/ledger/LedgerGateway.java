@@ -41,19 +41,17 @@ public final class LedgerGateway implements ProviderGateway {
 
     private final ProviderSettings settings;
     private final Signer signer;
-    private final ProviderContract contract;
     private final SingleAttemptHttpClient http;
 
     LedgerGateway(ProviderSettings settings, Signer signer) {
         this.settings = settings;
         this.signer = signer;
-        this.contract = settings.contract();
         this.http = settings.http(SingleAttemptHttpClient.MAX_BODY_BYTES);
     }
 
     @Override
     public ProviderContract contract() {
-        return contract;
+        return settings.contract();
     }
 
     @Override
@@ -108,7 +106,7 @@ public final class LedgerGateway implements ProviderGateway {
                 String list = "debits/" + debit + "/refunds?limit=" + LARGEST_PAGE;
                 yield LedgerReplies.fromList(
                         order,
-                        contract.lookup().maxRequests(),
+                        contract().lookup().maxRequests(),
                         cursor -> get(at(list
                                 + cursor.map(after -> "&cursor=" + URLEncoder.encode(after, StandardCharsets.UTF_8))
                                         .orElse(""))));

@@ -9,9 +9,6 @@ import dev.refundfence.provider.WebhookMessage.Authentic;
 import dev.refundfence.provider.WebhookMessage.Forged;
 import dev.refundfence.provider.WebhookReader;
 import dev.refundfence.signature.WebhookSecret;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 
@@ -51,14 +48,8 @@ public final class LedgerWebhooks implements WebhookReader {
 
     @Override
     public WebhookMessage read(Map<String, List<String>> headers, byte[] body) {
-        String text;
-        try {
-            // Decode strictly: otherwise different bytes could give the same text and pass verification.
-            text = StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(body))
-                    .toString();
-        } catch (CharacterCodingException noText) {
+        String text = WebhookReader.text(body);
+        if (text == null) {
             return new Forged("not UTF-8");
         }
         return verifiers.stream().anyMatch(verifier -> isSignedBy(verifier, headers, text))

@@ -27,18 +27,16 @@ final class StripeGateway implements ProviderGateway {
     private static final int MAX_BODY_BYTES = 2 * 1024 * 1024;
 
     private final ProviderSettings settings;
-    private final ProviderContract contract;
     private final SingleAttemptHttpClient http;
 
     StripeGateway(ProviderSettings settings) {
         this.settings = settings;
-        this.contract = settings.contract();
         this.http = settings.http(MAX_BODY_BYTES);
     }
 
     @Override
     public ProviderContract contract() {
-        return contract;
+        return settings.contract();
     }
 
     @Override
@@ -86,7 +84,7 @@ final class StripeGateway implements ProviderGateway {
             // Our key is only metadata, by which Stripe cannot filter refunds, so list the payment's refunds.
             case MERCHANT_REFERENCE, LIST_BY_PAYMENT -> {
                 requirePaymentId(order.providerPaymentId());
-                yield StripePayments.lookUp(order, contract.lookup().maxRequests(), this::get);
+                yield StripePayments.lookUp(order, contract().lookup().maxRequests(), this::get);
             }
         };
     }
@@ -94,13 +92,13 @@ final class StripeGateway implements ProviderGateway {
     @Override
     public PaymentResult readPayment(PaymentQuery query) {
         requirePaymentId(query.providerPaymentId());
-        return StripePayments.read(query, contract.lookup().maxRequests(), this::get);
+        return StripePayments.read(query, contract().lookup().maxRequests(), this::get);
     }
 
     @Override
     public ProviderResult find(String providerRefundId) {
         return StripeBody.ID.matcher(providerRefundId).matches()
-                ? StripePayments.find(providerRefundId, contract.lookup().maxRequests(), this::get)
+                ? StripePayments.find(providerRefundId, contract().lookup().maxRequests(), this::get)
                 : new ProviderResult(new ProviderOutcome.NotFound("no id of Stripe's"), null);
     }
 

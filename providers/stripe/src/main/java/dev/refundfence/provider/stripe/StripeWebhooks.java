@@ -12,9 +12,6 @@ import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.provider.WebhookMessage.Authentic;
 import dev.refundfence.provider.WebhookMessage.Forged;
 import dev.refundfence.provider.WebhookReader;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -65,14 +62,8 @@ public final class StripeWebhooks implements WebhookReader {
 
     @Override
     public WebhookMessage read(Map<String, List<String>> headers, byte[] body) {
-        String text;
-        try {
-            // Decode strictly: otherwise different bytes could give the same text and pass verification.
-            text = StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(body))
-                    .toString();
-        } catch (CharacterCodingException noText) {
+        String text = WebhookReader.text(body);
+        if (text == null) {
             return new Forged("not UTF-8");
         }
         String header = String.join(",", headers.getOrDefault(SIGNATURE, List.of()));
