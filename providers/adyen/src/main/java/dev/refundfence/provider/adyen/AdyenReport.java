@@ -111,30 +111,15 @@ public final class AdyenReport extends Report {
     }
 
     /** Recognises and opens such a file. */
-    public static final class Format implements ReportFormat {
-        @Override
-        public String name() {
-            return "adyen";
-        }
+    public static final class Format extends ReportFormat {
 
-        @Override
-        public String title() {
-            return "Adyen's settlement details report";
-        }
-
-        @Override
-        public boolean recognises(List<String> header) {
-            return header.contains("psp reference");
+        public Format() {
+            super("adyen", "Adyen's settlement details report", header -> header.contains("psp reference"), AdyenReport::new);
         }
 
         @Override
         public boolean marksItsEnd() {
             return true;
-        }
-
-        @Override
-        public Report open(CsvFile csv, String account) {
-            return new AdyenReport(csv, account);
         }
     }
 }

@@ -53,25 +53,10 @@ public final class PlainReport extends Report {
     }
 
     /** Recognises and opens such a file. */
-    public static final class Format implements ReportFormat {
-        @Override
-        public String name() {
-            return NAME;
-        }
+    public static final class Format extends ReportFormat {
 
-        @Override
-        public String title() {
-            return "a CSV file with the header " + COLUMNS;
-        }
-
-        @Override
-        public boolean recognises(List<String> header) {
-            return header.contains("provider_refund_id");
-        }
-
-        @Override
-        public Report open(CsvFile csv, String account) {
-            return new PlainReport(csv, account);
+        public Format() {
+            super(NAME, "a CSV file with the header " + COLUMNS, header -> header.contains("provider_refund_id"), PlainReport::new);
         }
     }
 }

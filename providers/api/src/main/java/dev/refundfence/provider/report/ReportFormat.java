@@ -2,21 +2,43 @@ package dev.refundfence.provider.report;
 
 import dev.refundfence.csv.CsvFile;
 import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
 
-/** A kind of settlement file. The application finds implementations as it finds a {@code ProviderType}. Thread-safe. */
-public interface ReportFormat {
+/** A kind of settlement file. The application finds subclasses as it finds a {@code ProviderType}. Thread-safe. */
+public abstract class ReportFormat {
+
+    private final String name;
+    private final String title;
+    private final Predicate<List<String>> recogniser;
+    private final BiFunction<CsvFile, String, Report> reader;
+
+    /** Takes the answers of {@link #name}, {@link #title}, {@link #recognises} and {@link #open}. */
+    protected ReportFormat(
+            String name, String title, Predicate<List<String>> recogniser, BiFunction<CsvFile, String, Report> reader) {
+        this.name = name;
+        this.title = title;
+        this.recogniser = recogniser;
+        this.reader = reader;
+    }
 
     /** The value of {@code settlement-format} that selects it, in lower case. A provider of the type with this name takes it by default. */
-    String name();
+    public final String name() {
+        return name;
+    }
 
     /** For people, such as "Adyen's settlement details report". */
-    String title();
+    public final String title() {
+        return title;
+    }
 
     /** Whether a file with this first row, in lower case, is of this format. */
-    boolean recognises(List<String> header);
+    public final boolean recognises(List<String> header) {
+        return recogniser.test(header);
+    }
 
     /** Whether a file of this format shows that its end is missing. */
-    default boolean marksItsEnd() {
+    public boolean marksItsEnd() {
         return false;
     }
 
@@ -25,5 +47,7 @@ public interface ReportFormat {
      *
      * @param account as the provider names it; empty if it is not configured
      */
-    Report open(CsvFile csv, String account);
+    public final Report open(CsvFile csv, String account) {
+        return reader.apply(csv, account);
+    }
 }

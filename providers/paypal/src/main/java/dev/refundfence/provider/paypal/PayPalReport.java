@@ -117,30 +117,15 @@ public final class PayPalReport extends Report {
     }
 
     /** Recognises and opens such a file. */
-    public static final class Format implements ReportFormat {
-        @Override
-        public String name() {
-            return "paypal";
-        }
+    public static final class Format extends ReportFormat {
 
-        @Override
-        public String title() {
-            return "PayPal's settlement report";
-        }
-
-        @Override
-        public boolean recognises(List<String> header) {
-            return header.indexOf("rh") == 0;
+        public Format() {
+            super("paypal", "PayPal's settlement report", header -> header.indexOf("rh") == 0, PayPalReport::new);
         }
 
         @Override
         public boolean marksItsEnd() {
             return true;
-        }
-
-        @Override
-        public Report open(CsvFile csv, String account) {
-            return new PayPalReport(csv, account);
         }
     }
 }

@@ -129,25 +129,10 @@ public final class StripeReport extends Report {
     }
 
     /** Recognises and opens such a file. */
-    public static final class Format implements ReportFormat {
-        @Override
-        public String name() {
-            return "stripe";
-        }
+    public static final class Format extends ReportFormat {
 
-        @Override
-        public String title() {
-            return "Stripe's itemized report";
-        }
-
-        @Override
-        public boolean recognises(List<String> header) {
-            return header.contains("reporting_category");
-        }
-
-        @Override
-        public Report open(CsvFile csv, String account) {
-            return new StripeReport(csv, account);
+        public Format() {
+            super("stripe", "Stripe's itemized report", header -> header.contains("reporting_category"), StripeReport::new);
         }
     }
 }
