@@ -1,30 +1,15 @@
-package dev.refundfence.refund;
+package dev.refundfence.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.refundfence.core.Money;
-import dev.refundfence.core.OperationKey;
-import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Scope;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Names, amounts and requests: what is well-formed, what is refused, and what makes two of them the same. */
+/** Names and amounts: what is well-formed, what is refused, and what makes two of them the same. */
 class VocabularyTest {
-
-    private static RefundRequest request(String paymentId, long minor, String currency, RefundRequest.Extras extras) {
-        RefundKey key = new RefundKey(new Scope("shop"), new OperationKey("refund-1"));
-        return new RefundRequest(key, paymentId, new Money(minor, currency), extras);
-    }
-
-    private static String hash(String paymentId, long minor, String currency) {
-        return request(paymentId, minor, currency, RefundRequest.Extras.NONE).hash();
-    }
 
     @ParameterizedTest
     @ValueSource(strings = {"a", "Z", "0", "order:77_refund.1@shop-A", "-", "..."})
@@ -85,29 +70,6 @@ class VocabularyTest {
                 .hasMessageContaining("currency");
     }
 
-    // Computed by Python: sha256 of payment, NUL, amount, NUL, currency.
-    @Test
-    void the_hash_of_a_request_stays_what_it_is() {
-        assertThat(hash("pay-1001", 1500, "TWD"))
-                .isEqualTo("dbea9deebfcef1e8dbecdfd538696485e763eca65ecc68c37556881f83b49313");
-    }
-
-    @Test
-    void whatever_gives_a_request_its_meaning_changes_its_hash() {
-        assertThat(hash("pay-1001", 1500, "TWD"))
-                .isNotEqualTo(hash("pay-1002", 1500, "TWD"))
-                .isNotEqualTo(hash("pay-1001", 1501, "TWD"))
-                .isNotEqualTo(hash("pay-1001", 1500, "USD"))
-                .isNotEqualTo(hash("pay-10011", 500, "TWD"));
-    }
-
-    @Test
-    void reason_and_metadata_are_no_part_of_the_meaning() {
-        var extras = new RefundRequest.Extras("broken", Map.of("ticket", "7"));
-
-        assertThat(request("pay-1001", 1500, "TWD", extras).hash()).isEqualTo(hash("pay-1001", 1500, "TWD"));
-    }
-
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             15       | EUR | 1500
@@ -128,17 +90,5 @@ class VocabularyTest {
         } else {
             assertThat(Money.typed(typed, currency)).isEqualTo(new Money(minor, currency));
         }
-    }
-
-    @Test
-    void an_attempt_is_never_negative_and_is_ordered() {
-        assertThat(new Attempt(2)).isGreaterThan(new Attempt(1));
-        assertThatThrownBy(() -> new Attempt(-1)).hasMessageContaining("attempt must not be negative");
-    }
-
-    @ParameterizedTest
-    @EnumSource(RefundState.class)
-    void a_stored_state_is_read_back(RefundState state) {
-        assertThat(RefundState.of(state.word())).isEqualTo(state);
     }
 }
