@@ -2,6 +2,7 @@ package dev.refundfence.app.cli;
 
 import dev.refundfence.app.cli.call.NoResponseException;
 import dev.refundfence.app.cli.call.RefusedException;
+import dev.refundfence.app.settings.StartRefusedException;
 import dev.refundfence.app.text.Cells;
 import java.io.PrintWriter;
 import java.util.List;
@@ -104,8 +105,8 @@ public final class Main implements Runnable {
             case RefusedException refused -> printError(err, refused.getMessage(), ExitStatus.WRONG);
             case IllegalArgumentException wrong -> printError(err, wrong.getMessage(), ExitStatus.USAGE);
             default ->
-                StartFailure.within(e)
-                        .map(failure -> printError(err, failure.message(), failure.status()))
+                StartRefusedException.within(e)
+                        .map(failure -> printError(err, failure.getMessage(), failure.getExitCode()))
                         .orElseGet(() -> unexpected(e, err));
         };
     }

@@ -1,15 +1,21 @@
 package dev.refundfence.app.settings;
 
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ExitCodeGenerator;
+import org.springframework.boot.SpringBootExceptionReporter;
 import org.springframework.boot.context.properties.bind.BindException;
+import org.springframework.boot.web.server.PortInUseException;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 
 /** Start-up failed for a reason that an operator can fix. Carries the exit status and the message to print. */
 public class StartRefusedException extends RuntimeException implements ExitCodeGenerator {
 
     private static final long serialVersionUID = 1L;
 
+    private static final int PORT_TAKEN = 1;
     private static final int WRONG_USE = 2;
     public static final int SERVICE_MISSING = 3;
 
@@ -27,9 +33,26 @@ public class StartRefusedException extends RuntimeException implements ExitCodeG
                 WRONG_USE, "The configuration is wrong:\n  - " + String.join("\n  - ", faults), null);
     }
 
-    /** One of Spring's own settings has a value of the wrong type. */
-    public static StartRefusedException wrongType(BindException wrong) {
-        return wrongConfiguration(List.of(SettingsCheck.fault(wrong.getName(), wrong.getTarget())));
+    /**
+     * Searches the causes of {@code failure}; empty if an operator can fix none of them. Spring wraps the cause in one exception per bean,
+     * and its own exit status handling does not work here, because the command line catches the exception.
+     */
+    public static Optional<StartRefusedException> within(Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof StartRefusedException refused) {
+                return Optional.of(refused);
+            }
+            // One of Spring's own settings has a value of the wrong type.
+            if (cause instanceof BindException wrong) {
+                return Optional.of(wrongConfiguration(List.of(SettingsCheck.fault(wrong.getName(), wrong.getTarget()))));
+            }
+            if (cause instanceof PortInUseException busy) {
+                String fix = "port " + busy.getPort() + " is taken by another program. Stop that program, or set"
+                        + " SERVER_PORT (requests) or MANAGEMENT_SERVER_PORT (health) to another port.";
+                return Optional.of(new StartRefusedException(PORT_TAKEN, fix, busy));
+            }
+        }
+        return Optional.empty();
     }
 
     /**
@@ -44,5 +67,15 @@ public class StartRefusedException extends RuntimeException implements ExitCodeG
     @Override
     public int getExitCode() {
         return exitCode;
+    }
+
+    /** Keeps Spring from reporting what the command line prints. Registered in {@code META-INF/spring.factories}. */
+    @Order(Ordered.HIGHEST_PRECEDENCE)
+    static final class Reporter implements SpringBootExceptionReporter {
+
+        @Override
+        public boolean reportException(Throwable failure) {
+            return within(failure).isPresent();
+        }
     }
 }
