@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Converts records to and from single-line JSON, with snake-case names and without nulls. */
 final class Json {
@@ -19,6 +20,12 @@ final class Json {
 
     static String write(Object record) {
         return MAPPER.writeValueAsString(record);
+    }
+
+    static String writeWithout(String field, Object record) {
+        ObjectNode fields = MAPPER.valueToTree(record);
+        fields.remove(field);
+        return write(fields);
     }
 
     /** Throws {@link tools.jackson.core.JacksonException} if the text cannot be parsed. */

@@ -54,13 +54,6 @@ sealed interface Order {
                     null);
         }
 
-        private record RefundBody(
-                String paymentId,
-                long amountMinor,
-                String currency,
-                @Nullable String reason,
-                @Nullable Map<String, String> metadata) {}
-
         @Override
         public String key() {
             return operationKey;
@@ -92,11 +85,7 @@ sealed interface Order {
 
         @Override
         public Call call() {
-            return new Call(
-                    "POST",
-                    "/v1/refunds",
-                    operationKey,
-                    Json.write(new RefundBody(paymentId, amountMinor, currency, reason, metadata)));
+            return new Call("POST", "/v1/refunds", operationKey, Json.writeWithout(keyField(), this));
         }
     }
 
@@ -119,13 +108,6 @@ sealed interface Order {
                     row.whole("captured_minor"),
                     row.text("currency"));
         }
-
-        private record PaymentBody(
-                String provider,
-                @Nullable String providerAccount,
-                String providerPaymentId,
-                long capturedMinor,
-                String currency) {}
 
         @Override
         public String key() {
@@ -154,11 +136,7 @@ sealed interface Order {
 
         @Override
         public Call call() {
-            return new Call(
-                    "PUT",
-                    "/v1/payments/" + Call.part(paymentId),
-                    null,
-                    Json.write(new PaymentBody(provider, providerAccount, providerPaymentId, capturedMinor, currency)));
+            return new Call("PUT", "/v1/payments/" + Call.part(paymentId), null, Json.writeWithout(keyField(), this));
         }
     }
 }
