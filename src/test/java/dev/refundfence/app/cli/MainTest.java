@@ -82,6 +82,25 @@ class MainTest {
                 .allSatisfy(resolution -> assertThat(out.toString()).contains("  " + resolution.word() + "  "));
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "list",
+                "show r-1",
+                "approve r-1",
+                "reject r-1 --proposal 1 --reason r",
+                "resolve r-1 --version v --resolution send_again --evidence e --reason r",
+                "resolve-all --resolution send_again --evidence e --reason r",
+                "approve-all"
+            })
+    void every_review_command_takes_json(String command) {
+        CommandLine line = Main.commandLine();
+
+        line.parseArgs(("review " + command + " --json").split(" "));
+
+        assertThat(line.getSubcommands().get("review").<Review>getCommand().json).isTrue();
+    }
+
     @Test
     void shell_completion_knows_the_commands() {
         assertThat(run("generate-completion")).isEqualTo(ExitStatus.DONE);
