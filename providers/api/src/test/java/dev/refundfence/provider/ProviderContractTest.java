@@ -77,24 +77,24 @@ class ProviderContractTest {
 
     @Test
     void the_last_polling_delay_repeats() {
-        assertThat(Contracts.TIME_LIMITS.pollAfter(0)).isEqualTo(Duration.ofMinutes(1));
-        assertThat(Contracts.TIME_LIMITS.pollAfter(2)).isEqualTo(Duration.ofHours(1));
-        assertThat(Contracts.TIME_LIMITS.pollAfter(99)).isEqualTo(Duration.ofHours(1));
+        assertThat(ProviderContract.SILENT.timeLimits().pollAfter(0)).isEqualTo(Duration.ofMinutes(1));
+        assertThat(ProviderContract.SILENT.timeLimits().pollAfter(2)).isEqualTo(Duration.ofHours(1));
+        assertThat(ProviderContract.SILENT.timeLimits().pollAfter(99)).isEqualTo(Duration.ofHours(1));
     }
 
     @Test
     void a_resend_must_begin_while_it_can_still_arrive_inside_the_keys_life() {
         Duration margin = Duration.ofSeconds(2 + 6 + 3600);
 
-        assertThat(Contracts.USUAL.margin()).isEqualTo(margin);
-        assertThat(Contracts.USUAL.resendWindow())
+        assertThat(resending(Resend.REPLAYS_ACCEPTED).margin()).isEqualTo(margin);
+        assertThat(resending(Resend.REPLAYS_ACCEPTED).resendWindow())
                 .isEqualTo(Duration.ofHours(24).minus(margin));
-        assertThat(Contracts.resending(Resend.NO_PROMISE).resendWindow()).isZero();
+        assertThat(resending(Resend.NO_PROMISE).resendWindow()).isZero();
     }
 
     @Test
     void a_look_up_of_several_requests_has_the_time_of_several() {
-        assertThat(Contracts.USUAL.exchangeTimeout(3)).isEqualTo(Duration.ofSeconds(18));
+        assertThat(resending(Resend.REPLAYS_ACCEPTED).exchangeTimeout(3)).isEqualTo(Duration.ofSeconds(18));
     }
 
     @Test
@@ -122,5 +122,12 @@ class ProviderContractTest {
 
     private static Terms withExponents(Map<String, Integer> exponents) {
         return new Terms(false, true, exponents);
+    }
+
+    /** A key lives for a day, a request takes six seconds at most, and it may be in flight for an hour. */
+    private static ProviderContract resending(Resend resend) {
+        return ProviderContract.SILENT
+                .with(new KeyPromise(Alphabet.LETTERS_AND_DIGITS, 52, Duration.ofHours(24), resend))
+                .with(new Wire(Duration.ofSeconds(3), Duration.ofSeconds(3), 10));
     }
 }
