@@ -194,7 +194,8 @@ abstract class BulkCommand implements Callable<Integer> {
                                 ? "not_found: none of these reviews waits for approval"
                                 : "not_in_bulk: " + others);
             }
-            JsonNode answer = proposals.objectNode().put("effect", total(proposals)).set("items", proposals);
+            JsonNode answer =
+                    proposals.objectNode().put("effect", total(proposals)).set("items", proposals);
             parent.print(answer, () -> {
                 printByDecision(proposals);
                 if (ids.size() < waiting.size()) {

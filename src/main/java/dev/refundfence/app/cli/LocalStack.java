@@ -77,8 +77,7 @@ public final class LocalStack {
     /** The application's address: {@code REFUNDS_URL}, else the running stack's address, else the default; without a trailing slash. */
     static String applicationUrl(Map<String, String> environment, Path folder) {
         String url = environment.getOrDefault(
-                "REFUNDS_URL",
-                running(folder).flatMap(LocalStack::address).orElse("http://127.0.0.1:8080"));
+                "REFUNDS_URL", running(folder).flatMap(LocalStack::address).orElse("http://127.0.0.1:8080"));
         if (!url.matches("https?://[^/?#]+/*")) {
             throw new IllegalArgumentException(
                     "REFUNDS_URL must be like http://127.0.0.1:8080, with nothing behind the port, but is " + url);

@@ -42,7 +42,8 @@ abstract class PrintingCommand implements Callable<Integer> {
         return print(page, () -> {
             Cells.print(out(), page.path("items"), columns);
             if (!page.path("next_cursor").isNull()) {
-                out().println("  … and more" + howToGoOn(page.path("next_cursor").asString("")));
+                out().println("  … and more"
+                        + howToGoOn(page.path("next_cursor").asString("")));
             }
         });
     }

@@ -161,9 +161,7 @@ final class Review extends PrintingCommand {
                 "  accept_difference      the difference of --case is true",
                 "  record_transfer        a transfer of --moved was made to the customer"
             })
-    int resolve(
-            @Mixin ReviewSubject subject,
-            @Mixin ResolutionOptions options) {
+    int resolve(@Mixin ReviewSubject subject, @Mixin ResolutionOptions options) {
         OperatorClient api = OperatorClient.ofEnvironment();
         ReviewSubject.Paths paths = subject.paths(api);
         ReviewText text = read(api, paths);
@@ -193,9 +191,7 @@ final class Review extends PrintingCommand {
                 "Approves another operator's proposal.",
                 "Without --proposal and --effect it shows the facts, the proposal and the command that approves it."
             })
-    int approve(
-            @Mixin ReviewSubject subject,
-            @ArgGroup(exclusive = false) @Nullable Shown shown) {
+    int approve(@Mixin ReviewSubject subject, @ArgGroup(exclusive = false) @Nullable Shown shown) {
         OperatorClient api = OperatorClient.ofEnvironment();
         ReviewText text = read(api, subject.paths(api));
         if (shown == null) {

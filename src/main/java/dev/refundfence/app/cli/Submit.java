@@ -185,9 +185,7 @@ final class Submit implements Callable<Integer> {
     private void summarize(Tally tally, long before, long lines) {
         if (tally.all() > 0) {
             Cells.print(
-                    spec.commandLine().getOut(),
-                    JsonMapper.shared().valueToTree(tally.sums()),
-                    "answer code lines");
+                    spec.commandLine().getOut(), JsonMapper.shared().valueToTree(tally.sums()), "answer code lines");
         }
         if (before > 0) {
             print(String.format(Locale.ROOT, "%d of them were answered in an earlier run", before));

@@ -33,8 +33,9 @@ final class SettingsRules {
                     .sorted()
                     .forEach(faults::add);
         }
-        settings.enabledProviders().forEach((name, provider) ->
-                provider.faults().forEach(fault -> faults.add("refunds.providers." + name + "." + fault)));
+        settings.enabledProviders()
+                .forEach((name, provider) ->
+                        provider.faults().forEach(fault -> faults.add("refunds.providers." + name + "." + fault)));
         Set<String> names = new HashSet<>();
         settings.operators()
                 .forEach(operator -> require(

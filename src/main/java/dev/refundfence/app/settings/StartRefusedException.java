@@ -44,7 +44,8 @@ public class StartRefusedException extends RuntimeException implements ExitCodeG
             }
             // One of Spring's own settings has a value of the wrong type.
             if (cause instanceof BindException wrong) {
-                return Optional.of(wrongConfiguration(List.of(SettingsCheck.fault(wrong.getName(), wrong.getTarget()))));
+                return Optional.of(
+                        wrongConfiguration(List.of(SettingsCheck.fault(wrong.getName(), wrong.getTarget()))));
             }
             if (cause instanceof PortInUseException busy) {
                 String fix = "port " + busy.getPort() + " is taken by another program. Stop that program, or set"

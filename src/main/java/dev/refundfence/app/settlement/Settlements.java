@@ -71,8 +71,10 @@ public final class Settlements {
 
     Settlements(RefundsProperties properties, Transactions transactions, WorkflowWaker waker, Bulkhead bulkhead) {
         List<SettlementAccount> enabled = new ArrayList<>();
-        properties.enabledProviders().forEach((name, provider) ->
-                enabled.add(new SettlementAccount(name, provider.account(), provider.report(), provider.settlementDelay())));
+        properties
+                .enabledProviders()
+                .forEach((name, provider) -> enabled.add(new SettlementAccount(
+                        name, provider.account(), provider.report(), provider.settlementDelay())));
         this.accounts = List.copyOf(enabled);
         this.files = new SettlementFiles(transactions);
         this.statements = new Statements(transactions);

@@ -41,8 +41,10 @@ public class ProcessingConfiguration {
     @Bean
     public Providers providers(RefundsProperties properties) {
         Map<String, ProviderGateway> gateways = new HashMap<>();
-        properties.enabledProviders().forEach((name, provider) ->
-                gateways.put(name, provider.installedType().open(provider.settings())));
+        properties
+                .enabledProviders()
+                .forEach((name, provider) ->
+                        gateways.put(name, provider.installedType().open(provider.settings())));
         return new Providers(gateways);
     }
 

@@ -50,12 +50,19 @@ class WebhookController {
     /** {@code source}: the provider and account that its evidence is stored under. */
     private record Endpoint(EvidenceSource source, WebhookReader reader) {}
 
-    WebhookController(RefundsProperties properties, Providers providers, EvidenceInbox inbox, WorkflowWaker waker, Bulkhead bulkhead) {
+    WebhookController(
+            RefundsProperties properties,
+            Providers providers,
+            EvidenceInbox inbox,
+            WorkflowWaker waker,
+            Bulkhead bulkhead) {
         properties.enabledProviders().forEach((name, provider) -> {
             ProviderSettings settings = provider.settings();
             if (!settings.webhookSecrets().isEmpty()) {
-                var source = new EvidenceSource(name, settings.account(), providers.get(name).contract());
-                endpoints.put(name, new Endpoint(source, provider.installedType().webhooks(settings)));
+                var source = new EvidenceSource(
+                        name, settings.account(), providers.get(name).contract());
+                endpoints.put(
+                        name, new Endpoint(source, provider.installedType().webhooks(settings)));
             }
         });
         this.inbox = inbox;

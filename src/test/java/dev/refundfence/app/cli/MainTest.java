@@ -98,7 +98,8 @@ class MainTest {
 
         line.parseArgs(("review " + command + " --json").split(" "));
 
-        assertThat(line.getSubcommands().get("review").<Review>getCommand().json).isTrue();
+        assertThat(line.getSubcommands().get("review").<Review>getCommand().json)
+                .isTrue();
     }
 
     @Test

@@ -13,8 +13,8 @@ import java.util.UUID;
 
 /** What all contenders share: the database server and the provider. */
 final class Servers {
-    static final Path LOGS = Folders.home().resolve(
-            ".cache/bench/logs-" + ProcessHandle.current().pid());
+    static final Path LOGS = Folders.home()
+            .resolve(".cache/bench/logs-" + ProcessHandle.current().pid());
 
     final Path folder = Folders.temporary("run");
     final String secret = UUID.randomUUID().toString();

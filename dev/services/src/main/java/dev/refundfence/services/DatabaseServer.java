@@ -131,8 +131,7 @@ public final class DatabaseServer implements AutoCloseable {
                 "CREATE DATABASE IF NOT EXISTS " + schema + " CHARACTER SET utf8mb4 COLLATE utf8mb4_bin",
                 createUser(access.migrationUser()),
                 password(access.migrationUser(), access.migrationPassword()),
-                "GRANT ALL PRIVILEGES ON " + schema + ".* TO '" + access.migrationUser()
-                        + "'@'%' WITH GRANT OPTION",
+                "GRANT ALL PRIVILEGES ON " + schema + ".* TO '" + access.migrationUser() + "'@'%' WITH GRANT OPTION",
                 createUser(access.user()),
                 password(access.user(), access.password()));
         return access;

@@ -41,7 +41,8 @@ final class TemporalProcess {
         }
         if (!new TemporalProbe(address, NAMESPACE).awaitNamespace(START, child::isAlive)) {
             child.stop();
-            throw new ServiceMissingException(program + " does not answer at " + address + "; " + log + " says: " + child.errors());
+            throw new ServiceMissingException(
+                    program + " does not answer at " + address + "; " + log + " says: " + child.errors());
         }
         String ui = place.withUi() ? "http://127.0.0.1:" + uiPort : null;
         return new TemporalServer(address, NAMESPACE, ui, child::stop);

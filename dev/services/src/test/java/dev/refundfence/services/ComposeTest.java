@@ -95,7 +95,8 @@ class ComposeTest {
     @Test
     void database_and_temporal_run_with_the_settings_of_up() {
         assertThat(strings(services.get("database").get("command")))
-                .containsExactlyInAnyOrderElementsOf(DatabasePlace.kept(Path.of("any")).serverOptions());
+                .containsExactlyInAnyOrderElementsOf(
+                        DatabasePlace.kept(Path.of("any")).serverOptions());
         List<String> temporal = new ArrayList<>();
         TemporalServer.SEARCH_ATTRIBUTES.forEach(
                 (name, type) -> temporal.add("--search-attribute=" + name + "=" + type));

@@ -49,7 +49,11 @@ public final class Audit {
             return Stream.of(
                             balances(sql),
                             sums(sql, DEBIT.REFUNDED_MINOR, REFUND.REFUNDED_MINOR, noCondition()),
-                            sums(sql, DEBIT.PENDING_MINOR, REFUND.AMOUNT_MINOR, REFUND.STATUS.eq(Status.PENDING.name())),
+                            sums(
+                                    sql,
+                                    DEBIT.PENDING_MINOR,
+                                    REFUND.AMOUNT_MINOR,
+                                    REFUND.STATUS.eq(Status.PENDING.name())),
                             settlements(sql),
                             strayReferences(sql),
                             strayEntries(sql))

@@ -49,8 +49,7 @@ final class Rules {
             return unknownCurrency();
         }
         if (opening.balanceMinor() < 0 || opening.balanceMinor() > Money.MAX_MINOR) {
-            return refuse(
-                    Reason.AMOUNT_INVALID, "balance_minor must be from 0 to " + Money.MAX_MINOR + " minor units");
+            return refuse(Reason.AMOUNT_INVALID, "balance_minor must be from 0 to " + Money.MAX_MINOR + " minor units");
         }
         return Optional.empty();
     }

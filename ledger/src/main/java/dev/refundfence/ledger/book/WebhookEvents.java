@@ -162,7 +162,8 @@ public final class WebhookEvents {
                 sql.update(WEBHOOK_EVENTS)
                         .set(WEBHOOK_EVENTS.TRIES, WEBHOOK_EVENTS.TRIES.plus(1))
                         .set(WEBHOOK_EVENTS.NEXT_TRY_AT, in(hold))
-                        .where(WEBHOOK_EVENTS.ID.in(due.stream().map(DueEvent::id).toList()))
+                        .where(WEBHOOK_EVENTS.ID.in(
+                                due.stream().map(DueEvent::id).toList()))
                         .execute();
                 return due;
             });

@@ -45,8 +45,7 @@ class WalletsController {
         return switch (wallets.open(new Opening(client, account, body.currency(), body.balanceMinor()))) {
             case Opened.Made made -> ResponseEntity.status(HttpStatus.CREATED).body(made.wallet());
             case Opened.AlreadyExists existing -> ResponseEntity.ok(existing.wallet());
-            case Opened.Different different ->
-                throw new ProblemException(Reason.WALLET_CONFLICT, different.detail());
+            case Opened.Different different -> throw new ProblemException(Reason.WALLET_CONFLICT, different.detail());
             case Opened.Refused refused -> throw refused.refusal().problem();
         };
     }

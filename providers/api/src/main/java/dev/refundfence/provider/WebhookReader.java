@@ -27,7 +27,10 @@ public interface WebhookReader {
     /** The body as text; null unless it is UTF-8. A lenient decoder could give different bytes the same text, and so the same signature. */
     static @Nullable String text(byte[] body) {
         try {
-            return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(body)).toString();
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(body))
+                    .toString();
         } catch (CharacterCodingException noText) {
             return null;
         }

@@ -81,8 +81,7 @@ class FaultsController implements WebMvcConfigurer {
             case "ok" -> book.finish(refund, Ending.OK);
             case "failed" -> book.finish(refund, Ending.FAILED);
             case "return" -> book.returnRefund(refund);
-            default ->
-                throw StrictJson.invalid("the field turn must be ok, failed or return");
+            default -> throw StrictJson.invalid("the field turn must be ok, failed or return");
         };
         return switch (changed) {
             case Changed.Made made -> new Turned(true, made.answer());

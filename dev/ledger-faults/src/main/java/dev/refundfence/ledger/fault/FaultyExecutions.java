@@ -24,8 +24,7 @@ class FaultyExecutions implements Function<Order, Execution> {
     private final FaultyWebhookSender webhooks;
     private final ForgottenKeys forgotten;
 
-    FaultyExecutions(
-            FaultPlan plan, Book book, FaultyWebhookSender webhooks, ForgottenKeys forgotten) {
+    FaultyExecutions(FaultPlan plan, Book book, FaultyWebhookSender webhooks, ForgottenKeys forgotten) {
         this.plan = plan;
         this.book = book;
         this.webhooks = webhooks;
@@ -62,8 +61,7 @@ class FaultyExecutions implements Function<Order, Execution> {
             switch (fault.kind()) {
                 case HIDE -> plan.hide(key, fault.written().ms);
                 case PEND -> {}
-                case WEBHOOK_FIRST, WEBHOOK_TWICE, WEBHOOK_LATE, WEBHOOK_NEVER ->
-                    webhooks.choose(key, fault.kind());
+                case WEBHOOK_FIRST, WEBHOOK_TWICE, WEBHOOK_LATE, WEBHOOK_NEVER -> webhooks.choose(key, fault.kind());
                 default -> throw new IllegalStateException("not an execution fault: " + fault.kind());
             }
         }

@@ -34,11 +34,7 @@ class FaultyReplies implements ResponseBodyAdvice<Object> {
     private final ForgottenKeys forgotten;
     private final DelayedChanges later;
 
-    FaultyReplies(
-            FaultPlan plan,
-            FaultyWebhookSender webhooks,
-            ForgottenKeys forgotten,
-            DelayedChanges later) {
+    FaultyReplies(FaultPlan plan, FaultyWebhookSender webhooks, ForgottenKeys forgotten, DelayedChanges later) {
         this.plan = plan;
         this.webhooks = webhooks;
         this.forgotten = forgotten;

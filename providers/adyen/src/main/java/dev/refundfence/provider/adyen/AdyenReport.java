@@ -114,7 +114,11 @@ public final class AdyenReport extends Report {
     public static final class Format extends ReportFormat {
 
         public Format() {
-            super("adyen", "Adyen's settlement details report", header -> header.contains("psp reference"), AdyenReport::new);
+            super(
+                    "adyen",
+                    "Adyen's settlement details report",
+                    header -> header.contains("psp reference"),
+                    AdyenReport::new);
         }
 
         @Override

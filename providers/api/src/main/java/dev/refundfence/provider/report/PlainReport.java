@@ -56,7 +56,11 @@ public final class PlainReport extends Report {
     public static final class Format extends ReportFormat {
 
         public Format() {
-            super(NAME, "a CSV file with the header " + COLUMNS, header -> header.contains("provider_refund_id"), PlainReport::new);
+            super(
+                    NAME,
+                    "a CSV file with the header " + COLUMNS,
+                    header -> header.contains("provider_refund_id"),
+                    PlainReport::new);
         }
     }
 }

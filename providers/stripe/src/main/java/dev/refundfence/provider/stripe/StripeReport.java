@@ -132,7 +132,11 @@ public final class StripeReport extends Report {
     public static final class Format extends ReportFormat {
 
         public Format() {
-            super("stripe", "Stripe's itemized report", header -> header.contains("reporting_category"), StripeReport::new);
+            super(
+                    "stripe",
+                    "Stripe's itemized report",
+                    header -> header.contains("reporting_category"),
+                    StripeReport::new);
         }
     }
 }
