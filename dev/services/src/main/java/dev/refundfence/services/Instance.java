@@ -101,7 +101,11 @@ public final class Instance {
         launched = System.nanoTime();
     }
 
-    /** @throws ServiceMissingException if it ends or is not ready in time, with what its log says */
+    /**
+     * Waits until it answers its readiness check.
+     *
+     * @throws ServiceMissingException if it ends or is not ready in time, with what its log says
+     */
     public synchronized void awaitReady() {
         Child starting = Objects.requireNonNull(child, "not launched");
         long reported = launched;
