@@ -24,6 +24,7 @@ import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.provider.testkit.RawServer.Reaction;
@@ -176,12 +177,30 @@ public abstract class ProviderSuite extends ProviderFixture {
         Call lookUp =
                 (gateway, order) -> gateway.lookUp(way == Way.PROVIDER_ID ? rendered(gateway, refundId()) : order, way);
         addCalls(cases, name, lookUp, reported -> found(way, reported));
-        if (way != Way.PROVIDER_ID) {
+        if (way == Way.PROVIDER_ID) {
+            cases.put("any refund is found by its id, and by no other", this::checkFind);
+        } else {
             cases.put(
                     name + " that finds nothing says so",
                     () -> assertThat(exchange(lookUp, nothing(way), LONG).outcome())
                             .isInstanceOf(NotFound.class));
         }
+    }
+
+    private void checkFind() {
+        String id = refundId();
+        Reaction done = found(Way.PROVIDER_ID, RefundCase.DONE);
+        assertThat(exchange((gateway, order) -> gateway.find(id), done, LONG)
+                        .result()
+                        .reports())
+                .singleElement()
+                .extracting(ProviderEvent::refund)
+                .extracting(ReportedRefund::providerRefundId, ReportedRefund::amount)
+                .containsExactly(id, amount());
+        assertThat(exchange((gateway, order) -> gateway.find(id + "0"), done, LONG)
+                        .result()
+                        .reports())
+                .isEmpty();
     }
 
     private void addCalls(
