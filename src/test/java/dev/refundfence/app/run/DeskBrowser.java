@@ -73,7 +73,8 @@ final class DeskBrowser implements AutoCloseable {
         Optional<Path> found = Optional.ofNullable(System.getenv("CHROMIUM"))
                 .filter(program -> !program.isEmpty())
                 .map(Path::of)
-                .or(() -> Stream.of("chromium", "chromium-browser", "google-chrome")
+                // The headless shell has no windows of its own to draw, and needs half the processor time.
+                .or(() -> Stream.of("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome")
                         .flatMap(name -> Processes.onPath(name).stream())
                         .findFirst());
         String missing = "no chromium on the PATH, and CHROMIUM names none";
