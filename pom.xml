@@ -241,11 +241,33 @@
 
     <profile>
       <!-- Every other build. -->
-      <id>checks</id>
+      <id>tests</id>
       <activation><property><name>!quick</name></property></activation>
       <modules>
         <module>dev/test-runner</module>
       </modules>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- Read by the test runner. -->
+                <id>test-classpath</id>
+                <goals><goal>build-classpath</goal></goals>
+                <phase>package</phase>
+                <configuration><outputFile>${project.build.directory}/test-classpath.txt</outputFile></configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
+    <profile>
+      <!-- The launcher leaves it out for a commit that CI has checked: see docs/testing.md. -->
+      <id>checkers</id>
+      <activation><property><name>!quick</name></property></activation>
       <build>
         <plugins>
           <plugin>
@@ -294,13 +316,6 @@
           <plugin>
             <artifactId>maven-dependency-plugin</artifactId>
             <executions>
-              <execution>
-                <!-- Read by the test runner. -->
-                <id>test-classpath</id>
-                <goals><goal>build-classpath</goal></goals>
-                <phase>package</phase>
-                <configuration><outputFile>${project.build.directory}/test-classpath.txt</outputFile></configuration>
-              </execution>
               <execution>
                 <id>dependency-analysis</id>
                 <goals><goal>analyze-only</goal></goals>

@@ -47,7 +47,7 @@
   <profiles>
     <profile>
       <!-- In a profile, because build-classpath would download test dependencies in a quick build too. -->
-      <id>checks</id>
+      <id>tests</id>
       <activation><property><name>!quick</name></property></activation>
       <dependencies>
         <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>

@@ -1,8 +1,10 @@
 package dev.refundfence.app.conventions;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.refundfence.app.cli.Main;
+import dev.refundfence.services.Processes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -86,6 +88,34 @@ class LauncherTest {
 
         assertThat(in(home, "build")).endsWith("exit 0");
         assertThat(in(home, "test")).contains("NullAway").endsWith("0 passed, 1 failed, 0 skipped\nexit 1");
+    }
+
+    @Test
+    void checkers_skip_only_an_unchanged_clone_outside_ci(@TempDir Path home) throws Exception {
+        Path source = project(home, """
+        case "$*" in *'!checkers'*) echo '[ERROR] without checkers' ;; *) echo '[ERROR] with checkers' ;; esac
+        exit 1
+        """);
+        Files.writeString(home.resolve(".gitignore"), ".cache");
+        String commit = "git -c user.name=a -c user.email=a@example.com -c commit.gpgsign=false commit -qam a";
+        assumeTrue(Processes.onPath("git").isPresent(), "needs git");
+        shell(home, "git init -q && git add . && " + commit + " && git branch origin && git branch -u origin");
+
+        assertThat(in(home, "test", Map.of("CHECKERS_REQUIRED", ""))).contains("without checkers");
+        assertThat(in(home, "test", Map.of("CHECKERS_REQUIRED", "1"))).contains("with checkers");
+        Files.writeString(source, "class A {}");
+        assertThat(in(home, "test", Map.of("CHECKERS_REQUIRED", ""))).contains("with checkers");
+        shell(home, commit);
+        assertThat(in(home, "test", Map.of("CHECKERS_REQUIRED", ""))).contains("with checkers");
+    }
+
+    private static void shell(Path folder, String command) throws Exception {
+        Process shell = new ProcessBuilder("sh", "-c", command)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .start();
+        String said = text(shell);
+        assertThat(shell.waitFor()).as(said).isZero();
     }
 
     @Test
