@@ -32,7 +32,6 @@ import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.rules.CallResult;
 import dev.refundfence.rules.Decision;
 import dev.refundfence.rules.Decision.Why;
-import dev.refundfence.schema.DefaultSchema;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.store.database.DatabaseLogin;
@@ -60,12 +59,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Queue;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.jooq.impl.DSL;
 
 /** A migrated schema, the store over it as the application's user, and shortcuts that bring refunds into a state. */
 public final class StoreFixture implements AutoCloseable {
@@ -89,12 +85,11 @@ public final class StoreFixture implements AutoCloseable {
     public static final Staff STAFF =
             new Staff(Map.of("ann", BOTH_ROLES, "bob", BOTH_ROLES, "cleo", BOTH_ROLES), Map.of("EUR", 5_000L));
 
+    static final int CONNECTIONS = 24;
+
     private static final AtomicInteger NUMBER = new AtomicInteger();
 
-    // Emptying a schema is several times faster than migrating a new one.
-    private static final Queue<SchemaAccess> SPARE = new ConcurrentLinkedQueue<>();
-
-    private boolean reusable;
+    private Runnable close;
     public final DatabaseServer server;
     public final SchemaAccess access;
     public final HikariDataSource pool;
@@ -112,6 +107,7 @@ public final class StoreFixture implements AutoCloseable {
         this.server = server;
         this.access = access;
         this.pool = pool;
+        close = pool::close;
         transactions = new Transactions(pool);
         rows = new Rows(transactions);
         payments = new Payments(transactions);
@@ -123,31 +119,24 @@ public final class StoreFixture implements AutoCloseable {
         resolutions = new Resolutions(transactions, StoreFixture::contract, query -> PaymentRead.NONE, STAFF);
     }
 
-    /** Over empty tables. A test that changes tables or rights takes {@link #on} instead: this schema is used again after {@link #close}. */
+    /** Over empty tables. A test that changes tables, rights or sessions takes {@link #on} instead: schema and pool are used again after {@link #close}. */
     public static StoreFixture shared() {
-        DatabaseServer server = DatabaseServer.shared();
-        SchemaAccess spare = SPARE.poll();
-        StoreFixture store = spare == null
-                ? on(server)
-                : new StoreFixture(server, emptied(spare), Databases.pool(login(spare), "tests", 24));
-        store.reusable = true;
+        ReusedSchema schema = ReusedSchema.take();
+        StoreFixture store = new StoreFixture(DatabaseServer.shared(), schema.access(), schema.pool());
+        store.close = schema::giveBack;
         return store;
     }
 
-    private static SchemaAccess emptied(SchemaAccess access) {
-        try (var owner = DSL.using(access.url(), access.migrationUser(), access.migrationPassword())) {
-            DefaultSchema.DEFAULT_SCHEMA
-                    .getTables()
-                    .forEach(table -> owner.deleteFrom(table).execute());
-        }
-        return access;
+    public static StoreFixture on(DatabaseServer server) {
+        SchemaAccess access = migrated(server);
+        return new StoreFixture(server, access, Databases.pool(login(access), "tests", CONNECTIONS));
     }
 
-    public static StoreFixture on(DatabaseServer server) {
+    static SchemaAccess migrated(DatabaseServer server) {
         SchemaAccess access = server.freshSchema();
         Schema.migrate(
                 new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword()), access.user());
-        return new StoreFixture(server, access, Databases.pool(login(access), "tests", 24));
+        return access;
     }
 
     /** The same tables through that proxy, with a single connection, so that the cut hits the operation under test. */
@@ -391,10 +380,7 @@ public final class StoreFixture implements AutoCloseable {
 
     @Override
     public void close() {
-        pool.close();
-        if (reusable) {
-            reusable = false;
-            SPARE.add(access);
-        }
+        close.run();
+        close = () -> {};
     }
 }
