@@ -24,7 +24,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -91,7 +93,7 @@ class RealClientTest {
                     MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
                 if (first.getAndSet(false)) {
                     while (!options.getDeadline().isExpired()) {
-                        Thread.onSpinWait();
+                        LockSupport.parkNanos(options.getDeadline().timeRemaining(TimeUnit.NANOSECONDS));
                     }
                 }
                 return next.newCall(method, options);

@@ -100,7 +100,7 @@ final class WorkflowFixture implements AutoCloseable {
             if (System.nanoTime() - end > 0) {
                 throw new AssertionError("the condition never held");
             }
-            LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
+            LockSupport.parkNanos(Duration.ofMillis(40).toNanos());
         }
     }
 

@@ -7,8 +7,10 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
@@ -19,6 +21,7 @@ final class Interleaving {
 
     private static final Pattern LOCKS = Pattern.compile("(?is)(insert|update|delete) .*|.* for update.*");
     private static final int SIGHTINGS = 3;
+    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(3);
 
     private final StoreFixture store;
     private final Function<Transactions, String> second;
@@ -64,6 +67,7 @@ final class Interleaving {
             List<String> running = lockingStatements();
             sightings = !running.isEmpty() && running.equals(before) ? sightings + 1 : 0;
             before = running;
+            LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
         }
     }
 
