@@ -57,57 +57,54 @@ class RefundPolicyPropertyTest {
     }
 
     @Test
-    void a_resend_needs_a_confirmed_not_found_a_promise_and_a_young_key() {
+    void every_decision_keeps_every_invariant() {
         forEachHistory(tried -> {
-            if (tried.decision() instanceof Reschedule next
-                    && next.next() == SEND
-                    && !tried.openSends().isEmpty()) {
-                boolean nothingMoved =
-                        tried.allRefused() && tried.contract().key().resend() != Resend.REPLAYS_EVERY_ANSWER;
-                assertThat(nothingMoved || promisedAndYoung(tried)).isTrue();
-                // A resend that was allowed before and did not leave is tried again.
-                boolean didNotLeave =
-                        tried.outcome() instanceof NotSent && tried.facts().action() == SEND;
-                boolean notThere = tried.outcome() instanceof NotFound && confirmed(tried);
-                assertThat(didNotLeave || notThere).isTrue();
-            }
+            a_resend_needs_a_confirmed_not_found_a_promise_and_a_young_key(tried);
+            a_failure_is_booked_only_when_no_other_send_can_still_move_money(tried);
+            only_a_success_completes_and_every_success_does(tried);
+            a_wait_is_never_negative_and_every_decision_says_what_it_rests_on(tried);
         });
     }
 
-    @Test
-    void a_failure_is_booked_only_when_no_other_send_can_still_move_money() {
-        forEachHistory(tried -> {
-            if (tried.decision() instanceof Fail) {
-                boolean allowed = switch (tried.outcome()) {
-                    case Failed failed -> failureStays(tried);
-                    case Declined declined -> refusalStays(tried);
-                    default -> false;
-                };
-                assertThat(allowed).isTrue();
-            }
-        });
+    private static void a_resend_needs_a_confirmed_not_found_a_promise_and_a_young_key(Case tried) {
+        if (tried.decision() instanceof Reschedule next
+                && next.next() == SEND
+                && !tried.openSends().isEmpty()) {
+            boolean nothingMoved = tried.allRefused() && tried.contract().key().resend() != Resend.REPLAYS_EVERY_ANSWER;
+            assertThat(nothingMoved || promisedAndYoung(tried)).isTrue();
+            // A resend that was allowed before and did not leave is tried again.
+            boolean didNotLeave =
+                    tried.outcome() instanceof NotSent && tried.facts().action() == SEND;
+            boolean notThere = tried.outcome() instanceof NotFound && confirmed(tried);
+            assertThat(didNotLeave || notThere).isTrue();
+        }
     }
 
-    @Test
-    void only_a_success_completes_and_every_success_does() {
-        forEachHistory(tried ->
-                assertThat(tried.decision() instanceof Complete).isEqualTo(tried.outcome() instanceof Succeeded));
+    private static void a_failure_is_booked_only_when_no_other_send_can_still_move_money(Case tried) {
+        if (tried.decision() instanceof Fail) {
+            boolean allowed = switch (tried.outcome()) {
+                case Failed failed -> failureStays(tried);
+                case Declined declined -> refusalStays(tried);
+                default -> false;
+            };
+            assertThat(allowed).isTrue();
+        }
     }
 
-    @Test
-    void a_wait_is_never_negative_and_every_decision_says_what_it_rests_on() {
-        forEachHistory(tried -> {
-            switch (tried.decision()) {
-                case Reschedule next -> {
-                    assertThat(next.after().isNegative()).isFalse();
-                    assertThat(next.why().text()).isNotEmpty();
-                }
-                case Review review -> assertThat(review.why().text()).isNotEmpty();
-                case Complete complete ->
-                    assertThat(complete.providerRefundId()).isEqualTo("re_1");
-                case Fail refusal -> assertThat(refusal.code()).isNotEmpty();
+    private static void only_a_success_completes_and_every_success_does(Case tried) {
+        assertThat(tried.decision() instanceof Complete).isEqualTo(tried.outcome() instanceof Succeeded);
+    }
+
+    private static void a_wait_is_never_negative_and_every_decision_says_what_it_rests_on(Case tried) {
+        switch (tried.decision()) {
+            case Reschedule next -> {
+                assertThat(next.after().isNegative()).isFalse();
+                assertThat(next.why().text()).isNotEmpty();
             }
-        });
+            case Review review -> assertThat(review.why().text()).isNotEmpty();
+            case Complete complete -> assertThat(complete.providerRefundId()).isEqualTo("re_1");
+            case Fail refusal -> assertThat(refusal.code()).isNotEmpty();
+        }
     }
 
     private static boolean promisedAndYoung(Case tried) {
