@@ -68,14 +68,14 @@ public final class TestLedger implements Addressed, AutoCloseable {
         return new Signer(scope, SigningSecret.of(SECRET));
     }
 
-    /** The settings for a ledger on this schema. */
+    /** The settings for a ledger on this schema, without the second web server for management. */
     static List<String> settings(SchemaAccess schema) {
         return List.of(
                 "--LEDGER_DB_URL=" + schema.url(),
                 "--LEDGER_DB_USER=" + schema.migrationUser(),
                 "--LEDGER_DB_PASSWORD=" + schema.migrationPassword(),
                 "--server.port=0",
-                "--management.server.port=0",
+                "--management.server.port=-1",
                 "--logging.level.root=warn");
     }
 
@@ -154,6 +154,7 @@ public final class TestLedger implements Addressed, AutoCloseable {
     }
 
     private static final class Shared {
-        static final TestLedger RUNNING = start(DatabaseServer.shared().freshSchema(), "--spring.profiles.active=test");
+        static final TestLedger RUNNING = start(
+                DatabaseServer.shared().freshSchema(), "--spring.profiles.active=test", "--management.server.port=0");
     }
 }
