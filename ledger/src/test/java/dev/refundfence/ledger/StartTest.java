@@ -22,21 +22,6 @@ import org.springframework.boot.web.server.PortInUseException;
 class StartTest {
 
     @Test
-    void without_a_profile_there_are_no_faults_and_nobody_but_this_machine_gets_in() {
-        try (TestLedger ledger = TestLedger.start(DatabaseServer.shared().freshSchema())) {
-            assertThat(Caller.fresh(ledger).get("/ledger/_faults").code()).isEqualTo("not_found");
-            assertThat(Caller.fresh(ledger)
-                            .put("/ledger/_faults", "{\"faults\":[]}")
-                            .status())
-                    .isEqualTo(404);
-            assertThat(Caller.fresh(ledger).get("/ledger/_faults/movements").status())
-                    .isEqualTo(404);
-            assertThat(ledger.setting("server.address")).isEqualTo("127.0.0.1");
-            assertThat(ledger.setting("management.server.address")).isEqualTo("127.0.0.1");
-        }
-    }
-
-    @Test
     void fault_plan_without_a_profile_that_has_faults_refuses_the_start() {
         assertThatThrownBy(() ->
                         TestLedger.start(DatabaseServer.shared().freshSchema(), "--ledger.faults.plan={\"faults\":[]}"))

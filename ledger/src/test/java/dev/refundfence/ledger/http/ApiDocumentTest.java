@@ -7,7 +7,6 @@ import dev.refundfence.http.RequestProblem;
 import dev.refundfence.ledger.TestLedger;
 import dev.refundfence.ledger.book.Refusal.Reason;
 import dev.refundfence.ledger.http.Caller.Reply;
-import dev.refundfence.services.DatabaseServer;
 import java.net.http.HttpRequest;
 import java.util.Arrays;
 import java.util.List;
@@ -80,10 +79,7 @@ class ApiDocumentTest {
     }
 
     @Test
-    void page_that_shows_the_document_is_there_in_dev_only() {
+    void page_that_shows_the_document_is_not_there_outside_dev() {
         assertThat(get(ledger, "/swagger-ui/index.html").code()).isEqualTo("not_found");
-        try (TestLedger dev = TestLedger.start(DatabaseServer.shared().freshSchema(), "--spring.profiles.active=dev")) {
-            assertThat(get(dev, "/swagger-ui/index.html").status()).isEqualTo(200);
-        }
     }
 }

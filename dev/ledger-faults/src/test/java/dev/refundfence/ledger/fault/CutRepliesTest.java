@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.ledger.TestLedger;
 import dev.refundfence.ledger.http.Caller;
-import dev.refundfence.services.DatabaseServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -14,29 +13,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** On a ledger of its own: a plan holds for every client. */
 @Tag("service")
 class CutRepliesTest {
 
-    private static TestLedger ledger;
+    private final TestLedger ledger = DevLedger.RUNNING;
 
     private FaultClient client;
-
-    @BeforeAll
-    static void start() {
-        ledger = TestLedger.start(DatabaseServer.shared().freshSchema(), "--spring.profiles.active=dev");
-    }
-
-    @AfterAll
-    static void stop() {
-        ledger.close();
-    }
 
     @BeforeEach
     void no_faults() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.ledger.TestLedger;
 import dev.refundfence.ledger.http.Caller;
 import dev.refundfence.services.DatabaseServer;
+import java.net.http.HttpRequest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -12,26 +13,27 @@ import org.junit.jupiter.api.Test;
 class FaultsEndpointTest {
 
     @Test
-    void without_a_profile_it_does_not_exist() {
+    void without_a_profile_it_does_not_exist_and_nobody_but_this_machine_gets_in() {
         try (TestLedger ledger = TestLedger.start(DatabaseServer.shared().freshSchema())) {
             Caller caller = Caller.fresh(ledger);
             assertThat(caller.get("/ledger/_faults").code()).isEqualTo("not_found");
             assertThat(caller.put("/ledger/_faults", "{\"faults\":[]}").status())
                     .isEqualTo(404);
             assertThat(caller.get("/ledger/_faults/movements").status()).isEqualTo(404);
+            assertThat(ledger.setting("server.address")).isEqualTo("127.0.0.1");
+            assertThat(ledger.setting("management.server.address")).isEqualTo("127.0.0.1");
         }
     }
 
     @Test
     void unknown_query_parameter_is_refused() {
-        try (TestLedger ledger = TestLedger.start(
-                DatabaseServer.shared().freshSchema(),
-                "--spring.profiles.active=dev",
-                "--ledger.faults.plan={\"faults\":[]}")) {
-            assertThat(Caller.fresh(ledger)
-                            .get("/ledger/_faults/movements?refTx=a")
-                            .code())
-                    .isEqualTo("parameter_invalid");
-        }
+        Caller caller = Caller.fresh(DevLedger.RUNNING);
+        assertThat(caller.get("/ledger/_faults/movements?refTx=a").code()).isEqualTo("parameter_invalid");
+    }
+
+    @Test
+    void profile_dev_also_has_the_page_that_shows_the_api_document() {
+        HttpRequest.Builder page = HttpRequest.newBuilder(DevLedger.RUNNING.at("/swagger-ui/index.html"));
+        assertThat(Caller.send(page).status()).isEqualTo(200);
     }
 }

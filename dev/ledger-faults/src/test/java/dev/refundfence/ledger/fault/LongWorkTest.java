@@ -4,36 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.ledger.TestLedger;
 import dev.refundfence.ledger.http.Caller.Reply;
-import dev.refundfence.services.DatabaseServer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Refunds that are not over when they are answered. On a ledger of its own: a plan holds for every client. */
+/** Refunds that are not over when they are answered. */
 @Tag("service")
 @Timeout(120)
 class LongWorkTest {
 
-    private static TestLedger ledger;
+    private final TestLedger ledger = DevLedger.RUNNING;
 
     private FaultClient client;
-
-    @BeforeAll
-    static void start() {
-        ledger = TestLedger.start(DatabaseServer.shared().freshSchema(), "--spring.profiles.active=dev");
-    }
-
-    @AfterAll
-    static void stop() {
-        ledger.close();
-    }
 
     @BeforeEach
     void no_faults() {
@@ -56,13 +43,14 @@ class LongWorkTest {
 
     @Test
     void pending_refund_ends_by_itself_after_its_time() {
-        client.plan(
-                "{'do':'pend','for_key':'refund-1','ms':1},{'do':'pend','for_key':'refund-2','ms':1,'end':'failed'}");
+        String key = client.caller().scope();
+        client.plan("{'do':'pend','for_key':'refund-1','ms':1},{'do':'pend','for_key':'" + key
+                + "','ms':1,'end':'failed'}");
         client.refund("refund-1");
-        client.refund("refund-2");
+        client.refund(key);
         awaitStatus("refund-1", "OK");
-        awaitStatus("refund-2", "FAILED");
-        assertThat(client.moved("ref_tx=pay-1&key=refund-2")).isEqualTo("0/0");
+        awaitStatus(key, "FAILED");
+        assertThat(client.moved("ref_tx=pay-1&key=" + key)).isEqualTo("0/0");
         assertThat(client.balance()).isEqualTo(600);
     }
 
