@@ -7,9 +7,12 @@ import dev.refundfence.ledger.TestLedger;
 import dev.refundfence.ledger.http.Caller;
 import dev.refundfence.services.DatabaseServer;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -17,51 +20,56 @@ import org.junit.jupiter.api.Test;
 @Tag("service")
 class FaultyWebhooksTest {
 
+    // Each test has a client, a receiver and keys of its own: the fault of a key outlives its plan.
+    private static final Map<String, Receiver> RECEIVERS = new HashMap<>();
+
+    private static TestLedger ledger;
+
     private Receiver receiver;
-    private TestLedger ledger;
     private FaultClient client;
 
-    @BeforeEach
-    void start() throws IOException {
-        receiver = Receiver.open();
-        ledger = TestLedger.start(
-                DatabaseServer.shared().freshSchema(),
-                "--spring.profiles.active=test",
-                "--ledger.clients.shop.secrets=" + TestLedger.SECRET,
-                "--ledger.clients.shop.webhook.url=" + receiver.address(),
-                "--ledger.clients.shop.webhook.secret=" + Receiver.SECRET);
-        client = new FaultClient(new Caller(ledger, "shop"));
-        client.caller()
-                .post("/ledger/v1/wallets", null, "{\"account_id\":\"w\",\"currency\":\"TWD\",\"balance_minor\":1000}");
-        client.caller().debit("pay-1", 500);
+    @BeforeAll
+    static void start() throws IOException {
+        List<String> settings = new ArrayList<>(List.of("--spring.profiles.active=test"));
+        for (String scope : List.of("first", "never", "twice", "late")) {
+            Receiver opened = Receiver.open();
+            RECEIVERS.put(scope, opened);
+            settings.add("--ledger.clients." + scope + ".secrets=" + TestLedger.SECRET);
+            settings.add("--ledger.clients." + scope + ".webhook.url=" + opened.address());
+            settings.add("--ledger.clients." + scope + ".webhook.secret=" + Receiver.SECRET);
+        }
+        ledger = TestLedger.start(DatabaseServer.shared().freshSchema(), settings.toArray(String[]::new));
     }
 
-    @AfterEach
-    void stop() {
+    @AfterAll
+    static void stop() {
         ledger.close();
-        receiver.close();
+        RECEIVERS.values().forEach(Receiver::close);
     }
 
     @Test
     void webhook_first_has_arrived_when_the_reply_comes() {
-        client.plan("{'do':'webhook_first','for_key':'refund-1'}");
-        client.refund("refund-1");
-        assertThat(told()).containsExactly("refund-1");
+        callAs("first");
+        client.plan("{'do':'webhook_first','for_key':'first-1'}");
+        client.refund("first-1");
+        assertThat(told()).containsExactly("first-1");
     }
 
     @Test
     void webhook_that_is_never_sent_leaves_room_for_the_next_one() throws InterruptedException {
-        client.plan("{'do':'webhook_never','for_key':'refund-1'}");
-        client.refund("refund-1");
-        client.refund("refund-2");
+        callAs("never");
+        client.plan("{'do':'webhook_never','for_key':'never-1'}");
+        client.refund("never-1");
+        client.refund("never-2");
         receiver.awaitArrivals(1);
-        assertThat(told()).containsExactly("refund-2");
+        assertThat(told()).containsExactly("never-2");
     }
 
     @Test
     void webhook_comes_twice_under_one_id() throws InterruptedException {
-        client.plan("{'do':'webhook_twice','for_key':'refund-1'}");
-        client.refund("refund-1");
+        callAs("twice");
+        client.plan("{'do':'webhook_twice','for_key':'twice-1'}");
+        client.refund("twice-1");
         receiver.awaitArrivals(2);
         assertThat(receiver.ids()).hasSize(2);
         assertThat(receiver.ids().getFirst()).isEqualTo(receiver.ids().getLast());
@@ -69,11 +77,19 @@ class FaultyWebhooksTest {
 
     @Test
     void late_webhook_is_overtaken_by_a_later_one() throws InterruptedException {
-        client.plan("{'do':'webhook_late','for_key':'refund-1'}");
-        client.refund("refund-1");
-        client.refund("refund-2");
+        callAs("late");
+        client.plan("{'do':'webhook_late','for_key':'late-1'}");
+        client.refund("late-1");
+        client.refund("late-2");
         receiver.awaitArrivals(2);
-        assertThat(told()).containsExactly("refund-2", "refund-1");
+        assertThat(told()).containsExactly("late-2", "late-1");
+    }
+
+    private void callAs(String scope) {
+        receiver = RECEIVERS.get(scope);
+        client = new FaultClient(new Caller(ledger, scope));
+        client.caller().open("w", 1000);
+        client.caller().debit("pay-1", 500);
     }
 
     private List<String> told() {
