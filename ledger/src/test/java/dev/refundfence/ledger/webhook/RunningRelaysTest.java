@@ -33,13 +33,16 @@ class RunningRelaysTest {
 
     @Test
     @Timeout(180)
-    void client_with_a_webhook_receives_its_refunds_and_the_secret_is_not_logged() throws Exception {
+    void client_with_a_webhook_receives_only_its_refunds_and_the_secret_is_not_logged() throws Exception {
         try (Receiver receiver = Receiver.open()) {
             receiver.behaviour = Receiver.status(500);
             try (TestLedger ledger = ledger(receiver)) {
                 Caller shop = withDebit(new Caller(ledger, "shop"));
-                shop.refund("refund-1", "pay-1", 100);
+                withDebit(new Caller(ledger, "other")).refund("refund-1", "pay-1", 100);
+                shop.refund("refund-1", "pay-1", 200);
                 receiver.awaitArrivals(1);
+                assertThat(receiver.arrivals.getFirst().body()).contains("\"refunded_minor\":200");
+                assertThat(new EventRows(ledger, "other").states()).containsExactly("due 0 -");
                 // An arrival is counted before it is answered.
                 while (!log().contains("of shop not delivered")
                         && !Thread.currentThread().isInterrupted()) {
@@ -53,18 +56,6 @@ class RunningRelaysTest {
         assertThat(log())
                 .contains("of shop not delivered (try 1): HTTP 500")
                 .doesNotContain(Receiver.SECRET, Receiver.SECRET.substring("whsec_".length()), TestLedger.SECRET);
-    }
-
-    @Test
-    void client_without_a_webhook_receives_nothing() throws Exception {
-        try (Receiver receiver = Receiver.open();
-                TestLedger ledger = ledger(receiver)) {
-            withDebit(new Caller(ledger, "other")).refund("refund-1", "pay-1", 100);
-            withDebit(new Caller(ledger, "shop")).refund("refund-1", "pay-1", 200);
-            receiver.awaitArrivals(1);
-            assertThat(receiver.arrivals.getFirst().body()).contains("\"refunded_minor\":200");
-            assertThat(new EventRows(ledger, "other").states()).containsExactly("due 0 -");
-        }
     }
 
     private TestLedger ledger(Receiver receiver) {
