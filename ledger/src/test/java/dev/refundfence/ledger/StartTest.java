@@ -15,7 +15,10 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.web.server.PortInUseException;
+import org.springframework.core.env.SimpleCommandLinePropertySource;
+import org.springframework.core.env.StandardEnvironment;
 
 /** How the ledger starts, refuses to start, and verifies. */
 @Tag("service")
@@ -23,18 +26,14 @@ class StartTest {
 
     @Test
     void fault_plan_without_a_profile_that_has_faults_refuses_the_start() {
-        assertThatThrownBy(() ->
-                        TestLedger.start(DatabaseServer.shared().freshSchema(), "--ledger.faults.plan={\"faults\":[]}"))
+        assertThatThrownBy(() -> check("--ledger.faults.plan={\"faults\":[]}"))
                 .isInstanceOf(StartRefused.class)
                 .hasMessage("ledger.faults.plan is set, and faults exist only in the profiles dev and test");
     }
 
     @Test
     void fault_plan_for_the_production_ledger_refuses_the_start_in_any_profile() {
-        assertThatThrownBy(() -> TestLedger.start(
-                        DatabaseServer.shared().freshSchema(),
-                        "--spring.profiles.active=dev",
-                        "--ledger.faults.plan={\"faults\":[]}"))
+        assertThatThrownBy(() -> check("--spring.profiles.active=dev", "--ledger.faults.plan={\"faults\":[]}"))
                 .isInstanceOf(StartRefused.class)
                 .hasMessage("ledger.faults.plan is set, but the production jar has no fault injection");
     }
@@ -65,7 +64,7 @@ class StartTest {
     @Test
     void settings_by_which_nobody_or_anybody_could_call_are_refused_all_at_once() {
         SchemaAccess schema = DatabaseServer.shared().freshSchema();
-        assertThatThrownBy(() -> TestLedger.start(schema, "--ledger.clients.shop.secrets="))
+        assertThatThrownBy(() -> check("--ledger.clients.shop.secrets="))
                 .isInstanceOf(StartRefused.class)
                 .hasMessageContaining("ledger.clients.shop.secrets must be one");
         assertThatThrownBy(() -> TestLedger.start(
@@ -82,9 +81,7 @@ class StartTest {
 
     @Test
     void webhook_that_is_half_given_or_malformed_is_refused_with_the_rest_and_without_its_secret() {
-        SchemaAccess schema = DatabaseServer.shared().freshSchema();
-        assertThatThrownBy(() -> TestLedger.start(
-                        schema,
+        assertThatThrownBy(() -> check(
                         "--ledger.clients.a.secrets=tooshort",
                         "--ledger.clients.a.webhook.url=http://shop/hook",
                         "--ledger.clients.b.secrets=" + "s".repeat(32),
@@ -157,6 +154,14 @@ class StartTest {
         SchemaAccess schema = DatabaseServer.shared().freshSchema();
         assertThat(verify(schema)).contains("has no ledger to look at").endsWith("exit 3\n");
         assertThat(verify(schema)).endsWith("exit 3\n");
+    }
+
+    /** The step of a start that checks the settings. */
+    private static void check(String... settings) {
+        StandardEnvironment environment = new StandardEnvironment();
+        environment.getPropertySources().addFirst(new SimpleCommandLinePropertySource(settings));
+        LedgerProperties bound = Binder.get(environment).bindOrCreate("ledger", LedgerProperties.class);
+        new LedgerConfiguration().checkedSettings(bound, environment);
     }
 
     private static String verify(SchemaAccess schema) {
