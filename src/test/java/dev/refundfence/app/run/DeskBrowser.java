@@ -23,6 +23,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -36,14 +38,37 @@ final class DeskBrowser implements AutoCloseable {
 
     private static final int MOST_TABS = 400;
     private static final int LARGEST_PAGE_BYTES = 150_000;
+
+    /** Notes the wanted elements, moves the focus over what is known to be passable, and tells where it is then. */
+    private static final String SET_OUT = """
+            (all, [wayIsKnown, navigationIsKnown]) => {
+              if (all.length === 0) return 'missing';
+              window.wanted = all;
+              const from = document.activeElement;
+              if (all.includes(from)) return 'arrived';
+              if (location.hash) return 'elsewhere';
+              const content = document.querySelector('.inside #content');
+              if (wayIsKnown) {
+                const follows = one => from.compareDocumentPosition(one) & Node.DOCUMENT_POSITION_FOLLOWING;
+                (all.find(follows) ?? all[0]).focus();
+              } else if (from === document.body && all.every(one => content?.contains(one))) {
+                if (!navigationIsKnown) return 'above the navigation';
+                content.focus();
+              }
+              return all.includes(document.activeElement) ? 'arrived' : 'elsewhere';
+            }""";
+
+    private static final Set<String> WALKED = ConcurrentHashMap.newKeySet();
     private static Browser chromium;
 
     final Page page;
     private final String url;
+    private final boolean javaScript;
     private final List<String> scriptErrors = new CopyOnWriteArrayList<>();
 
     private DeskBrowser(String url, boolean javaScript) {
         this.url = url;
+        this.javaScript = javaScript;
         BrowserContext context = chromium()
                 .newContext(new Browser.NewContextOptions()
                         .setJavaScriptEnabled(javaScript)
@@ -185,12 +210,23 @@ final class DeskBrowser implements AutoCloseable {
         return this;
     }
 
-    /** Presses Tab until one of the elements has the focus. */
+    /** Presses Tab until one of the elements has the focus. A way that an earlier call has gone is skipped. */
     void tabTo(Locator target) {
-        assertThat(target.count()).as("%s on this page: %s", target, text()).isPositive();
-        for (int tabs = 0; !(Boolean) target.evaluateAll("all => all.includes(document.activeElement)"); tabs++) {
+        String way = javaScript + " " + page.url().replaceFirst("[?#].*", "") + " " + target;
+        String navigation = javaScript + " navigation";
+        Object start = target.evaluateAll(SET_OUT, List.of(WALKED.contains(way), WALKED.contains(navigation)));
+        assertThat(start)
+                .withFailMessage(() -> "no " + target + " on this page: " + text())
+                .isNotEqualTo("missing");
+        boolean arrived = start.equals("arrived");
+        for (int tabs = 0; !arrived; tabs++) {
             assertThat(tabs).as("%s cannot be reached by keyboard", target).isLessThan(MOST_TABS);
             page.keyboard().press("Tab");
+            arrived = (Boolean) page.evaluate("() => window.wanted.includes(document.activeElement)");
+        }
+        WALKED.add(way);
+        if (start.equals("above the navigation")) {
+            WALKED.add(navigation);
         }
     }
 
