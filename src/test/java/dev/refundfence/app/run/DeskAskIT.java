@@ -224,7 +224,7 @@ class DeskAskIT {
     }
 
     @Test
-    void viewer_may_neither_ask_nor_approve_and_no_file_is_read_before_the_login() {
+    void viewer_may_not_ask_approve_or_close_the_day_and_no_file_is_read_before_the_login() {
         try (DeskBrowser viewer = DeskBrowser.withoutJavaScript(stack.applicationUrl())) {
             FormData file = FormData.create().set("file", new FilePayload("a.csv", "text/csv", new byte[1]));
             assertThat(viewer.page
@@ -236,8 +236,14 @@ class DeskAskIT {
                     .contains("/desk/login");
             assertThat(viewer.logIn(SharedStack.VIEWER).open("/desk/ask").text())
                     .contains("Only a reviewer may ask");
-            for (String path :
-                    List.of("ask", "ask/file", "ask/file/preview", "approvals/approve", "approvals/reject")) {
+            for (String path : List.of(
+                    "ask",
+                    "ask/file",
+                    "ask/file/preview",
+                    "approvals/approve",
+                    "approvals/reject",
+                    "close/file",
+                    "close/explain")) {
                 assertThat(post(viewer, "/desk/" + path, Map.of())).as(path).contains("Your role does not allow this");
             }
         }

@@ -95,21 +95,6 @@ class DeskClosingIT {
         }
     }
 
-    @Test
-    void viewer_who_sends_the_forms_anyway_is_refused() {
-        try (var vera = DeskBrowser.at(STACK.applicationUrl())) {
-            vera.logIn(SharedStack.VIEWER);
-
-            for (String form : new String[] {"/desk/close/file", "/desk/close/explain"}) {
-                assertThat((String) vera.page.evaluate(
-                                "path => fetch(path, {method: 'POST', body: new URLSearchParams(new FormData("
-                                        + "document.querySelector('.account form')))}).then(reply => reply.text())",
-                                form))
-                        .contains("Your role does not allow this");
-            }
-        }
-    }
-
     private DeskBrowser bring(DeskBrowser desk, String report) throws IOException {
         desk.select("Provider", "stripe")
                 .page
