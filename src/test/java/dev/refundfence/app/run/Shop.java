@@ -347,9 +347,8 @@ final class Shop implements AutoCloseable {
         Instant limit = Instant.now().plus(Duration.ofMinutes(1));
         while (!condition.getAsBoolean()) {
             assertThat(Instant.now())
-                    .as(
-                            "%s of %s, which is %s by %s",
-                            what, operationKey, stateAndReason(operationKey), attempts(operationKey))
+                    .withFailMessage(() -> "waited for %s of %s, which is %s by %s"
+                            .formatted(what, operationKey, stateAndReason(operationKey), attempts(operationKey)))
                     .isBefore(limit);
             // Sleep, to leave the processors to the application and the ledger.
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());

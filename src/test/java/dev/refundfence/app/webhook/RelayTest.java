@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -145,6 +146,7 @@ class RelayTest {
         }
         while (scene.standings().stream().anyMatch(event -> event.contains("waiting"))) {
             scene.pauseIsOver();
+            LockSupport.parkNanos(50_000_000);
         }
         instances.forEach(Relays::stop);
         assertThat(refused).isNotEmpty();
