@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.refundfence.app.reviews.Caller.Response;
 import dev.refundfence.services.DatabaseServer;
+import dev.refundfence.services.SchemaAccess;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -13,6 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** Changing provider controls: roles, effects and refusals. */
 @Tag("service")
@@ -24,12 +27,15 @@ class ProvidersApiTest {
 
     @BeforeAll
     static void open() {
-        fixture = new ReviewApiFixture();
+        fixture = ReviewApiFixture.shared();
     }
 
     @AfterAll
-    static void close() {
-        fixture.close();
+    static void removeControls() {
+        SchemaAccess access = fixture.access;
+        JdbcClient.create(new DriverManagerDataSource(access.url(), access.migrationUser(), access.migrationPassword()))
+                .sql("DELETE FROM provider_controls")
+                .update();
     }
 
     @AfterEach
