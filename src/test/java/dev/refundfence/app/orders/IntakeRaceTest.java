@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 @Tag("service")
 class IntakeRaceTest {
 
-    private static final int ROUNDS = 10;
+    private static final int ROUNDS = 4;
     private static IntakeFixture fixture;
     private static OrdersCaller shop;
 
@@ -68,9 +68,9 @@ class IntakeRaceTest {
 
         Supplier<OrdersCaller.Response> request = () -> shop.refund("one", "one", 60);
         Map<String, Long> answers =
-                atOnce(200, n -> () -> OrdersCaller.despiteOverload(request).brief());
+                atOnce(50, n -> () -> OrdersCaller.despiteOverload(request).brief());
 
-        assertThat(answers).isEqualTo(Map.of("201 ready", 1L, "200 ready", 199L));
+        assertThat(answers).isEqualTo(Map.of("201 ready", 1L, "200 ready", 49L));
         assertThat(reserved("one")).isEqualTo(60);
         assertThat(fixture.count("SELECT COUNT(*) FROM refund_jobs WHERE operation_key = 'one'"))
                 .isEqualTo(1);

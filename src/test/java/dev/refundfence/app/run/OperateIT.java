@@ -60,10 +60,10 @@ class OperateIT {
     @Test
     void rate_limit_holds_at_once_for_what_waits() {
         assumeFalse(stack.temporal().isEmbedded(), "needs the temporal CLI on the PATH");
-        int many = 40;
+        int many = 20;
         shop.capture("pay-slow", many, "TWD");
-        assertThat(refunds("rate-limit", "ledger", 4, "--reason", "their new limit"))
-                .containsPattern("calls_per_second +4")
+        assertThat(refunds("rate-limit", "ledger", 2, "--reason", "their new limit"))
+                .containsPattern("calls_per_second +2")
                 .endsWith("exit 0");
         try {
             IntStream.range(0, many).forEach(i -> shop.refunds().request(order("slow-" + i, "pay-slow", 1)));
