@@ -139,6 +139,7 @@ class LyingLedgerIT {
         succeeds("forgotten");
 
         assertThat(shop.attempts("forgotten")).containsExactly("send unknown", "reconcile succeeded");
+        assertThat(shop.evidence("forgotten")).as("no webhook came").containsExactly("lookup succeeded");
     }
 
     @Test
@@ -188,21 +189,12 @@ class LyingLedgerIT {
     }
 
     @Test
-    void a_webhook_that_overtakes_a_reply_which_is_cut_is_looked_up_and_stands_before_the_look_up() {
-        asked("first", "webhook_first", "cut_reply times=1");
-
-        succeeds("first");
-
-        assertThat(sends("first")).containsExactly("send unknown");
-        assertOneEventAndThenLookUps("first");
-    }
-
-    @Test
-    void a_webhook_that_comes_twice_is_one_piece_of_evidence() {
+    void a_webhook_that_overtakes_a_cut_reply_and_comes_twice_is_one_piece_of_evidence_before_the_look_up() {
         asked("twice", "webhook_twice", "webhook_first", "cut_reply times=1");
 
         succeeds("twice");
 
+        assertThat(sends("twice")).containsExactly("send unknown");
         assertOneEventAndThenLookUps("twice");
     }
 
@@ -219,15 +211,6 @@ class LyingLedgerIT {
     }
 
     @Test
-    void a_webhook_that_never_comes_is_not_missed() {
-        asked("never", "webhook_never", "cut_reply times=1");
-
-        succeeds("never");
-
-        assertThat(shop.evidence("never")).containsExactly("lookup succeeded");
-    }
-
-    @Test
     void a_success_that_bounces_is_looked_up_and_opens_the_payments_balance_again() {
         asked("bounces", "cut_reply times=1");
         succeeds("bounces");
@@ -240,20 +223,12 @@ class LyingLedgerIT {
         assertThat(shop.events("bounces")).endsWith("refund.succeeded", "refund.returned");
         assertThat(shop.evidence("bounces")).contains("lookup failed");
         assertThat(shop.differences()).isEmpty();
-    }
 
-    @Test
-    void a_payment_whose_refund_bounced_can_be_refunded_again_by_another_operation() {
-        asked("bounced", "webhook_first");
-        succeeds("bounced");
-        shop.ledger().changeRefund("bounced", "return");
-        shop.awaitState("bounced", "returned");
-
-        assertThat(shop.refunds().request(RefundOrder.of(SCOPE, "again", "misled-bounced", AMOUNT, "TWD")))
+        assertThat(shop.refunds().request(RefundOrder.of(SCOPE, "again", "misled-bounces", AMOUNT, "TWD")))
                 .isEqualTo(new Acceptance.Accepted());
 
         succeeds("again");
-        assertThat(shop.stateAndReason("bounced")).startsWith("returned");
+        assertThat(shop.stateAndReason("bounces")).startsWith("returned");
     }
 
     @Test
