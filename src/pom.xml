@@ -98,6 +98,8 @@
     <dependency><groupId>dev.refundfence</groupId><artifactId>http</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <!-- The store's fixture, for the tests of the desk. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>activities</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <!-- Stripe's stand-in. -->
+    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-stripe</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <!-- SQL queries in tests. -->
     <dependency><groupId>org.springframework</groupId><artifactId>spring-jdbc</artifactId><scope>test</scope></dependency>
     <!-- The example of an order service, tested against the running application. -->
@@ -151,7 +153,7 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <!-- The Stripe stand-in, for the demo's tests. -->
+            <!-- A stack's settings for Stripe's stand-in, for the demo's tests. -->
             <id>fixtures</id>
             <goals><goal>test-jar</goal></goals>
             <configuration><includes><include>dev/refundfence/app/stripe/**</include></includes></configuration>

@@ -52,7 +52,8 @@
       <dependencies>
         <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
         <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
-        <!-- The Stripe stand-in. -->
+        <!-- Stripe's stand-in, and a stack's settings for it. -->
+        <dependency><groupId>dev.refundfence</groupId><artifactId>provider-stripe</artifactId><type>test-jar</type><scope>test</scope></dependency>
         <dependency><groupId>dev.refundfence</groupId><artifactId>app</artifactId><type>test-jar</type><scope>test</scope></dependency>
       </dependencies>
       <build>

@@ -1,7 +1,7 @@
 package dev.refundfence.app.run;
 
 import dev.refundfence.app.startup.DatabaseStart;
-import dev.refundfence.app.stripe.StandInStripe;
+import dev.refundfence.provider.stripe.StandInStripe;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.core.Money;
 import dev.refundfence.http.webhook.Receiver;

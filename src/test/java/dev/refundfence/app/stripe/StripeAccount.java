@@ -1,5 +1,6 @@
 package dev.refundfence.app.stripe;
 
+import dev.refundfence.provider.stripe.StandInStripe;
 import dev.refundfence.services.StackPlan;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;

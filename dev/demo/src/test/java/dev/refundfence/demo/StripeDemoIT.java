@@ -3,7 +3,7 @@ package dev.refundfence.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.startup.DatabaseStart;
-import dev.refundfence.app.stripe.StandInStripe;
+import dev.refundfence.provider.stripe.StandInStripe;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.demo.ShopFiles.PaidOrder;
 import dev.refundfence.services.Progress;

@@ -1,10 +1,10 @@
 package dev.refundfence.demo;
 
-import static dev.refundfence.app.stripe.StandInStripe.Fault.BAD_GATEWAY;
-import static dev.refundfence.app.stripe.StandInStripe.Fault.REPLY_IS_LOST;
-import static dev.refundfence.app.stripe.StandInStripe.Fault.WRONG_AMOUNT;
+import static dev.refundfence.provider.stripe.StandInStripe.Fault.BAD_GATEWAY;
+import static dev.refundfence.provider.stripe.StandInStripe.Fault.REPLY_IS_LOST;
+import static dev.refundfence.provider.stripe.StandInStripe.Fault.WRONG_AMOUNT;
 
-import dev.refundfence.app.stripe.StandInStripe;
+import dev.refundfence.provider.stripe.StandInStripe;
 import dev.refundfence.demo.ShopFiles.PaidOrder;
 import java.time.Duration;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.refundfence.app.stripe;
+package dev.refundfence.provider.stripe;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
