@@ -137,8 +137,7 @@ final class StripePayments {
         StripeBody intent = fetchIntent();
         Money captured =
                 required(StripeAmounts.fromWire(required(intent.number("amount_received")), intent.string("currency")));
-        // Amounts in another currency than ours would close the payment's whole balance, so nothing more is read.
-        if (captured.minor() == 0 || !captured.currency().equals(query.amount().currency())) {
+        if (captured.minor() == 0) {
             return new PaymentRead.Shown(captured, null, false, Refunds.EXPLAINED);
         }
         StripeBody charge = intent.object(CHARGE);
@@ -154,8 +153,12 @@ final class StripePayments {
         }
         Long ours = query.knownRefundedMinor();
         // The total of a partial capture may include the released rest.
-        boolean known =
-                ours != null && total != null && total.minor() == ours && (ours == 0 || charge.uncaptured() == 0);
+        boolean known = ours != null
+                && total != null
+                && total.minor() == ours
+                && (ours == 0
+                        || (charge.uncaptured() == 0
+                                && total.currency().equals(query.amount().currency())));
         return new PaymentRead.Shown(
                 captured,
                 intent.idIn("transfer_data", "destination").isEmpty()

@@ -53,10 +53,18 @@ class StripePaymentsTest {
     }
 
     @Test
-    void of_a_payment_in_another_currency_only_the_amount_is_read() {
-        assertThat(shown(read(0, intent(9000, 500, true).replace("eur", "isk"))).captured())
-                .isEqualTo(new Money(90, "ISK"));
-        assertThat(asked).hasSize(1);
+    void a_payment_in_another_currency_shows_its_disputes_and_refunds_too() {
+        String dispute = "{\"id\":\"dp_1\",\"payment_intent\":\"pi_1\",\"status\":\"lost\"}";
+
+        PaymentResult result = read(
+                500,
+                intent(9000, 500, true).replace("eur", "usd"),
+                page(false, dispute),
+                page(false, byHand("500").replace("eur", "usd")));
+
+        assertThat(shown(result).captured()).isEqualTo(new Money(9000, "USD"));
+        assertThat(result.disputes()).hasSize(1);
+        assertThat(result.refunds()).map(event -> event.refund().amount()).containsExactly(new Money(500, "USD"));
     }
 
     @Test
