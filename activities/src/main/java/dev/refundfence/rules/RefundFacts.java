@@ -87,6 +87,12 @@ public record RefundFacts(
                 .anyMatch(send -> !send.isDeclined() || contract.key().resend().storesRefusals());
     }
 
+    /** Whether a success may be the provider's stored reply to an earlier send, and so older than the refund's failure. */
+    public boolean maySuccessBeReplayed() {
+        return openSends().stream().filter(send -> !send.isDeclined()).count() > 1
+                && !calls.getLast().isSuccessfulLookUp();
+    }
+
     /** Whether a send at {@code now} could be a second refund, because the key may have expired when it arrives. */
     public boolean isKeyTooOld(ProviderContract contract, Instant now) {
         return hasSendInDoubt(contract)
@@ -161,6 +167,7 @@ public record RefundFacts(
 
         private static final String NOT_SENT = new ProviderOutcome.NotSent("").word();
         private static final String NOT_FOUND = new ProviderOutcome.NotFound("").word();
+        private static final String SUCCEEDED = new ProviderOutcome.Succeeded("").word();
         private static final String FAILED = new ProviderOutcome.Failed("", "").word();
         private static final String DECLINED = new ProviderOutcome.Declined("").word();
         private static final Set<String> INCONCLUSIVE =
@@ -187,6 +194,10 @@ public record RefundFacts(
                     && NOT_FOUND.equals(outcome)
                     && calledAt != null
                     && calledAt.isAfter(time);
+        }
+
+        private boolean isSuccessfulLookUp() {
+            return kind == NextAction.RECONCILE && SUCCEEDED.equals(outcome);
         }
 
         private boolean isFailureBegunAfter(Instant time) {

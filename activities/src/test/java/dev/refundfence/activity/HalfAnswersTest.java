@@ -35,6 +35,22 @@ class HalfAnswersTest extends ReadablePayment {
     }
 
     @Test
+    void a_success_that_answers_a_resend_is_looked_up_because_it_may_be_a_stored_reply() {
+        refusal = new ProviderOutcome.Unknown("timed out");
+        long job = books.accept(3_000);
+        turn(job);
+        store.rows.sendsWereBegun(job, "2 HOUR");
+        turn(job);
+        refusal = null;
+        assertThat(turn(job)).isEqualTo("succeeded");
+        provider.refunds.getFirst().status = ReportedRefund.Status.FAILED;
+
+        books.lookUp();
+
+        assertThat(store.rows.job(job).getState()).isEqualTo("returned");
+    }
+
+    @Test
     void a_return_is_found_although_the_list_ends_before_it() {
         long paid = books.accept(3_000);
         turn(paid);

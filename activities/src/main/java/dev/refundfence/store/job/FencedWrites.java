@@ -210,7 +210,10 @@ public final class FencedWrites {
         row.setProviderRefundId(providerRefundId);
         row.setMovedMinor(row.getAmountMinor());
         Origin origin = origin(refund, Origin.Grade.CURRENT, contract.isFailureFinal());
-        if (!refund.hasOutflows() && Outflows.tryToAddBooked(refund.sql, row, origin.source(), refund.now())) {
+        boolean mayBeReplayed = refund.history().facts(row).maySuccessBeReplayed();
+        if (!mayBeReplayed
+                && !refund.hasOutflows()
+                && Outflows.tryToAddBooked(refund.sql, row, origin.source(), refund.now())) {
             Transitions.apply(refund, Cause.COMPLETED, worker, providerRefundId);
             return;
         }
@@ -221,6 +224,9 @@ public final class FencedWrites {
         if (!outflow.learn(
                 paid, mayBeOld ? origin(refund, Origin.Grade.PROOF, contract.isFailureFinal()) : origin, row)) {
             throw new PaysAnotherException();
+        }
+        if (mayBeReplayed) {
+            outflow.askAgain(origin);
         }
         outflow.bookAs(row, refund.now());
         outflow.save();

@@ -132,9 +132,14 @@ public final class LockedOutflow {
                 ? status.proven() == Status.PENDING
                 : told.status() == Status.PENDING && status.proven() == Status.SUCCEEDED && status.doubt() == null;
         if (mayBeSlow && disagree) {
-            hint(outflow().status().hinted(Status.PENDING, false, origin.failureIsFinal(), now));
+            askAgain(origin);
         }
         return true;
+    }
+
+    /** Makes one more look-up due, because the last proof may be out of date. */
+    public void askAgain(Origin origin) {
+        hint(outflow().status().hinted(Status.PENDING, false, origin.failureIsFinal(), now));
     }
 
     /** A hint fills in what is unknown and raises the amount. The provider's own hint also corrects a file. A file changes nothing that
