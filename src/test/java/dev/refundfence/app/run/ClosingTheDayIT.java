@@ -4,9 +4,9 @@ import static dev.refundfence.app.cli.Commands.refunds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.cli.CommandFixture;
-import dev.refundfence.provider.stripe.StandInStripe;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.core.Money;
+import dev.refundfence.provider.stripe.StandInStripe;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.workflow.contract.RefundOrder;
 import java.io.IOException;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.cli.CommandFixture;
 import dev.refundfence.app.orders.OrdersCaller.Response;
-import dev.refundfence.provider.stripe.StandInStripe;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.core.Money;
+import dev.refundfence.provider.stripe.StandInStripe;
 import dev.refundfence.services.Stack;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,9 +3,9 @@ package dev.refundfence.app.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.orders.OrdersCaller;
-import dev.refundfence.provider.stripe.StandInStripe;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.core.Money;
+import dev.refundfence.provider.stripe.StandInStripe;
 import dev.refundfence.services.Stack;
 import dev.refundfence.store.payment.Payment;
 import java.util.List;

@@ -3,8 +3,8 @@ package dev.refundfence.app.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.orders.OrdersCaller;
-import dev.refundfence.provider.stripe.StandInStripe;
 import dev.refundfence.app.stripe.StripeAccount;
+import dev.refundfence.provider.stripe.StandInStripe;
 import dev.refundfence.services.Stack;
 import dev.refundfence.workflow.contract.Cancellation;
 import java.util.List;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.refundfence.app.orders.OrdersCaller;
-import dev.refundfence.provider.stripe.StandInStripe;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.core.Money;
+import dev.refundfence.provider.stripe.StandInStripe;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.TemporalServer;
 import dev.refundfence.store.payment.Payment;

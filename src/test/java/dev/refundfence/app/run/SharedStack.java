@@ -1,10 +1,10 @@
 package dev.refundfence.app.run;
 
 import dev.refundfence.app.startup.DatabaseStart;
-import dev.refundfence.provider.stripe.StandInStripe;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.core.Money;
 import dev.refundfence.http.webhook.Receiver;
+import dev.refundfence.provider.stripe.StandInStripe;
 import dev.refundfence.services.Folders;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;

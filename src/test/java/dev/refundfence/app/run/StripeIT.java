@@ -3,10 +3,10 @@ package dev.refundfence.app.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.orders.OrdersCaller;
-import dev.refundfence.provider.stripe.StandInStripe;
-import dev.refundfence.provider.stripe.StandInStripe.Fault;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.core.Money;
+import dev.refundfence.provider.stripe.StandInStripe;
+import dev.refundfence.provider.stripe.StandInStripe.Fault;
 import dev.refundfence.services.Stack;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.workflow.contract.Acceptance;

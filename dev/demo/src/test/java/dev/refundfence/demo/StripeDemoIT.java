@@ -3,9 +3,9 @@ package dev.refundfence.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.startup.DatabaseStart;
-import dev.refundfence.provider.stripe.StandInStripe;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.demo.ShopFiles.PaidOrder;
+import dev.refundfence.provider.stripe.StandInStripe;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
 import dev.refundfence.workflow.contract.RefundOrder;

@@ -4,8 +4,8 @@ import static dev.refundfence.provider.stripe.StandInStripe.Fault.BAD_GATEWAY;
 import static dev.refundfence.provider.stripe.StandInStripe.Fault.REPLY_IS_LOST;
 import static dev.refundfence.provider.stripe.StandInStripe.Fault.WRONG_AMOUNT;
 
-import dev.refundfence.provider.stripe.StandInStripe;
 import dev.refundfence.demo.ShopFiles.PaidOrder;
+import dev.refundfence.provider.stripe.StandInStripe;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
