@@ -72,7 +72,7 @@ springdoc:
 
 logging.level:
   org.jooq.Constants: warn
-  # StartRefusedAnalyzer prints a failed start; this logger would repeat it as a chain of bean names.
+  # StartRefused.Analyzer prints a failed start; this logger would repeat it as a chain of bean names.
   org.springframework.boot.web.server.servlet.context.AnnotationConfigServletWebServerApplicationContext: error
   # A 404 is the client's error, not ours.
   org.springframework.web.servlet.PageNotFound: error

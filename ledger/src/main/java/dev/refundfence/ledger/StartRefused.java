@@ -1,6 +1,8 @@
 package dev.refundfence.ledger;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
+import org.springframework.boot.diagnostics.FailureAnalysis;
 
 /** The ledger refuses to start because a guarantee would not hold. Carries the fault, the fix and the exit status. */
 public final class StartRefused extends RuntimeException {
@@ -50,5 +52,14 @@ public final class StartRefused extends RuntimeException {
 
     int exitCode() {
         return exitCode;
+    }
+
+    /** Prints it as a description and a fix instead of a stack trace. Named in {@code META-INF/spring.factories}. */
+    static class Analyzer extends AbstractFailureAnalyzer<StartRefused> {
+
+        @Override
+        protected FailureAnalysis analyze(Throwable rootFailure, StartRefused refused) {
+            return new FailureAnalysis(String.valueOf(refused.getMessage()), refused.action, refused);
+        }
     }
 }
