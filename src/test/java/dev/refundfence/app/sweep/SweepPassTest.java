@@ -15,10 +15,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class SweepPassTest {
     private static final List<Overdue> PAGE = Stream.of("r-1", "r-2", "r-3")
@@ -37,6 +40,25 @@ class SweepPassTest {
     void a_server_that_is_away_ends_the_pass() {
         passFailingAt("r-1", Status.UNAVAILABLE);
         assertThat(tried).containsExactly("r-1");
+    }
+
+    @Test
+    @Timeout(60)
+    void a_look_up_that_hangs_does_not_stop_the_next_pass() throws InterruptedException {
+        Semaphore begun = new Semaphore(0);
+        Semaphore answered = new Semaphore(0);
+        OutflowSweep sweep = new OutflowSweep(
+                provider -> {
+                    begun.release();
+                    answered.acquireUninterruptibly();
+                },
+                Set.of("stripe"));
+
+        sweep.pass();
+        sweep.pass();
+
+        begun.acquire(2);
+        answered.release(2);
     }
 
     @Test
