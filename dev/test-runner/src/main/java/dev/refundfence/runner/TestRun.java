@@ -19,8 +19,9 @@ import java.util.regex.Pattern;
 
 /** One run of {@code ./refunds test}, after the build. Exit status: 0 all passed, 1 something failed, 2 usage. */
 final class TestRun {
-    // More than two cores can serve at once, because tests often wait. A fork with its services needs up to 3 GB.
-    private static final int FORKS_AT_ONCE = 5;
+    // More than two cores can serve, because tests often wait. With five, the longest one ends alone.
+    // A fork with its services needs up to 3 GB.
+    private static final int FORKS_AT_ONCE = 4;
 
     // The format of Progress.started in the module services.
     private static final Pattern SERVICE_START = Pattern.compile("started in (\\d+\\.\\d) s");
