@@ -89,7 +89,7 @@ public final class SendRules {
             case Shown shown
             when shown.refunds() == Refunds.INCLUDE_THIS_ONE ->
                 new Refused(StopReason.UNREAD_EVIDENCE, "the provider already lists a refund with this key");
-            case Shown shown -> refusal == null ? refusal(shown, refund, read) : refusal;
+            case Shown shown -> refusal == null ? refusalByRead(shown, refund, read) : refusal;
             case NoAnswer none ->
                 refusal == null
                         ? new Refused(none.notSent().reason(), none.notSent().why())
@@ -97,7 +97,7 @@ public final class SendRules {
         };
     }
 
-    private static @Nullable Refused refusal(Shown shown, Refund refund, Read read) {
+    private static @Nullable Refused refusalByRead(Shown shown, Refund refund, Read read) {
         // The caller can clear the payment's flag, but not what the provider says now.
         if (shown.disputeOpen()) {
             return new Refused(StopReason.DISPUTED);
@@ -133,13 +133,13 @@ public final class SendRules {
         if (route.serverChanged()) {
             return new Refused(StopReason.DATABASE_CHANGED);
         }
-        Refused refusal = refusal(refund, payment);
+        Refused refusal = refusalByBooks(refund, payment);
         return refusal == null && route.keyTooOld() ? new Refused(StopReason.KEY_TOO_OLD) : refusal;
     }
 
     /** The hold of a refund whose send is stopped by something that will pass and will wake it; else null. */
     public static @Nullable Hold hold(Refund refund, Payment payment) {
-        Refused refusal = refusal(refund, payment);
+        Refused refusal = refusalByBooks(refund, payment);
         StopReason reason = refusal == null ? null : refusal.reason();
         if (reason == StopReason.NOT_APPROVED) {
             return Hold.APPROVAL;
@@ -147,7 +147,7 @@ public final class SendRules {
         return reason == StopReason.DISPUTED ? Hold.DISPUTED : null;
     }
 
-    private static @Nullable Refused refusal(Refund refund, Payment payment) {
+    private static @Nullable Refused refusalByBooks(Refund refund, Payment payment) {
         PaymentBooks books = payment.books();
         // Even if the rest would cover it: a customer who waits for a refund often disputes that very amount.
         if (books != null && books.suspects(books.refund(refund.id())).hasLostDispute()) {
