@@ -99,7 +99,7 @@ class LauncherTest {
         Files.writeString(home.resolve(".gitignore"), ".cache");
         String commit = "git -c user.name=a -c user.email=a@example.com -c commit.gpgsign=false commit -qam a";
         assumeTrue(Processes.onPath("git").isPresent(), "needs git");
-        shell(home, "git init -q && git add . && " + commit + " && git branch origin && git branch -u origin");
+        shell(home, "git init -q && git add . && " + commit + " && git update-ref refs/remotes/origin/HEAD HEAD");
 
         assertThat(in(home, "test", Map.of("CHECKERS_REQUIRED", ""))).contains("without checkers");
         assertThat(in(home, "test", Map.of("CHECKERS_REQUIRED", "1"))).contains("with checkers");
