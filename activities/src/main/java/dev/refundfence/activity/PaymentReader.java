@@ -7,6 +7,7 @@ import dev.refundfence.provider.ProviderGateway.PaymentResult;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.store.inbox.EvidenceInbox;
+import java.time.Duration;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,19 +27,19 @@ public final class PaymentReader {
 
     /**
      * As {@link #read}, before a send or a transfer, which may never be tried again. So what the read leaves open is followed up: the
-     * total of one that breaks off is stored as a hint, and the refunds that an insufficient list lacks are polled by their ids.
+     * total of one that breaks off or lists too little is stored as a hint, and the refunds that an insufficient list lacks are polled by their ids.
      */
     public PaymentRead readBeforePaying(PaymentQuery query) {
         PaymentResult result = read(query);
         PaymentRead read = result.read();
+        var source = new EvidenceInbox.EvidenceSource(
+                query.provider(),
+                query.account(),
+                providers.get(query.provider()).contract());
         if (read instanceof PaymentRead.NoAnswer missing && missing.hint() != null) {
-            var source = new EvidenceInbox.EvidenceSource(
-                    query.provider(),
-                    query.account(),
-                    providers.get(query.provider()).contract());
             inbox.store(source, missing.hint());
         } else if (read instanceof PaymentRead.Shown shown && shown.refunds() == PaymentRead.Refunds.UNEXPLAINED) {
-            inbox.watchUnlisted(query, result.refunds());
+            inbox.followUp(source, query, result.refunds(), shown.hint());
         }
         return read;
     }
@@ -52,6 +53,7 @@ public final class PaymentReader {
         if (!gateway.account().equals(query.account())) {
             return noAnswer(StopReason.WRONG_ACCOUNT);
         }
+        long began = System.nanoTime();
         PaymentResult result;
         try {
             result = gateway.readPayment(query);
@@ -61,7 +63,9 @@ public final class PaymentReader {
         }
         inbox.storeListed(query.provider(), query.account(), gateway.contract(), result.refunds());
         // The refunds that this holds or frees need no waking: the sweep and their next claim find the hold.
-        result.disputes().forEach(dispute -> inbox.storeShown(query.provider(), query.account(), dispute));
+        result.disputes()
+                .forEach(dispute -> inbox.storeShown(
+                        query.provider(), query.account(), dispute, Duration.ofNanos(System.nanoTime() - began)));
         return result;
     }
 

@@ -225,7 +225,7 @@ class ChangingDisputesTest extends ReadablePayment {
                 new ReportedRefund("dp", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
         disputes = List.of(dispute(Dispute.Status.LOST));
 
-        books.inbox.storeShown(StoreFixture.LEDGER, provider.name, dispute(Dispute.Status.WON));
+        books.show(dispute(Dispute.Status.WON));
         books.lookUp();
 
         assertThat(books.balance().outsideMinor()).isEqualTo(3_000);
@@ -236,7 +236,7 @@ class ChangingDisputesTest extends ReadablePayment {
         report(Dispute.Status.OPEN, 0);
         disputes = List.of(dispute(Dispute.Status.OPEN));
 
-        books.inbox.storeShown(StoreFixture.LEDGER, provider.name, dispute(Dispute.Status.WON));
+        books.show(dispute(Dispute.Status.WON));
         books.lookUp();
 
         assertThat(books.accept(3_000)).as("refused").isZero();
@@ -244,7 +244,7 @@ class ChangingDisputesTest extends ReadablePayment {
 
     @Test
     void an_event_of_another_amount_causes_a_read_although_it_seems_too_old() {
-        books.inbox.storeShown(StoreFixture.LEDGER, provider.name, dispute(Dispute.Status.LOST));
+        books.show(dispute(Dispute.Status.LOST));
         var grown = new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, new Money(5_000, "EUR"), START);
         disputes = List.of(grown);
 
@@ -256,7 +256,7 @@ class ChangingDisputesTest extends ReadablePayment {
 
     @Test
     void an_opening_that_seems_older_than_the_last_read_causes_another() {
-        books.inbox.storeShown(StoreFixture.LEDGER, provider.name, dispute(Dispute.Status.WON));
+        books.show(dispute(Dispute.Status.WON));
         disputes = List.of(dispute(Dispute.Status.OPEN));
 
         report(Dispute.Status.OPEN, 0);
@@ -326,10 +326,7 @@ class ChangingDisputesTest extends ReadablePayment {
         report(Dispute.Status.LOST, 0);
         overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.DISPUTE);
 
-        books.inbox.storeShown(
-                StoreFixture.LEDGER,
-                provider.name,
-                new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, new Money(2_000, "EUR"), null));
+        books.show(new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, new Money(2_000, "EUR"), null));
 
         assertThat(books.entries()).contains("confirmed 2000");
     }
@@ -354,12 +351,12 @@ class ChangingDisputesTest extends ReadablePayment {
     @Test
     void a_second_win_beats_operators_who_confirmed_the_unreported_second_loss() {
         for (Dispute.Status status : List.of(Dispute.Status.LOST, Dispute.Status.WON)) {
-            books.inbox.storeShown(StoreFixture.LEDGER, provider.name, dispute(status));
+            books.show(dispute(status));
         }
         confirm(Outflow.Kind.DISPUTE);
         assertThat(books.entries()).contains("confirmed 3000");
 
-        books.inbox.storeShown(StoreFixture.LEDGER, provider.name, dispute(Dispute.Status.WON));
+        books.show(dispute(Dispute.Status.WON));
 
         assertThat(books.entries()).doesNotContain("confirmed 3000");
     }
@@ -370,7 +367,7 @@ class ChangingDisputesTest extends ReadablePayment {
         report(Dispute.Status.LOST, 0);
         overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.DISPUTE);
         if (readFirst) {
-            books.inbox.storeShown(StoreFixture.LEDGER, provider.name, dispute(Dispute.Status.LOST));
+            books.show(dispute(Dispute.Status.LOST));
         }
         report(Dispute.Status.LOST, 0);
         assertThat(books.entries()).as("after a repeat of the first").containsExactly("reversed 0");

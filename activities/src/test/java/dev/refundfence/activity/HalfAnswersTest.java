@@ -10,9 +10,11 @@ import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.rules.Outflow;
+import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,6 +34,34 @@ class HalfAnswersTest extends ReadablePayment {
         turn(books.accept(1_000));
 
         assertThat(books.entries()).as("a read is due").contains("reported 0");
+    }
+
+    @Test
+    void a_total_above_the_list_counts_until_operators_dismiss_it() {
+        var total = new PaymentHint(List.of(provider.name), new Money(2_000, "EUR"));
+        answer = new PaymentRead.Shown(
+                new Money(OnePayment.CAPTURED, "EUR"), null, false, PaymentRead.Refunds.UNEXPLAINED, total);
+        turn(books.accept(1_000));
+        assertThat(books.entries()).containsExactly("reported 2000");
+
+        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.UNEXPLAINED);
+        turn(books.accept(1_000));
+
+        assertThat(books.balance().outsideMinor()).isZero();
+    }
+
+    @Test
+    void a_read_of_a_loss_that_the_win_has_overtaken_fails_no_refund() {
+        books.inbox.store(books.source(), dispute(Dispute.Status.LOST));
+        books.show(dispute(Dispute.Status.WON));
+        long job = books.accept(2_000);
+
+        books.inbox.storeShown(StoreFixture.LEDGER, provider.name, dispute(Dispute.Status.LOST), Duration.ofHours(1));
+
+        assertThat(books.balance().outsideMinor()).isZero();
+        disputes = List.of(dispute(Dispute.Status.WON));
+        books.lookUp();
+        assertThat(turn(job)).isEqualTo("succeeded");
     }
 
     @Test

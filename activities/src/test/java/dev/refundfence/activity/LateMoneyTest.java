@@ -322,11 +322,11 @@ class LateMoneyTest extends ReadablePayment {
     @Test
     void a_dismissed_dispute_that_was_open_again_counts_when_a_read_shows_its_second_loss() {
         for (Dispute.Status status : List.of(Dispute.Status.LOST, Dispute.Status.OPEN)) {
-            books.inbox.storeShown(StoreFixture.LEDGER, provider.name, dispute(status));
+            books.show(dispute(status));
         }
         overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.DISPUTE);
 
-        books.inbox.storeShown(StoreFixture.LEDGER, provider.name, dispute(Dispute.Status.LOST));
+        books.show(dispute(Dispute.Status.LOST));
 
         assertThat(books.entries()).contains("confirmed 3000");
     }
@@ -344,10 +344,10 @@ class LateMoneyTest extends ReadablePayment {
 
     @Test
     void the_event_of_a_second_loss_revives_a_dismissed_dispute_even_after_a_read() {
-        books.inbox.storeShown(StoreFixture.LEDGER, provider.name, dispute(Dispute.Status.LOST));
+        books.show(dispute(Dispute.Status.LOST));
         overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.DISPUTE);
         Instant lostAgain = books.transactions.read(DatabaseClock::read);
-        books.inbox.storeShown(StoreFixture.LEDGER, provider.name, dispute(Dispute.Status.LOST));
+        books.show(dispute(Dispute.Status.LOST));
         assertThat(books.entries()).containsExactly("reversed 0");
 
         books.inbox.store(

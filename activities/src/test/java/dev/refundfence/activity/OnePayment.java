@@ -5,6 +5,7 @@ import static dev.refundfence.store.StoreFixture.SHOP;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.SettlementLine;
@@ -106,6 +107,11 @@ final class OnePayment {
 
     void tell(ProviderEvent event) {
         inbox.store(source(), event);
+    }
+
+    /** As a read shows it that nothing has overtaken. */
+    void show(Dispute dispute) {
+        inbox.storeShown(LEDGER, name, dispute, Duration.ZERO);
     }
 
     /** Hands a line of a settlement file over as an import does. */

@@ -34,7 +34,7 @@ final class Chargebacks {
         OutflowsRecord row = outflow.row();
         if ((saved || chargeback.status() == ReportedRefund.Status.FAILED) && row.getScope() != null) {
             PaymentsRecord payment = Balances.lock(sql, row.getScope(), row.getPaymentId());
-            Disputes.doubtCallersLosses(sql, payment);
+            Outflows.doubtCallersLosses(sql, payment);
             // A reversal of a dispute that never counted may be for a part only, or have a wrong id.
             if (row.getCountedAt() == null && row.getProven() == null) {
                 Outflows.readAgain(sql, payment);

@@ -31,21 +31,19 @@ import dev.refundfence.store.job.EvidenceRule;
 import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.LockedRefund;
-import dev.refundfence.store.payment.Cases;
 import dev.refundfence.store.payment.Disputes;
 import dev.refundfence.store.payment.LockedOutflow;
 import dev.refundfence.store.payment.Origin;
 import dev.refundfence.store.payment.Outflows;
 import dev.refundfence.store.payment.Payment;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
@@ -220,16 +218,17 @@ public final class EvidenceInbox {
         }
     }
 
-    /** Has those confirmed refunds of the payment polled that are not in this list of its provider. Idempotent. */
-    public void watchUnlisted(PaymentQuery query, List<ProviderEvent> listed) {
-        Set<String> ids =
-                listed.stream().map(event -> event.about().providerRefundId()).collect(Collectors.toSet());
+    /**
+     * Follows up a list that does not explain its payment's total. Idempotent.
+     *
+     * @param total null if it is unknown, or not above the list
+     */
+    public void followUp(
+            EvidenceSource source, PaymentQuery query, List<ProviderEvent> listed, @Nullable PaymentHint total) {
         transactions.write(sql -> {
-            for (PaymentsRecord payment :
-                    Outflows.lockPayments(sql, query.provider(), query.account(), List.of(query.providerPaymentId()))) {
-                Cases.watchOutflows(
-                        sql, payment, it -> it.kind() == Outflow.Kind.REFUND && !ids.contains(it.reference()));
-            }
+            Outflows.lockPayments(sql, query.provider(), query.account(), List.of(query.providerPaymentId()))
+                    .forEach(payment ->
+                            ListedRefunds.followUp(sql, source.origin(Outflow.Source.EVENT), payment, listed, total));
             return true;
         });
     }
@@ -276,9 +275,9 @@ public final class EvidenceInbox {
                 payment -> Disputes.store(transactions, payment, dispute));
     }
 
-    /** The same for a dispute that a read of its payment has just shown, which is newer than all other reports. */
-    public DisputeAnswer storeShown(String provider, String account, Dispute dispute) {
-        return store(provider, account, dispute, payment -> Disputes.storeShown(transactions, payment, dispute));
+    /** The same for a dispute that a read of its payment has just shown after {@code took}. It is newer than all reports from before that read. */
+    public DisputeAnswer storeShown(String provider, String account, Dispute dispute, Duration took) {
+        return store(provider, account, dispute, payment -> Disputes.storeShown(transactions, payment, dispute, took));
     }
 
     private DisputeAnswer store(String provider, String account, Dispute dispute, Predicate<Payment.At> apply) {

@@ -3,22 +3,55 @@ package dev.refundfence.store.inbox;
 import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Outflow;
+import dev.refundfence.rules.PaymentBooks;
+import dev.refundfence.schema.tables.records.PaymentsRecord;
+import dev.refundfence.store.payment.Balances;
+import dev.refundfence.store.payment.Cases;
 import dev.refundfence.store.payment.Origin;
 import dev.refundfence.store.payment.Outflows;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
 
 /** Compares a provider's list of refunds with our books. */
 final class ListedRefunds {
 
     private ListedRefunds() {}
+
+    /** Has the confirmed refunds polled that the list lacks, and counts the rest of the total. The payment must be locked. */
+    static void followUp(
+            DSLContext sql,
+            Origin origin,
+            PaymentsRecord payment,
+            List<ProviderEvent> listed,
+            @Nullable PaymentHint total) {
+        Set<String> ids =
+                listed.stream().map(event -> event.about().providerRefundId()).collect(Collectors.toSet());
+        Cases.watchOutflows(sql, payment, it -> it.kind() == Outflow.Kind.REFUND && !ids.contains(it.reference()));
+        if (total != null && !isDecided(Balances.books(sql, payment), total.refunded())) {
+            Outflows.hint(sql, origin, payment, total);
+        }
+    }
+
+    // Otherwise each read would undo the operators' decision, and the refund could never be sent.
+    private static boolean isDecided(PaymentBooks books, @Nullable Money total) {
+        return total != null
+                && books.outflows().stream()
+                        .anyMatch(outflow -> outflow.kind() == Outflow.Kind.UNEXPLAINED
+                                && outflow.status().overruled()
+                                && outflow.amount() != null
+                                && outflow.amount().minor() >= books.unexplained(total.minor()));
+    }
 
     /**
      * Those that are not proven already, except failures of which we never heard. An entry under the key of an open send is among them,

@@ -16,6 +16,7 @@ import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.sql.DuplicateKeyException;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
@@ -104,14 +105,31 @@ public final class Disputes {
         return disputeId.startsWith(OF_CALLER) ? disputeId + "@" + scope + "/" + paymentId : disputeId;
     }
 
-    /** Stores what a read of the payment has just shown, as the newest report. Returns whether the payment is registered. */
-    public static boolean storeShown(Transactions transactions, Payment.At payment, Dispute dispute) {
+    /** Stores what a read of the payment has just shown, as the newest report. Returns whether that was applied to a registered payment. */
+    public static boolean storeShown(Transactions transactions, Payment.At payment, Dispute dispute, Duration took) {
         try {
-            return transactions.write(sql -> insert(sql, payment, dispute, true));
+            return transactions.write(
+                    sql -> !readAgainIfOvertaken(sql, payment, dispute, took) && insert(sql, payment, dispute, true));
         } catch (DuplicateKeyException raced) {
             // An id that is not registered has no row to lock. The second try renews the report that won.
             return transactions.write(sql -> insert(sql, payment, dispute, true));
         }
+    }
+
+    /** If another status was first reported while the read was under way, only a new read can tell which is newer. */
+    private static boolean readAgainIfOvertaken(DSLContext sql, Payment.At at, Dispute shown, Duration took) {
+        PaymentsRecord payment = lock(sql, at);
+        Instant now = DatabaseClock.read(sql);
+        if (payment == null
+                || !sql.fetchExists(
+                        DISPUTE_REPORTS,
+                        ofPayment(at).and(DISPUTE_REPORTS.DISPUTE_ID.eq(shown.id())),
+                        DISPUTE_REPORTS.STATUS.ne(shown.status().word()),
+                        DISPUTE_REPORTS.RECEIVED_AT.gt(now.minus(took)).and(DISPUTE_REPORTS.RECEIVED_AT.lt(now)))) {
+            return false;
+        }
+        Outflows.readAgain(sql, payment);
+        return true;
     }
 
     static boolean insert(DSLContext sql, Payment.At at, Dispute dispute, boolean shown) {
@@ -213,7 +231,7 @@ public final class Disputes {
             Cases.reopen(sql, payment);
         }
         if (isWin || (dispute.id().startsWith(OF_CALLER) && hasProvidersResult(sql, payment, disputes.values()))) {
-            doubtCallersLosses(sql, payment);
+            Outflows.doubtCallersLosses(sql, payment);
         }
         // Events and reads are dated by two clocks, and a slow read can be older than an event that came meanwhile.
         boolean overturns = (changed || moved) && !earlier.isEmpty() && (shown || !is(deciding(earlier), Status.OPEN));
@@ -233,19 +251,6 @@ public final class Disputes {
                         Outflows.ofPayment(payment.getScope(), payment.getPaymentId()),
                         OUTFLOWS.KIND.eq(Outflow.Kind.DISPUTE.word()),
                         OUTFLOWS.SOURCE.ne(Outflow.Source.CALLER.word()));
-    }
-
-    /** After the provider's result: a loss that the caller has reported may be that very dispute. No look-up can tell, so it ends as a case. */
-    public static void doubtCallersLosses(DSLContext sql, PaymentsRecord payment) {
-        for (Outflow loss : Balances.books(sql, payment).outflows()) {
-            if (loss.source() == Outflow.Source.CALLER && loss.counts()) {
-                LockedOutflow outflow = LockedOutflow.lock(sql, loss.id());
-                outflow.hint(
-                        outflow.outflow().status().hinted(ReportedRefund.Status.FAILED, false, true, outflow.now()));
-                outflow.save();
-                outflow.recount();
-            }
-        }
     }
 
     /** Applies earlier reports to a payment that this transaction has inserted. Returns whether there were any. */
@@ -320,7 +325,7 @@ public final class Disputes {
         boolean changed = outflow.save();
         outflow.recount();
         if (!ofCaller && !was.isConfirmed() && outflow.outflow().isConfirmed()) {
-            doubtCallersLosses(sql, payment);
+            Outflows.doubtCallersLosses(sql, payment);
         }
         return changed;
     }

@@ -206,6 +206,19 @@ public final class Outflows {
                 .execute();
     }
 
+    /** After the provider's result of a dispute: a loss that the caller has reported may be that very dispute. No look-up can tell, so it ends as a case. */
+    public static void doubtCallersLosses(DSLContext sql, PaymentsRecord payment) {
+        for (Outflow loss : Balances.books(sql, payment).outflows()) {
+            if (loss.source() == Outflow.Source.CALLER && loss.counts()) {
+                LockedOutflow outflow = LockedOutflow.lock(sql, loss.id());
+                outflow.hint(
+                        outflow.outflow().status().hinted(ReportedRefund.Status.FAILED, false, true, outflow.now()));
+                outflow.save();
+                outflow.recount();
+            }
+        }
+    }
+
     /** Makes a read of the payment due, without counting any money. */
     public static void readAgain(DSLContext sql, PaymentsRecord payment) {
         var origin = new Origin(

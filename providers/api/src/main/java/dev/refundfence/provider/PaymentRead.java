@@ -19,9 +19,21 @@ public sealed interface PaymentRead {
      * @param captured zero if nothing is captured yet
      * @param unsupported for people: why our request would not refund this kind of payment properly; null if it would
      * @param disputeOpen whether it has a dispute that is not decided
+     * @param hint its refunded total, which must be followed up if the list shows less; else null
      */
-    record Shown(Money captured, @Nullable String unsupported, boolean disputeOpen, Refunds refunds)
-            implements PaymentRead {}
+    record Shown(
+            Money captured,
+            @Nullable String unsupported,
+            boolean disputeOpen,
+            Refunds refunds,
+            @Nullable PaymentHint hint)
+            implements PaymentRead {
+
+        /** Without a total that is left to explain. */
+        public Shown(Money captured, @Nullable String unsupported, boolean disputeOpen, Refunds refunds) {
+            this(captured, unsupported, disputeOpen, refunds, null);
+        }
+    }
 
     /**
      * The provider has not described the payment, so nothing is sent.

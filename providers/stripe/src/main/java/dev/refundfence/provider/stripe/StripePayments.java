@@ -47,6 +47,7 @@ final class StripePayments {
     private final List<StripeBody> listed = new ArrayList<>();
     private final List<Dispute> disputes = new ArrayList<>();
     private @Nullable PaymentHint seen;
+    private boolean isListShort;
 
     private enum Kind {
         REFUND,
@@ -159,6 +160,7 @@ final class StripePayments {
                 && (ours == 0
                         || (charge.uncaptured() == 0
                                 && total.currency().equals(query.amount().currency())));
+        Refunds refunds = known ? Refunds.EXPLAINED : explain(query, refunded, charge);
         return new PaymentRead.Shown(
                 captured,
                 intent.idIn("transfer_data", "destination").isEmpty()
@@ -166,7 +168,8 @@ final class StripePayments {
                         : "it is a Connect destination charge: the seller would keep the money, and the refund would be"
                                 + " paid from our own balance",
                 disputes.stream().anyMatch(dispute -> dispute.status() == Dispute.Status.OPEN),
-                known ? Refunds.EXPLAINED : explain(query, refunded, charge));
+                refunds,
+                isListShort ? seen : null);
     }
 
     // A charge stays marked as disputed after an inquiry or a win, and neither stops a refund.
@@ -203,7 +206,8 @@ final class StripePayments {
                 .filter(entry -> entry.state() != ReportedRefund.Status.FAILED)
                 .mapToLong(StripeEntry::wireAmount)
                 .sum();
-        return complete && !mayBeThisDebt && shown >= refunded ? Refunds.EXPLAINED : Refunds.UNEXPLAINED;
+        isListShort = shown < refunded;
+        return complete && !mayBeThisDebt && !isListShort ? Refunds.EXPLAINED : Refunds.UNEXPLAINED;
     }
 
     // Stripe itself refuses a send that exceeds the payment, but nothing stops a transfer.

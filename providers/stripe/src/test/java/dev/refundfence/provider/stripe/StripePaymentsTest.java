@@ -100,6 +100,7 @@ class StripePaymentsTest {
         PaymentResult result = read(0, intent(authorised, refunded, false), page(false, refunds));
 
         assertThat(shown(result).refunds()).isEqualTo(verdict);
+        assertThat(shown(result).hint() != null).isEqualTo(verdict == Refunds.UNEXPLAINED);
         assertThat(String.join(
                         " ",
                         result.refunds().stream()
