@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param account the merchant account that took the payment
  * @param amount of the refund or transfer that is about to be paid; zero, in the payment's currency, if none is
  * @param key of the refund that is about to be sent; null if none is
- * @param knownRefundedMinor what the provider had proven as refunded before the read; its refunds are listed if its total differs.
+ * @param knownRefundedMinor what the provider had proven as refunded before the read; if that and its total are zero, its refunds need not be listed.
  *     With null they are always listed
  */
 public record PaymentQuery(

@@ -66,7 +66,7 @@ final class StripePayments {
 
     /**
      * Reads the payment intent with its charge. That is one request. The disputes are listed only if the charge has had one, and
-     * the refunds unless their total is the known one and cannot include a released rest. {@code get} requests a path. {@code maxPages} limits the list of refunds.
+     * the refunds unless both the charge and our books have none. {@code get} requests a path. {@code maxPages} limits the list of refunds.
      */
     static PaymentResult read(PaymentQuery query, int maxPages, Function<String, HttpResult> get) {
         StripePayments payment = new StripePayments(query.providerPaymentId(), get, maxPages);
@@ -153,14 +153,9 @@ final class StripePayments {
             listDisputes();
         }
         Long ours = query.knownRefundedMinor();
-        // The total of a partial capture may include the released rest.
-        boolean known = ours != null
-                && total != null
-                && total.minor() == ours
-                && (ours == 0
-                        || (charge.uncaptured() == 0
-                                && total.currency().equals(query.amount().currency())));
-        Refunds refunds = known ? Refunds.EXPLAINED : explain(query, refunded, charge);
+        boolean asInBooks = ours != null && total != null && total.minor() == ours;
+        // Any other total could hide a return beside a new refund of the same amount.
+        Refunds refunds = asInBooks && refunded == 0 ? Refunds.EXPLAINED : explain(query, refunded, charge, asInBooks);
         return new PaymentRead.Shown(
                 captured,
                 intent.idIn("transfer_data", "destination").isEmpty()
@@ -186,7 +181,8 @@ final class StripePayments {
     }
 
     /** {@code refunded} is in Stripe's unit. Leaves the refunds in {@link #listed}, without a released rest. */
-    private Refunds explain(PaymentQuery query, long refunded, StripeBody charge) throws NoAnswerException {
+    private Refunds explain(PaymentQuery query, long refunded, StripeBody charge, boolean asInBooks)
+            throws NoAnswerException {
         boolean complete = listRefunds();
         List<StripeEntry> entries = listed.stream()
                 .map(item -> Objects.requireNonNull(item.entry()))
@@ -206,6 +202,11 @@ final class StripePayments {
                 .filter(entry -> entry.state() != ReportedRefund.Status.FAILED)
                 .mapToLong(StripeEntry::wireAmount)
                 .sum();
+        // Our books vouch for what the list's limit has cut off. The total of a partial capture may include the
+        // released rest.
+        if (!complete && asInBooks && charge.uncaptured() == 0) {
+            return Refunds.EXPLAINED;
+        }
         isListShort = shown < refunded;
         return complete && !mayBeThisDebt && !isListShort ? Refunds.EXPLAINED : Refunds.UNEXPLAINED;
     }

@@ -35,8 +35,23 @@ class StripePaymentsTest {
     private final List<String> asked = new ArrayList<>();
 
     @Test
-    void a_payment_whose_refunds_are_in_our_books_takes_one_request() {
-        assertThat(read(500, intent(9000, 500, false)).read())
+    void a_total_that_agrees_with_our_books_hides_no_refund() {
+        assertThat(read(500, intent(9000, 500, false), page(false, byHand("500")))
+                        .refunds())
+                .hasSize(1);
+    }
+
+    @Test
+    void a_list_that_is_too_long_is_enough_if_the_total_agrees_with_our_books() {
+        String[] replies = {intent(9000, 900, false), page(true, byHand("100")), page(true, byHand("200"))};
+
+        assertThat(shown(read(900, replies)).refunds()).isEqualTo(Refunds.EXPLAINED);
+        assertThat(shown(read(800, replies)).refunds()).isEqualTo(Refunds.UNEXPLAINED);
+    }
+
+    @Test
+    void a_payment_without_refunds_takes_one_request() {
+        assertThat(read(0, intent(9000, 0, false)).read())
                 .isEqualTo(new Shown(new Money(9000, "EUR"), null, false, Refunds.EXPLAINED));
         assertThat(asked).containsExactly("/v1/payment_intents/pi_1?expand%5B%5D=latest_charge");
     }
