@@ -11,6 +11,7 @@ import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
@@ -147,6 +148,35 @@ class HalfAnswersTest extends ReadablePayment {
         books.lookUp();
 
         assertThat(books.cases()).containsExactly("hint_unproven");
+    }
+
+    @Test
+    void a_dispute_that_opens_during_the_read_stops_the_send_although_the_caller_clears_the_flag() {
+        long job = books.accept(3_000);
+        duringRead = () -> {
+            books.inbox.store(books.source(), dispute(Dispute.Status.OPEN));
+            store.payments.dispute(StoreFixture.SHOP, provider.name, false);
+        };
+
+        turn(job);
+
+        assertThat(provider.refunds).isEmpty();
+    }
+
+    @Test
+    void a_reversal_of_an_unknown_dispute_makes_a_read_at_the_registration() {
+        String late = provider.name + "-late";
+        disputes = List.of(new Dispute("dp", List.of(late), Dispute.Status.LOST, THIRTY, null));
+        books.inbox.storeChargeback(
+                books.source(),
+                new ReportedRefund("dp", List.of(late), new Money(1_000, "EUR"), ReportedRefund.Status.FAILED));
+        var at = new Payment.At(StoreFixture.LEDGER, provider.name, late);
+        store.payments.register(new Payment(StoreFixture.SHOP, late, at, new Money(10_000, "EUR")));
+
+        books.lookUp();
+
+        assertThat(store.payments.find(StoreFixture.SHOP, late).orElseThrow().outsideMinor())
+                .isEqualTo(3_000);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.refundfence.store.job;
 
+import static dev.refundfence.schema.Tables.DISPUTE_REPORTS;
 import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
@@ -57,7 +58,25 @@ final class SendFacts {
     static SendRules.Read read(LockedRefund refund, PaymentRead answer) {
         PaymentsRecord payment = refund.payment();
         Set<StopReason> overruled = refund.row.getAttempt() > 1 ? overruled(refund) : Set.of();
-        return new SendRules.Read(answer, new Money(payment.getCapturedMinor(), payment.getCurrency()), overruled);
+        return new SendRules.Read(
+                hasMissedADispute(refund, answer) ? PaymentRead.NONE : answer,
+                new Money(payment.getCapturedMinor(), payment.getCurrency()),
+                overruled);
+    }
+
+    /** Whether a dispute was opened during this read. The caller may have cleared the flag, so only a new read holds the refund. */
+    private static boolean hasMissedADispute(LockedRefund refund, PaymentRead answer) {
+        PaymentsRecord payment = refund.payment();
+        return payment.getDisputeOpen()
+                && answer instanceof PaymentRead.Shown shown
+                && !shown.disputeOpen()
+                && refund.sql.fetchExists(
+                        DISPUTE_REPORTS,
+                        DISPUTE_REPORTS.PROVIDER.eq(payment.getProvider()),
+                        DISPUTE_REPORTS.PROVIDER_ACCOUNT.eq(payment.getProviderAccount()),
+                        DISPUTE_REPORTS.PROVIDER_PAYMENT_ID.eq(payment.getProviderPaymentId()),
+                        DISPUTE_REPORTS.RECEIVED_AT.gt(
+                                refund.history().claims().getLast().call().claimedAt()));
     }
 
     static PaymentQuery query(LockedRefund refund) {

@@ -376,6 +376,11 @@ public final class Outflows {
             outflow.belongTo(sql.fetchSingle(PAYMENTS, Balances.is(at)));
             outflow.save();
             outflow.recount();
+            // A file's reversal may be for a part only of a loss that we never heard of.
+            if (outflow.outflow().kind() == Outflow.Kind.DISPUTE
+                    && outflow.row().getCountedAt() == null) {
+                readAgain(sql, sql.fetchSingle(PAYMENTS, Balances.is(at)));
+            }
         }
         return !ids.isEmpty();
     }
