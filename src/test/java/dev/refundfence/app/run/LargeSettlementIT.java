@@ -52,7 +52,9 @@ class LargeSettlementIT {
                     .with(key + "SECRET", "s".repeat(32))
                     .with(key + "ACCOUNT", ACCOUNT)
                     .with(key + "CONTRACT_POLLING", "1h")
-                    .with(key + "SETTLEMENT_FORMAT", provider.equals("LARGE") ? "stripe" : provider);
+                    .with(
+                            key + "SETTLEMENT_FORMAT",
+                            provider.equals("LARGE") ? "stripe" : provider.toLowerCase(Locale.ROOT));
         }
         stack = Stack.start(Progress.to(System.out), plan, DatabaseStart::migrate);
     }
