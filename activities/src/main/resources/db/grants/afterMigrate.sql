@@ -26,7 +26,7 @@ GRANT SELECT, INSERT, UPDATE (last_used_at), DELETE ON `${schema}`.desk_sessions
 GRANT SELECT, INSERT ON `${schema}`.handled_returns TO ${accounts};
 GRANT SELECT ON `${schema}`.flyway_schema_history TO ${accounts};
 GRANT SELECT ON `${schema}`.database_id TO ${accounts};
-GRANT SELECT, INSERT, UPDATE (amount_minor, currency, reported_at, event_at) ON `${schema}`.dispute_reports TO ${accounts};
+GRANT SELECT, INSERT, UPDATE (amount_minor, currency, reported_at, event_at, received_at) ON `${schema}`.dispute_reports TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.refund_approvals TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.dismissed_orphans TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.provider_rate_limits TO ${accounts};

@@ -295,6 +295,7 @@ CREATE TABLE dispute_reports (
     reported_at         DATETIME(6)  NULL,
     -- The date of the newest event. Unlike reported_at, no read of the payment changes it.
     event_at            DATETIME(6)  NULL,
+    -- When the newest report of this status came, by our clock.
     received_at         DATETIME(6)  NOT NULL,
     CONSTRAINT pk_dispute_reports PRIMARY KEY (provider, provider_account, provider_payment_id, dispute_id, status),
     CONSTRAINT ck_dispute_reports_status CHECK (status IN ('open', 'won', 'lost'))

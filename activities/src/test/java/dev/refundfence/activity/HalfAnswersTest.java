@@ -16,6 +16,7 @@ import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -161,6 +162,27 @@ class HalfAnswersTest extends ReadablePayment {
         turn(job);
 
         assertThat(provider.refunds).isEmpty();
+    }
+
+    @Test
+    void so_does_a_decided_dispute_that_opens_again() {
+        Instant now = Instant.now();
+        books.inbox.store(books.source(), dated(Dispute.Status.OPEN, now.minusSeconds(60)));
+        books.inbox.store(books.source(), dated(Dispute.Status.WON, now.minusSeconds(30)));
+        long job = books.accept(3_000);
+        duringRead = () -> {
+            books.inbox.store(books.source(), dated(Dispute.Status.OPEN, now));
+            store.payments.dispute(StoreFixture.SHOP, provider.name, false);
+        };
+
+        turn(job);
+
+        assertThat(lastQuery).isNotNull();
+        assertThat(provider.refunds).isEmpty();
+    }
+
+    private Dispute dated(Dispute.Status status, Instant reportedAt) {
+        return new Dispute("dp", List.of(provider.name), status, THIRTY, reportedAt);
     }
 
     @Test

@@ -1,6 +1,5 @@
 package dev.refundfence.store.job;
 
-import static dev.refundfence.schema.Tables.DISPUTE_REPORTS;
 import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
@@ -13,6 +12,7 @@ import dev.refundfence.rules.Cause;
 import dev.refundfence.rules.SendRules;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.store.payment.Balances;
+import dev.refundfence.store.payment.DisputeReports;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -70,13 +70,10 @@ final class SendFacts {
         return payment.getDisputeOpen()
                 && answer instanceof PaymentRead.Shown shown
                 && !shown.disputeOpen()
-                && refund.sql.fetchExists(
-                        DISPUTE_REPORTS,
-                        DISPUTE_REPORTS.PROVIDER.eq(payment.getProvider()),
-                        DISPUTE_REPORTS.PROVIDER_ACCOUNT.eq(payment.getProviderAccount()),
-                        DISPUTE_REPORTS.PROVIDER_PAYMENT_ID.eq(payment.getProviderPaymentId()),
-                        DISPUTE_REPORTS.RECEIVED_AT.gt(
-                                refund.history().claims().getLast().call().claimedAt()));
+                && DisputeReports.wasOpenedSince(
+                        refund.sql,
+                        payment,
+                        refund.history().claims().getLast().call().claimedAt());
     }
 
     static PaymentQuery query(LockedRefund refund) {

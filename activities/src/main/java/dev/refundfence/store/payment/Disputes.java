@@ -3,6 +3,16 @@ package dev.refundfence.store.payment;
 import static dev.refundfence.schema.Tables.DISPUTE_REPORTS;
 import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.PAYMENTS;
+import static dev.refundfence.store.payment.DisputeReports.after;
+import static dev.refundfence.store.payment.DisputeReports.deciding;
+import static dev.refundfence.store.payment.DisputeReports.find;
+import static dev.refundfence.store.payment.DisputeReports.is;
+import static dev.refundfence.store.payment.DisputeReports.latestTime;
+import static dev.refundfence.store.payment.DisputeReports.ofPayment;
+import static dev.refundfence.store.payment.DisputeReports.reports;
+import static dev.refundfence.store.payment.DisputeReports.sameStatus;
+import static dev.refundfence.store.payment.DisputeReports.standing;
+import static dev.refundfence.store.payment.DisputeReports.status;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.Dispute;
@@ -18,15 +28,11 @@ import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.BinaryOperator;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Result;
@@ -116,16 +122,16 @@ public final class Disputes {
         }
     }
 
-    /** If another status was first reported while the read was under way, only a new read can tell which is newer. */
+    /** If another status was reported while the read was under way, only a new read can tell which is newer. */
     private static boolean readAgainIfOvertaken(DSLContext sql, Payment.At at, Dispute shown, Duration took) {
         PaymentsRecord payment = lock(sql, at);
         Instant now = DatabaseClock.read(sql);
-        if (payment == null
-                || !sql.fetchExists(
-                        DISPUTE_REPORTS,
-                        ofPayment(at).and(DISPUTE_REPORTS.DISPUTE_ID.eq(shown.id())),
-                        DISPUTE_REPORTS.STATUS.ne(shown.status().word()),
-                        DISPUTE_REPORTS.RECEIVED_AT.gt(now.minus(took)).and(DISPUTE_REPORTS.RECEIVED_AT.lt(now)))) {
+        Condition otherStatus = DISPUTE_REPORTS
+                .DISPUTE_ID
+                .eq(shown.id())
+                .and(DISPUTE_REPORTS.STATUS.ne(shown.status().word()))
+                .and(DISPUTE_REPORTS.RECEIVED_AT.lt(now));
+        if (payment == null || !DisputeReports.arrivedSince(sql, at, otherStatus, now.minus(took))) {
             return false;
         }
         Outflows.readAgain(sql, payment);
@@ -149,6 +155,7 @@ public final class Disputes {
         // A dispute can be lost, won and lost again, so each status keeps its newest report.
         int renewed = sql.update(DISPUTE_REPORTS)
                 .set(report)
+                .set(DISPUTE_REPORTS.RECEIVED_AT, DatabaseClock.NOW)
                 .where(sameStatus(at, dispute))
                 .and(shown ? DSL.noCondition() : DISPUTE_REPORTS.REPORTED_AT.lt(reportedAt))
                 .execute();
@@ -196,13 +203,6 @@ public final class Disputes {
         }
     }
 
-    /** Events are dated by the provider's clock, which may be ahead of ours. */
-    private static Instant after(List<DisputeReportsRecord> reports, Instant now) {
-        return reports.stream()
-                .map(report -> latestTime(report).plus(1, ChronoUnit.MICROS))
-                .reduce(now, BinaryOperator.maxBy(Comparator.naturalOrder()));
-    }
-
     /** {@code earlier}: the dispute's reports before this one. */
     private static void apply(
             DSLContext sql,
@@ -210,8 +210,7 @@ public final class Disputes {
             Dispute dispute,
             List<DisputeReportsRecord> earlier,
             boolean shown) {
-        var at = new Payment.At(payment.getProvider(), payment.getProviderAccount(), payment.getProviderPaymentId());
-        Map<String, Result<DisputeReportsRecord>> disputes = reports(sql, at);
+        Map<String, Result<DisputeReportsRecord>> disputes = reports(sql, DisputeReports.at(payment));
         List<DisputeReportsRecord> reports = Objects.requireNonNull(disputes.get(dispute.id()));
         Status status = standing(reports);
         boolean changed = earlier.isEmpty() || standing(earlier) != status;
@@ -328,68 +327,6 @@ public final class Disputes {
             Outflows.doubtCallersLosses(sql, payment);
         }
         return changed;
-    }
-
-    private static Condition sameStatus(Payment.At payment, Dispute dispute) {
-        return ofPayment(payment)
-                .and(DISPUTE_REPORTS.DISPUTE_ID.eq(dispute.id()))
-                .and(DISPUTE_REPORTS.STATUS.eq(dispute.status().word()));
-    }
-
-    private static Condition ofPayment(Payment.At payment) {
-        return DISPUTE_REPORTS
-                .PROVIDER
-                .eq(payment.provider())
-                .and(DISPUTE_REPORTS.PROVIDER_ACCOUNT.eq(payment.account()))
-                .and(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID.eq(payment.providerPaymentId()));
-    }
-
-    /** The reports of each of the payment's disputes, by its id. */
-    private static Map<String, Result<DisputeReportsRecord>> reports(DSLContext sql, Payment.At payment) {
-        var reports = sql.selectFrom(DISPUTE_REPORTS).where(ofPayment(payment));
-        // The lock waits for a report that is being stored. MariaDB does not support jOOQ's FOR SHARE.
-        return sql.resultQuery("{0} LOCK IN SHARE MODE", reports)
-                .coerce(DISPUTE_REPORTS)
-                .fetchGroups(DISPUTE_REPORTS.DISPUTE_ID);
-    }
-
-    /** A dispute is open again if that is newer than all its results. Until the next result, the last one decides about the money. */
-    private static Status standing(List<DisputeReportsRecord> reports) {
-        DisputeReportsRecord open = find(reports, Status.OPEN);
-        boolean isNewest =
-                open != null && reports.stream().allMatch(other -> is(other, Status.OPEN) || isNewer(open, other));
-        return isNewest ? Status.OPEN : status(deciding(reports));
-    }
-
-    // A bank may reverse its decision (Stripe's "late win"). Unless the win is known to be newer, the money counts as
-    // gone.
-    private static DisputeReportsRecord deciding(List<DisputeReportsRecord> reports) {
-        DisputeReportsRecord won = find(reports, Status.WON);
-        DisputeReportsRecord lost = find(reports, Status.LOST);
-        if (lost == null) {
-            return won == null ? reports.getFirst() : won;
-        }
-        return won != null && isNewer(won, lost) ? won : lost;
-    }
-
-    private static boolean isNewer(DisputeReportsRecord report, DisputeReportsRecord than) {
-        return report.getReportedAt() != null && report.getReportedAt().isAfter(latestTime(than));
-    }
-
-    private static Instant latestTime(DisputeReportsRecord report) {
-        return Objects.requireNonNullElse(report.getReportedAt(), report.getReceivedAt());
-    }
-
-    private static @Nullable DisputeReportsRecord find(List<DisputeReportsRecord> reports, Status status) {
-        return reports.stream().filter(report -> is(report, status)).findAny().orElse(null);
-    }
-
-    private static boolean is(DisputeReportsRecord report, Status status) {
-        return status(report) == status;
-    }
-
-    private static Status status(DisputeReportsRecord report) {
-        return Status.valueOf(report.getStatus().toUpperCase(Locale.ROOT));
     }
 
     private static @Nullable PaymentsRecord lock(DSLContext sql, Payment.At payment) {

@@ -66,7 +66,8 @@ final class StripePayments {
 
     /**
      * Reads the payment intent with its charge. That is one request. The disputes are listed only if the charge has had one, and
-     * the refunds unless both the charge and our books have none. {@code get} requests a path. {@code maxPages} limits the list of refunds.
+     * the refunds unless both the charge and our books have none. If the list has more than our books, the intent is read again.
+     * {@code get} requests a path. {@code maxPages} limits the list of refunds.
      */
     static PaymentResult read(PaymentQuery query, int maxPages, Function<String, HttpResult> get) {
         StripePayments payment = new StripePayments(query.providerPaymentId(), get, maxPages);
@@ -142,20 +143,16 @@ final class StripePayments {
             return new PaymentRead.Shown(captured, null, false, Refunds.EXPLAINED);
         }
         StripeBody charge = intent.object(CHARGE);
-        long refunded = required(charge.number("amount_refunded"));
-        require(charge.number("amount") != null && charge.number("amount_captured") != null);
-        boolean disputed = required(charge.flag("disputed"));
-        Money total = StripeAmounts.fromWire(refunded, captured.currency());
-        // A total of zero counts as nothing, and only asks for another read.
-        boolean counts = total != null && !disputed && charge.uncaptured() == 0;
-        seen = new PaymentHint(List.of(paymentId), counts ? total : new Money(0, captured.currency()));
-        if (disputed) {
+        long refunded = noteTotal(charge, captured.currency());
+        if (required(charge.flag("disputed"))) {
             listDisputes();
         }
+        Money total = StripeAmounts.fromWire(refunded, captured.currency());
         Long ours = query.knownRefundedMinor();
         boolean asInBooks = ours != null && total != null && total.minor() == ours;
         // Any other total could hide a return beside a new refund of the same amount.
-        Refunds refunds = asInBooks && refunded == 0 ? Refunds.EXPLAINED : explain(query, refunded, charge, asInBooks);
+        Refunds refunds =
+                asInBooks && refunded == 0 ? Refunds.EXPLAINED : explain(query, charge, captured.currency(), asInBooks);
         return new PaymentRead.Shown(
                 captured,
                 intent.idIn("transfer_data", "destination").isEmpty()
@@ -165,6 +162,17 @@ final class StripePayments {
                 disputes.stream().anyMatch(dispute -> dispute.status() == Dispute.Status.OPEN),
                 refunds,
                 isListShort ? seen : null);
+    }
+
+    /** Returns the charge's refunded total in Stripe's unit, and leaves it in {@link #seen}. */
+    private long noteTotal(StripeBody charge, String currency) throws NoAnswerException {
+        long refunded = required(charge.number("amount_refunded"));
+        require(charge.number("amount") != null && charge.number("amount_captured") != null);
+        Money total = StripeAmounts.fromWire(refunded, currency);
+        // A total of zero counts as nothing, and only asks for another read.
+        boolean counts = !required(charge.flag("disputed")) && total != null && charge.uncaptured() == 0;
+        seen = new PaymentHint(List.of(paymentId), counts ? total : new Money(0, currency));
+        return refunded;
     }
 
     // A charge stays marked as disputed after an inquiry or a win, and neither stops a refund.
@@ -180,8 +188,8 @@ final class StripePayments {
         }
     }
 
-    /** {@code refunded} is in Stripe's unit. Leaves the refunds in {@link #listed}, without a released rest. */
-    private Refunds explain(PaymentQuery query, long refunded, StripeBody charge, boolean asInBooks)
+    /** Leaves the refunds in {@link #listed}, without a released rest. */
+    private Refunds explain(PaymentQuery query, StripeBody charge, String currency, boolean asInBooks)
             throws NoAnswerException {
         boolean complete = listRefunds();
         List<StripeEntry> entries = listed.stream()
@@ -199,7 +207,7 @@ final class StripePayments {
                 oldest == Kind.PRESUMABLY_RELEASED && mayCover(entries.getLast().amount(), query);
         // The list is newer than the total, so it may hold more. A failed refund could hide one that it lacks so far.
         long shown = entries.stream()
-                .filter(entry -> entry.state() != ReportedRefund.Status.FAILED)
+                .filter(entry -> !hasFailed(entry))
                 .mapToLong(StripeEntry::wireAmount)
                 .sum();
         // Our books vouch for what the list's limit has cut off. The total of a partial capture may include the
@@ -207,8 +215,18 @@ final class StripePayments {
         if (!complete && asInBooks && charge.uncaptured() == 0) {
             return Refunds.EXPLAINED;
         }
+        long refunded = required(charge.number("amount_refunded"));
         isListShort = shown < refunded;
-        return complete && !mayBeThisDebt && !isListShort ? Refunds.EXPLAINED : Refunds.UNEXPLAINED;
+        if (!complete || mayBeThisDebt || isListShort) {
+            return Refunds.UNEXPLAINED;
+        }
+        // A refund that is newer than the total could make up for one that the list lacks. A later total has both.
+        boolean isAllInBooks =
+                asInBooks && shown == refunded && entries.stream().noneMatch(StripePayments::hasFailed);
+        if (refunded > 0 && !isAllInBooks) {
+            isListShort = shown < noteTotal(fetchIntent().object(CHARGE), currency);
+        }
+        return isListShort ? Refunds.UNEXPLAINED : Refunds.EXPLAINED;
     }
 
     // Stripe itself refuses a send that exceeds the payment, but nothing stops a transfer.
@@ -270,7 +288,11 @@ final class StripePayments {
     }
 
     private static boolean isCertainlyRefund(StripeEntry refund) {
-        return refund.providerKey() != null || refund.state() == ReportedRefund.Status.FAILED;
+        return refund.providerKey() != null || hasFailed(refund);
+    }
+
+    private static boolean hasFailed(StripeEntry refund) {
+        return refund.state() == ReportedRefund.Status.FAILED;
     }
 
     private boolean isOldest(StripeEntry refund) throws NoAnswerException {

@@ -39,6 +39,20 @@ class StripePaymentsTest {
         assertThat(read(500, intent(9000, 500, false), page(false, byHand("500")))
                         .refunds())
                 .hasSize(1);
+        assertThat(asked).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, false", "500, true"})
+    void a_newer_refund_does_not_make_up_for_one_that_the_list_lacks(long known, boolean oursCameBack) {
+        String list = oursCameBack
+                ? page(false, byHand("500"), byHand("400").replace("succeeded", "failed"))
+                : page(false, byHand("500"));
+
+        Shown shown = shown(read(known, intent(9000, 500, false), list, intent(9000, 1000, false)));
+
+        assertThat(shown.refunds()).isEqualTo(Refunds.UNEXPLAINED);
+        assertThat(shown.hint().refunded()).isEqualTo(new Money(1000, "EUR"));
     }
 
     @Test
@@ -151,7 +165,7 @@ class StripePaymentsTest {
 
         assertThat(shown(result).refunds()).isEqualTo(verdict);
         assertThat(result.refunds()).hasSize(reported);
-        assertThat(asked.getLast()).isEqualTo("/v1/balance_transactions/txn_1");
+        assertThat(asked).contains("/v1/balance_transactions/txn_1");
         assertThat(found(refund, intent, page(false, refund), transaction)).isEqualTo(status);
     }
 
@@ -352,7 +366,8 @@ class StripePaymentsTest {
         asked.clear();
         return path -> {
             asked.add(path);
-            return replies.get(asked.size() - 1);
+            // A request that is repeated after the last reply gets its first reply again.
+            return replies.get(asked.size() <= replies.size() ? asked.size() - 1 : asked.indexOf(path));
         };
     }
 
