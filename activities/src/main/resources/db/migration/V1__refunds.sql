@@ -165,6 +165,8 @@ CREATE TABLE payments (
     -- The flag that stops refunds, which the caller can set and clear, and the provider's word that a dispute is open.
     disputed            BOOLEAN      NOT NULL DEFAULT FALSE,
     dispute_open        BOOLEAN      NOT NULL DEFAULT FALSE,
+    -- When the caller last cleared the flag. A read of the payment that began earlier may have missed that dispute.
+    dispute_cleared_at  DATETIME(6)  NULL,
     -- When a request of the caller was first refused, stored or not, so that the caller may still repeat it.
     -- A request under the key of an operator's open refund counts as refused, because operators can still reject that.
     first_refused_at    DATETIME(6)  NULL,

@@ -42,6 +42,8 @@ public final class Suspects {
         Instant firstAsked = firstAsked();
         // The amount of a dispute is the bank's: it can be converted, or returned in part.
         return ofTransfer().stream()
+                // A resend has the same key, so it cannot repeat this refund's own dismissed outflow.
+                .filter(outflow -> outflow.counts() || !Objects.equals(outflow.pays(), refund.id()))
                 .filter(outflow -> mayBeRepeated
                         || outflow.kind() == Outflow.Kind.DISPUTE
                         || (books.isBooked(outflow) && outflow.isPending())
@@ -63,8 +65,7 @@ public final class Suspects {
 
     /** The outflows that may have paid the debt of a refund that the provider has not paid. */
     public List<Outflow> ofTransfer() {
-        Stream<Outflow> dismissed = books.outflows().stream()
-                .filter(outflow -> outflow.isDismissedAgainstProof() && !Objects.equals(outflow.pays(), refund.id()));
+        Stream<Outflow> dismissed = books.outflows().stream().filter(Outflow::isDismissedAgainstProof);
         return Stream.concat(dismissed, books.irregular().filter(Outflow::isConfirmed))
                 .filter(outflow -> owed.stream().noneMatch(answer -> answer.knew(outflow)))
                 .toList();

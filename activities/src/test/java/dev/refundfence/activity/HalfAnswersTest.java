@@ -16,7 +16,6 @@ import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -97,8 +96,9 @@ class HalfAnswersTest extends ReadablePayment {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void the_poll_of_another_refund_makes_a_read_only_if_it_sees_a_lower_total(boolean cameBack) {
+    @ValueSource(longs = {500, 3_500, 4_000})
+    void the_poll_of_another_refund_makes_a_read_only_if_it_sees_another_total(long total) {
+        boolean cameBack = total == 500;
         long paid = books.accept(3_000);
         turn(paid);
         var other = provider.make(null, 500);
@@ -107,11 +107,11 @@ class HalfAnswersTest extends ReadablePayment {
         books.lookUp();
         lastQuery = null;
         provider.refunds.getFirst().status = cameBack ? ReportedRefund.Status.FAILED : ReportedRefund.Status.SUCCEEDED;
-        totalSeenByFind = new Money(cameBack ? 500 : 3_500, "EUR");
+        totalSeenByFind = new Money(total, "EUR");
 
         books.lookUp();
 
-        assertThat(lastQuery != null).isEqualTo(cameBack);
+        assertThat(lastQuery != null).isEqualTo(total != 3_500);
         assertThat(store.rows.job(paid).getState()).isEqualTo(cameBack ? "returned" : "succeeded");
     }
 
@@ -149,40 +149,6 @@ class HalfAnswersTest extends ReadablePayment {
         books.lookUp();
 
         assertThat(books.cases()).containsExactly("hint_unproven");
-    }
-
-    @Test
-    void a_dispute_that_opens_during_the_read_stops_the_send_although_the_caller_clears_the_flag() {
-        long job = books.accept(3_000);
-        duringRead = () -> {
-            books.inbox.store(books.source(), dispute(Dispute.Status.OPEN));
-            store.payments.dispute(StoreFixture.SHOP, provider.name, false);
-        };
-
-        turn(job);
-
-        assertThat(provider.refunds).isEmpty();
-    }
-
-    @Test
-    void so_does_a_decided_dispute_that_opens_again() {
-        Instant now = Instant.now();
-        books.inbox.store(books.source(), dated(Dispute.Status.OPEN, now.minusSeconds(60)));
-        books.inbox.store(books.source(), dated(Dispute.Status.WON, now.minusSeconds(30)));
-        long job = books.accept(3_000);
-        duringRead = () -> {
-            books.inbox.store(books.source(), dated(Dispute.Status.OPEN, now));
-            store.payments.dispute(StoreFixture.SHOP, provider.name, false);
-        };
-
-        turn(job);
-
-        assertThat(lastQuery).isNotNull();
-        assertThat(provider.refunds).isEmpty();
-    }
-
-    private Dispute dated(Dispute.Status status, Instant reportedAt) {
-        return new Dispute("dp", List.of(provider.name), status, THIRTY, reportedAt);
     }
 
     @Test

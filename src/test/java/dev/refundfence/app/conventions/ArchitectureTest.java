@@ -45,6 +45,7 @@ class ArchitectureTest {
             "evidence.ObservationLog",
             "evidence.OutcomeColumns",
             "payment.Balances",
+            "payment.DisputeReports",
             "payment.Disputes",
             "payment.Cases",
             "payment.LockedOutflow",

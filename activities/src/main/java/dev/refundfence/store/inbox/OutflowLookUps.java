@@ -212,7 +212,7 @@ public final class OutflowLookUps {
             boolean changed = !before.money().equals(outflow.outflow().money());
             PaymentHint hint = shown.reply().hint();
             if (outflow.row().getScope() != null && contract.terms().readsPayment()) {
-                lookForHiddenReturn(sql, outflow.row(), changed && refund == null, hint);
+                lookForHiddenMoney(sql, outflow.row(), changed && refund == null, hint);
             }
             // A poll that shows nothing new is not kept: it would reopen a review each time.
             var source = EvidenceInbox.source(origin, "outflow/" + UUID.randomUUID(), refund != null);
@@ -235,10 +235,10 @@ public final class OutflowLookUps {
     }
 
     /**
-     * Makes a read due if the look-up has seen a total below the books, or news about a refund that was made outside. Such a refund may
+     * Makes a read due if the look-up has seen a total that differs from the books, or news about a refund that was made outside. Such a refund may
      * replace another that has come back, and if only one of the two is reported, the provider's total hides the other.
      */
-    private static void lookForHiddenReturn(
+    private static void lookForHiddenMoney(
             DSLContext sql, OutflowsRecord row, boolean isNewsFromOutside, @Nullable PaymentHint seen) {
         Money total = seen == null ? null : seen.refunded();
         if (total == null && !isNewsFromOutside) {
@@ -251,7 +251,9 @@ public final class OutflowLookUps {
                         .anyMatch(other -> other.id() == row.getId()
                                 ? !other.counts()
                                 : other.kind() == Outflow.Kind.REFUND && other.isConfirmed());
-        if (mayReplaceAnother || (total != null && total.minor() < books.refundedAtProvider())) {
+        if (mayReplaceAnother
+                || (total != null
+                        && (total.minor() < books.refundedAtProvider() || books.unexplained(total.minor()) > 0))) {
             Outflows.readAgain(sql, payment);
         }
     }

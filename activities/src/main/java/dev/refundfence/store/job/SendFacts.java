@@ -12,7 +12,7 @@ import dev.refundfence.rules.Cause;
 import dev.refundfence.rules.SendRules;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.store.payment.Balances;
-import dev.refundfence.store.payment.DisputeReports;
+import java.time.Instant;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -64,16 +64,12 @@ final class SendFacts {
                 overruled);
     }
 
-    /** Whether a dispute was opened during this read. The caller may have cleared the flag, so only a new read holds the refund. */
+    /** Whether the caller has cleared the flag since the claim. That dispute may be newer than the read, and open or lost. */
     private static boolean hasMissedADispute(LockedRefund refund, PaymentRead answer) {
-        PaymentsRecord payment = refund.payment();
-        return payment.getDisputeOpen()
-                && answer instanceof PaymentRead.Shown shown
-                && !shown.disputeOpen()
-                && DisputeReports.wasOpenedSince(
-                        refund.sql,
-                        payment,
-                        refund.history().claims().getLast().call().claimedAt());
+        Instant clearedAt = refund.payment().getDisputeClearedAt();
+        return clearedAt != null
+                && answer instanceof PaymentRead.Shown
+                && clearedAt.isAfter(refund.history().claims().getLast().call().claimedAt());
     }
 
     static PaymentQuery query(LockedRefund refund) {

@@ -24,17 +24,13 @@ public final class DisputeReports {
 
     private DisputeReports() {}
 
-    /**
-     * Whether a dispute of this payment was reported as open after {@code since}, by the database's clock. A read of the payment that
-     * began then may have missed it.
-     */
-    public static boolean wasOpenedSince(DSLContext sql, PaymentsRecord payment, Instant since) {
-        return arrivedSince(sql, at(payment), DISPUTE_REPORTS.STATUS.eq(Status.OPEN.word()), since);
-    }
-
-    /** Whether such a report came after {@code since}, also if its status had been reported before. */
-    static boolean arrivedSince(DSLContext sql, Payment.At payment, Condition report, Instant since) {
-        return sql.fetchExists(DISPUTE_REPORTS, ofPayment(payment), report, DISPUTE_REPORTS.RECEIVED_AT.gt(since));
+    /** The date of the newest event of each of the payment's disputes and statuses. No read changes them. */
+    public static List<Instant> eventDates(DSLContext sql, PaymentsRecord payment) {
+        return sql.select(DISPUTE_REPORTS.EVENT_AT)
+                .from(DISPUTE_REPORTS)
+                .where(ofPayment(at(payment)), DISPUTE_REPORTS.EVENT_AT.isNotNull())
+                .orderBy(DISPUTE_REPORTS.EVENT_AT)
+                .fetch(DISPUTE_REPORTS.EVENT_AT);
     }
 
     static Payment.At at(PaymentsRecord payment) {

@@ -130,8 +130,9 @@ public final class Disputes {
                 .DISPUTE_ID
                 .eq(shown.id())
                 .and(DISPUTE_REPORTS.STATUS.ne(shown.status().word()))
+                .and(DISPUTE_REPORTS.RECEIVED_AT.gt(now.minus(took)))
                 .and(DISPUTE_REPORTS.RECEIVED_AT.lt(now));
-        if (payment == null || !DisputeReports.arrivedSince(sql, at, otherStatus, now.minus(took))) {
+        if (payment == null || !sql.fetchExists(DISPUTE_REPORTS, ofPayment(at), otherStatus)) {
             return false;
         }
         Outflows.readAgain(sql, payment);

@@ -154,8 +154,10 @@ public final class Payments {
         return transactions.write(sql -> {
             sql.update(PAYMENTS)
                     .set(PAYMENTS.DISPUTED, disputed)
+                    .set(PAYMENTS.DISPUTE_CLEARED_AT, disputed ? PAYMENTS.DISPUTE_CLEARED_AT : DatabaseClock.NOW)
                     .where(PAYMENTS.SCOPE.eq(scope.value()))
                     .and(PAYMENTS.PAYMENT_ID.eq(paymentId))
+                    .and(PAYMENTS.DISPUTED.ne(disputed))
                     .execute();
             return Optional.ofNullable(Balances.find(sql, scope.value(), paymentId))
                     .map(StoredPayment::of);

@@ -1,5 +1,7 @@
 package dev.refundfence.store.review;
 
+import static dev.refundfence.schema.Tables.OUTFLOWS;
+import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
@@ -17,6 +19,8 @@ import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.RefundHistory;
 import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.payment.Cases;
+import dev.refundfence.store.payment.DisputeReports;
+import dev.refundfence.store.payment.Outflows;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -24,6 +28,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
+import org.jooq.Record1;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -199,6 +204,7 @@ record Situation(
                 .toList();
     }
 
+    /** It has times and counts too, so a proposal lapses even if the money has come back and left again. */
     String version() {
         List<@Nullable Object> facts = new ArrayList<>();
         Collections.addAll(
@@ -206,9 +212,11 @@ record Situation(
                 payment.getScope(),
                 payment.getPaymentId(),
                 disputed,
+                payment.getDisputeClearedAt(),
+                DisputeReports.eventDates(sql, payment),
                 newest == null ? null : newest.getId(),
                 Stream.concat(outflows().stream(), shownSuspects().stream())
-                        .map(Outflow::facts)
+                        .map(outflow -> outflow.facts() + " " + outflow.confirmedAt())
                         .toList(),
                 laterRefunds(),
                 ownCases().stream()
@@ -222,8 +230,23 @@ record Situation(
                     row.getState(),
                     row.getAttempt(),
                     job.history().observations().size());
+        } else {
+            facts.add(eventsAboutOutflows());
         }
         return Sha256.hex(facts.toString()).substring(0, VERSION_LENGTH);
+    }
+
+    /** An event that agrees with the books changes no outflow, but it may be newer than what an operator saw at the provider. */
+    private int eventsAboutOutflows() {
+        return sql.selectCount()
+                .from(OUTFLOWS)
+                .join(PROVIDER_OBSERVATIONS)
+                .on(PROVIDER_OBSERVATIONS.PROVIDER.eq(OUTFLOWS.PROVIDER))
+                .and(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT.eq(OUTFLOWS.PROVIDER_ACCOUNT))
+                .and(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID.eq(OUTFLOWS.REFERENCE))
+                .where(Outflows.ofPayment(payment.getScope(), payment.getPaymentId()))
+                .and(PROVIDER_OBSERVATIONS.KIND.eq(Outflow.Source.EVENT.word()))
+                .fetchSingle(Record1::value1);
     }
 
     Standing standing(List<Standing.Choice> choices) {

@@ -217,16 +217,33 @@ final class StripePayments {
         }
         long refunded = required(charge.number("amount_refunded"));
         isListShort = shown < refunded;
-        if (!complete || mayBeThisDebt || isListShort) {
+        if (!complete || mayBeThisDebt || isListShort || lacksOneOfOurs(entries, query)) {
             return Refunds.UNEXPLAINED;
         }
         // A refund that is newer than the total could make up for one that the list lacks. A later total has both.
         boolean isAllInBooks =
                 asInBooks && shown == refunded && entries.stream().noneMatch(StripePayments::hasFailed);
         if (refunded > 0 && !isAllInBooks) {
-            isListShort = shown < noteTotal(fetchIntent().object(CHARGE), currency);
+            StripeBody later = fetchIntent().object(CHARGE);
+            isListShort = shown < noteTotal(later, currency);
+            if (required(later.flag("disputed")) && !required(charge.flag("disputed"))) {
+                listDisputes();
+            }
         }
         return isListShort ? Refunds.UNEXPLAINED : Refunds.EXPLAINED;
+    }
+
+    /** Even with its failed refunds, the list has less than our books. */
+    private static boolean lacksOneOfOurs(List<StripeEntry> entries, PaymentQuery query) {
+        long listed = 0;
+        for (StripeEntry entry : entries) {
+            Money amount = entry.amount();
+            if (amount == null || !amount.currency().equals(query.amount().currency())) {
+                return false;
+            }
+            listed += amount.minor();
+        }
+        return listed < Objects.requireNonNullElse(query.knownRefundedMinor(), 0L);
     }
 
     // Stripe itself refuses a send that exceeds the payment, but nothing stops a transfer.
@@ -263,7 +280,11 @@ final class StripePayments {
             StripeBody intent = fetchIntent();
             Long refunded = intent.object(CHARGE).number("amount_refunded");
             Money total = refunded == null ? null : StripeAmounts.fromWire(refunded, intent.string("currency"));
-            seen = total == null ? null : new PaymentHint(List.of(paymentId), total);
+            // No total tells of a dispute, and one of zero asks for a read.
+            boolean disputed = Boolean.TRUE.equals(intent.object(CHARGE).flag("disputed"));
+            seen = total == null
+                    ? null
+                    : new PaymentHint(List.of(paymentId), disputed ? new Money(0, total.currency()) : total);
             return kindOf(refund, intent.object(CHARGE), knownAsOldest);
         } catch (NoAnswerException missing) {
             return missing.notSent.reason() == StopReason.PAYMENT_NOT_FOUND ? Kind.REFUND : Kind.UNANSWERED;

@@ -56,6 +56,22 @@ class StripePaymentsTest {
     }
 
     @Test
+    void a_dispute_that_only_the_later_total_shows_is_listed() {
+        String dispute = "{\"id\":\"dp_1\",\"payment_intent\":\"pi_1\",\"status\":\"needs_response\"}";
+
+        PaymentResult result = read(
+                0, intent(9000, 500, false), page(false, byHand("500")), intent(9000, 500, true), page(false, dispute));
+
+        assertThat(shown(result).disputeOpen()).isTrue();
+    }
+
+    @Test
+    void a_list_that_lacks_a_refund_of_our_books_explains_no_lower_total() {
+        assertThat(shown(read(500, intent(9000, 0, false), page(false))).refunds())
+                .isEqualTo(Refunds.UNEXPLAINED);
+    }
+
+    @Test
     void a_list_that_is_too_long_is_enough_if_the_total_agrees_with_our_books() {
         String[] replies = {intent(9000, 900, false), page(true, byHand("100")), page(true, byHand("200"))};
 
@@ -203,6 +219,14 @@ class StripePaymentsTest {
 
         assertThat(result.reports().getFirst().reply().hint().refunded().minor())
                 .isEqualTo(5);
+    }
+
+    @Test
+    void a_look_up_that_sees_a_dispute_asks_for_a_read() {
+        ProviderResult result = StripePayments.find("re_5", 2, answering(byHand("5"), intent(9000, 5, true)));
+
+        assertThat(result.reports().getFirst().reply().hint().refunded().minor())
+                .isZero();
     }
 
     @Test
