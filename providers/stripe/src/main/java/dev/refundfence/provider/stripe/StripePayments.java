@@ -1,12 +1,14 @@
 package dev.refundfence.provider.stripe;
 
+import static dev.refundfence.provider.stripe.StripeReads.require;
+import static dev.refundfence.provider.stripe.StripeReads.required;
+
 import dev.refundfence.core.Money;
 import dev.refundfence.core.ProviderKey;
 import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.NeverSent;
-import dev.refundfence.provider.HttpResult.NoReply;
 import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.PaymentQuery;
@@ -17,11 +19,11 @@ import dev.refundfence.provider.ProviderGateway.PaymentResult;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.ProviderOutcome.Failed;
-import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.provider.stripe.StripeBody.StripeEntry;
+import dev.refundfence.provider.stripe.StripeReads.NoAnswerException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -353,62 +355,7 @@ final class StripePayments {
         return path + "?payment_intent=" + paymentId + "&limit=" + LARGEST_PAGE;
     }
 
-    /** {@code resources}: what a restricted key must be allowed to read for this request. */
     private StripeBody fetch(String path, String resources) throws NoAnswerException {
-        return switch (get.apply(path)) {
-            case NeverSent none -> throw new NoAnswerException(unread(none.why()));
-            case NoReply missing -> throw new NoAnswerException(unread(missing.why()));
-            case Replied reply when reply.status() == 200 -> StripeBody.of(reply.body());
-            case Replied reply -> throw new NoAnswerException(refusal(reply, resources));
-        };
-    }
-
-    private static NotSent refusal(Replied reply, String resources) {
-        StripeBody body = StripeBody.of(reply.body());
-        int status = StripeReplies.isFromStripe(body) ? reply.status() : 0;
-        if (status == 401) {
-            return new NotSent(StopReason.CREDENTIALS_REFUSED);
-        }
-        if (status == 403) {
-            return new NotSent(
-                    StopReason.CREDENTIALS_REFUSED,
-                    "permission_missing: the API key needs read access to " + resources,
-                    null);
-        }
-        if (status == 404 && body.string("error", "code").equals("resource_missing")) {
-            return new NotSent(
-                    StopReason.PAYMENT_NOT_FOUND,
-                    "Stripe does not know the payment; its id is wrong, or the API key is of another account",
-                    null);
-        }
-        return new NotSent(unread("http_" + reply.status()).why(), reply.retryAfter());
-    }
-
-    private static NotSent unread(String why) {
-        return new NotSent("the payment could not be read: " + why);
-    }
-
-    private static void require(boolean readable) throws NoAnswerException {
-        if (!readable) {
-            throw new NoAnswerException(unread("unreadable_answer"));
-        }
-    }
-
-    private static <T> T required(@Nullable T field) throws NoAnswerException {
-        require(field != null);
-        return Objects.requireNonNull(field);
-    }
-
-    /** Ends the read at the first request that has no usable reply. */
-    private static final class NoAnswerException extends Exception {
-
-        private static final long serialVersionUID = 1L;
-
-        private final transient NotSent notSent;
-
-        NoAnswerException(NotSent notSent) {
-            super(notSent.why());
-            this.notSent = notSent;
-        }
+        return StripeReads.body(get.apply(path), resources);
     }
 }

@@ -9,30 +9,23 @@ import dev.refundfence.core.Money;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.PaymentQuery;
-import dev.refundfence.provider.PaymentRead.NoAnswer;
 import dev.refundfence.provider.PaymentRead.Refunds;
 import dev.refundfence.provider.PaymentRead.Shown;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderGateway.PaymentResult;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
-import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ReportedRefund.Status;
-import dev.refundfence.provider.StopReason;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Reading a payment of which 90.00 EUR were captured. */
-class StripePaymentsTest {
-
-    private final List<String> asked = new ArrayList<>();
+class StripePaymentsTest extends ScriptedPayment {
 
     @Test
     void a_total_that_agrees_with_our_books_hides_no_refund() {
@@ -326,112 +319,5 @@ class StripePaymentsTest {
         assertThat(result.disputes().stream().map(each -> each.status()).toList())
                 .hasToString(reported);
         assertThat(asked.getLast()).isEqualTo("/v1/disputes?payment_intent=pi_1&limit=100");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"pi_1, pi_2", "amount_received, x", "eur, x", "latest_charge, x", "amount_refunded, x", "disputed, x"})
-    void a_reply_that_lacks_something_is_no_answer(String text, String replacement) {
-        assertThat(notSent(read(0, intent(9000, 0, false).replace(text, replacement))))
-                .isEqualTo(new NotSent("the payment could not be read: unreadable_answer"));
-    }
-
-    @Test
-    void a_disputed_charge_without_a_listed_dispute_is_no_answer() {
-        assertThat(notSent(read(0, intent(9000, 0, true), page(false))).reason())
-                .isEqualTo(StopReason.UNREACHABLE);
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "401, invalid_request_error, '', CREDENTIALS_REFUSED, credentials_refused",
-        "403, invalid_request_error, '', CREDENTIALS_REFUSED, read access to PaymentIntents and Charges",
-        "403, of_a_proxy, '', UNREACHABLE, http_403",
-        "404, invalid_request_error, resource_missing, PAYMENT_NOT_FOUND, does not know the payment",
-        "500, api_error, '', UNREACHABLE, http_500"
-    })
-    void an_error_says_why_nothing_is_sent(int status, String type, String code, StopReason reason, String why) {
-        NotSent notSent = notSent(readFrom(0, List.of(new Replied(status, Map.of(), error(type, code, "")))));
-
-        assertThat(notSent.reason()).isEqualTo(reason);
-        assertThat(notSent.why()).contains(why);
-    }
-
-    @Test
-    void a_later_request_names_its_own_permission() {
-        List<HttpResult> replies = List.of(
-                new Replied(200, Map.of(), intent(9000, 0, true)),
-                new Replied(403, Map.of(), error("invalid_request_error", "", "")));
-
-        assertThat(notSent(readFrom(0, replies)).why()).endsWith("read access to Disputes");
-    }
-
-    @Test
-    void silence_and_a_rate_limit_are_not_sent() {
-        Duration wait = Duration.ofSeconds(7);
-
-        assertThat(notSent(readFrom(0, List.of(new HttpResult.NoReply("timeout")))))
-                .isEqualTo(new NotSent("the payment could not be read: timeout"));
-        assertThat(notSent(readFrom(0, List.of(new Replied(429, Map.of("retry-after", "" + wait.toSeconds()), ""))))
-                        .retryAfter())
-                .isEqualTo(wait);
-    }
-
-    private PaymentResult read(long known, String... bodies) {
-        return StripePayments.read(
-                StripeOrders.query(order(null).amount(), known < 0 ? null : known), 2, answering(bodies));
-    }
-
-    private PaymentResult readFrom(long known, List<HttpResult> replies) {
-        return StripePayments.read(
-                StripeOrders.query(order(null).amount(), known < 0 ? null : known), 2, answering(replies));
-    }
-
-    private Function<String, HttpResult> answering(List<HttpResult> replies) {
-        asked.clear();
-        return path -> {
-            asked.add(path);
-            // A request that is repeated after the last reply gets its first reply again.
-            return replies.get(asked.size() <= replies.size() ? asked.size() - 1 : asked.indexOf(path));
-        };
-    }
-
-    /** A null body stands for a refusal. */
-    private Function<String, HttpResult> answering(String... bodies) {
-        return answering(Stream.of(bodies)
-                .<HttpResult>map(body -> body == null
-                        ? new Replied(403, Map.of(), error("invalid_request_error", "", ""))
-                        : new Replied(200, Map.of(), body))
-                .toList());
-    }
-
-    /** Finds the entry of the first body, and must use every body. Null if it is no refund. */
-    private Status found(String... bodies) {
-        ProviderResult result = StripePayments.find(StripeBody.of(bodies[0]).string("id"), 2, answering(bodies));
-        assertThat(asked).hasSameSizeAs(bodies);
-        return result.outcome() instanceof ProviderOutcome.Declined
-                        || (result.reports().isEmpty() && result.outcome() instanceof ProviderOutcome.Failed)
-                ? null
-                : result.reports().getFirst().refund().status();
-    }
-
-    private static Shown shown(PaymentResult result) {
-        return (Shown) result.read();
-    }
-
-    private static NotSent notSent(PaymentResult result) {
-        return ((NoAnswer) result.read()).notSent();
-    }
-
-    private static String intent(long authorised, long refunded, boolean disputed) {
-        return """
-            {"id":"pi_1","object":"payment_intent","amount_received":9000,"currency":"eur","transfer_data":null,\
-            "latest_charge":{"id":"ch_1","amount":%d,"amount_captured":9000,"amount_refunded":%d,"disputed":%b}}\
-            """.formatted(authorised, refunded, disputed);
-    }
-
-    private static String byHand(String amount) {
-        return """
-            {"id":"re_%1$s","object":"refund","amount":%1$s,"currency":"eur","payment_intent":"pi_1","status":"succeeded"}\
-            """.formatted(amount);
     }
 }

@@ -1,0 +1,85 @@
+package dev.refundfence.provider.stripe;
+
+import static dev.refundfence.provider.stripe.StripeOrders.error;
+import static dev.refundfence.provider.stripe.StripeOrders.order;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.provider.HttpResult;
+import dev.refundfence.provider.HttpResult.Replied;
+import dev.refundfence.provider.PaymentRead.NoAnswer;
+import dev.refundfence.provider.PaymentRead.Shown;
+import dev.refundfence.provider.ProviderGateway.PaymentResult;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.ReportedRefund.Status;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The replies about a payment of which 90.00 EUR were captured. */
+abstract class ScriptedPayment {
+
+    final List<String> asked = new ArrayList<>();
+
+    PaymentResult read(long known, String... bodies) {
+        return StripePayments.read(
+                StripeOrders.query(order(null).amount(), known < 0 ? null : known), 2, answering(bodies));
+    }
+
+    PaymentResult readFrom(long known, List<HttpResult> replies) {
+        return StripePayments.read(
+                StripeOrders.query(order(null).amount(), known < 0 ? null : known), 2, answering(replies));
+    }
+
+    Function<String, HttpResult> answering(List<HttpResult> replies) {
+        asked.clear();
+        return path -> {
+            asked.add(path);
+            // A request that is repeated after the last reply gets its first reply again.
+            return replies.get(asked.size() <= replies.size() ? asked.size() - 1 : asked.indexOf(path));
+        };
+    }
+
+    /** A null body stands for a refusal. */
+    Function<String, HttpResult> answering(String... bodies) {
+        return answering(Stream.of(bodies)
+                .<HttpResult>map(body -> body == null
+                        ? new Replied(403, Map.of(), error("invalid_request_error", "", ""))
+                        : new Replied(200, Map.of(), body))
+                .toList());
+    }
+
+    /** Finds the entry of the first body, and must use every body. Null if it is no refund. */
+    Status found(String... bodies) {
+        ProviderResult result = StripePayments.find(StripeBody.of(bodies[0]).string("id"), 2, answering(bodies));
+        assertThat(asked).hasSameSizeAs(bodies);
+        return result.outcome() instanceof ProviderOutcome.Declined
+                        || (result.reports().isEmpty() && result.outcome() instanceof ProviderOutcome.Failed)
+                ? null
+                : result.reports().getFirst().refund().status();
+    }
+
+    static Shown shown(PaymentResult result) {
+        return (Shown) result.read();
+    }
+
+    static NotSent notSent(PaymentResult result) {
+        return ((NoAnswer) result.read()).notSent();
+    }
+
+    static String intent(long authorised, long refunded, boolean disputed) {
+        return """
+            {"id":"pi_1","object":"payment_intent","amount_received":9000,"currency":"eur","transfer_data":null,\
+            "latest_charge":{"id":"ch_1","amount":%d,"amount_captured":9000,"amount_refunded":%d,"disputed":%b}}\
+            """.formatted(authorised, refunded, disputed);
+    }
+
+    static String byHand(String amount) {
+        return """
+            {"id":"re_%1$s","object":"refund","amount":%1$s,"currency":"eur","payment_intent":"pi_1","status":"succeeded"}\
+            """.formatted(amount);
+    }
+}

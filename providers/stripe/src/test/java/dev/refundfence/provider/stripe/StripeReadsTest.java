@@ -1,0 +1,68 @@
+package dev.refundfence.provider.stripe;
+
+import static dev.refundfence.provider.stripe.StripeOrders.error;
+import static dev.refundfence.provider.stripe.StripeOrders.page;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.provider.HttpResult;
+import dev.refundfence.provider.HttpResult.Replied;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.StopReason;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A read of a payment that gets no usable reply. */
+class StripeReadsTest extends ScriptedPayment {
+
+    @ParameterizedTest
+    @CsvSource({"pi_1, pi_2", "amount_received, x", "eur, x", "latest_charge, x", "amount_refunded, x", "disputed, x"})
+    void a_reply_that_lacks_something_is_no_answer(String text, String replacement) {
+        assertThat(notSent(read(0, intent(9000, 0, false).replace(text, replacement))))
+                .isEqualTo(new NotSent("the payment could not be read: unreadable_answer"));
+    }
+
+    @Test
+    void a_disputed_charge_without_a_listed_dispute_is_no_answer() {
+        assertThat(notSent(read(0, intent(9000, 0, true), page(false))).reason())
+                .isEqualTo(StopReason.UNREACHABLE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "401, invalid_request_error, '', CREDENTIALS_REFUSED, credentials_refused",
+        "403, invalid_request_error, '', CREDENTIALS_REFUSED, read access to PaymentIntents and Charges",
+        "403, of_a_proxy, '', UNREACHABLE, http_403",
+        "404, invalid_request_error, resource_missing, PAYMENT_NOT_FOUND, does not know the payment",
+        "500, api_error, '', UNREACHABLE, http_500"
+    })
+    void an_error_says_why_nothing_is_sent(int status, String type, String code, StopReason reason, String why) {
+        NotSent notSent = notSent(readFrom(0, List.of(new Replied(status, Map.of(), error(type, code, "")))));
+
+        assertThat(notSent.reason()).isEqualTo(reason);
+        assertThat(notSent.why()).contains(why);
+    }
+
+    @Test
+    void a_later_request_names_its_own_permission() {
+        List<HttpResult> replies = List.of(
+                new Replied(200, Map.of(), intent(9000, 0, true)),
+                new Replied(403, Map.of(), error("invalid_request_error", "", "")));
+
+        assertThat(notSent(readFrom(0, replies)).why()).endsWith("read access to Disputes");
+    }
+
+    @Test
+    void silence_and_a_rate_limit_are_not_sent() {
+        Duration wait = Duration.ofSeconds(7);
+
+        assertThat(notSent(readFrom(0, List.of(new HttpResult.NoReply("timeout")))))
+                .isEqualTo(new NotSent("the payment could not be read: timeout"));
+        assertThat(notSent(readFrom(0, List.of(new Replied(429, Map.of("retry-after", "" + wait.toSeconds()), ""))))
+                        .retryAfter())
+                .isEqualTo(wait);
+    }
+}
