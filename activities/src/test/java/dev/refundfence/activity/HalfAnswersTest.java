@@ -181,6 +181,42 @@ class HalfAnswersTest extends ReadablePayment {
     }
 
     @Test
+    void and_so_does_a_reversal_of_a_won_dispute_because_it_may_have_been_lost_in_part_since() {
+        books.inbox.store(books.source(), dispute(Dispute.Status.LOST));
+        disputes = List.of(dispute(Dispute.Status.WON));
+        books.show(disputes.getFirst());
+        books.lookUp();
+        disputes = List.of(dispute(Dispute.Status.LOST));
+
+        books.inbox.storeChargeback(
+                books.source(),
+                new ReportedRefund(
+                        "dp", List.of(provider.name), new Money(1_000, "EUR"), ReportedRefund.Status.FAILED));
+        books.lookUp();
+
+        assertThat(books.entries()).contains("confirmed 3000");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_line_with_the_right_charge_beside_the_wrong_payment_is_corrected_by_the_event(boolean eventIsFirst) {
+        String charge = "charge-" + provider.name;
+        var lost = new Dispute("dp", List.of("not-" + provider.name, charge), Dispute.Status.LOST, THIRTY, null);
+        if (eventIsFirst) {
+            books.inbox.store(books.source(), lost);
+        }
+        books.inbox.storeChargeback(
+                books.source(),
+                new ReportedRefund("dp", List.of(provider.name, charge), THIRTY, ReportedRefund.Status.SUCCEEDED));
+        if (!eventIsFirst) {
+            confirm(Outflow.Kind.DISPUTE);
+            books.inbox.store(books.source(), lost);
+        }
+
+        assertThat(books.balance().outsideMinor()).isZero();
+    }
+
+    @Test
     void a_payment_is_read_when_its_dismissed_line_moves_to_another() {
         books.inbox.storeChargeback(
                 books.source(),

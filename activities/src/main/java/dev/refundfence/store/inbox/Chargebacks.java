@@ -35,8 +35,10 @@ final class Chargebacks {
         if ((saved || chargeback.status() == ReportedRefund.Status.FAILED) && row.getScope() != null) {
             PaymentsRecord payment = Balances.lock(sql, row.getScope(), row.getPaymentId());
             Outflows.doubtCallersLosses(sql, payment);
-            // A reversal of a dispute that never counted may be for a part only, or have a wrong id.
-            if (row.getCountedAt() == null && row.getProven() == null) {
+            // A reversal of a dispute that does not count may be for a part of a loss that we missed, or have a wrong
+            // id.
+            if (chargeback.status() == ReportedRefund.Status.FAILED
+                    && !outflow.outflow().counts()) {
                 Outflows.readAgain(sql, payment);
             }
         }

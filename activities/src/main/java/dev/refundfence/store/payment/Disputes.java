@@ -97,13 +97,18 @@ public final class Disputes {
                 .and(DISPUTE_REPORTS.DISPUTE_ID.eq(line.providerRefundId()))
                 .limit(2)
                 .fetch(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID);
-        if (ids.isEmpty() || !Collections.disjoint(ids, line.providerPaymentIds())) {
+        if (ids.isEmpty() || !differ(ids, line.providerPaymentIds())) {
             outflow.learn(line, origin, null);
             return;
         }
         outflow.learn(new ReportedRefund(line.providerRefundId(), ids, line.amount(), line.status()), origin, null);
         // The line's id may be the mistake, and its payment the truth.
         Outflows.readIfPassedOver(sql, outflow.row(), line.providerPaymentIds());
+    }
+
+    /** A payment has at most two ids, and a line may have one of them beside the id of another payment. */
+    private static boolean differ(List<String> providers, List<String> lines) {
+        return Collections.disjoint(providers, lines) || (providers.size() == 2 && !providers.containsAll(lines));
     }
 
     /** A caller's ids are unique only within a payment. */
@@ -188,7 +193,7 @@ public final class Disputes {
                 Outflows.is(at.provider(), at.account(), Outflow.Kind.DISPUTE, dispute.id()),
                 OUTFLOWS.PROVEN.isNull());
         List<String> named = row == null ? List.of() : Outflows.paymentIds(row);
-        if (!named.isEmpty() && Collections.disjoint(named, dispute.providerPaymentIds())) {
+        if (!named.isEmpty() && differ(dispute.providerPaymentIds(), named)) {
             var origin = new Origin(at.provider(), at.account(), Outflow.Source.EVENT, Origin.Grade.CURRENT, false);
             LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.DISPUTE, dispute.id());
             outflow.learn(
