@@ -37,8 +37,7 @@ public final class RequestAuthenticator {
         Headers headers = new Headers(header(request, "Signature-Input"), header(request, "Signature"));
         return switch (verifier.verify(signable(request), headers, body, clock.instant())) {
             case Verdict.Refused refused ->
-                throw new ProblemException(
-                        RequestProblem.of(refused.why()), refused.why().advice());
+                throw new ProblemException(RequestProblem.of(refused.why()), refused.advice());
             case Verdict.Verified verified -> {
                 // Before the nonce, which is a write: one client must not overload the shared database.
                 limits.admit(verified.keyId(), request);

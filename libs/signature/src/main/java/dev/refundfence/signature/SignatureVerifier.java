@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.greenbytes.http.sfv.ByteSequenceItem;
 import org.greenbytes.http.sfv.InnerList;
@@ -66,15 +67,27 @@ public final class SignatureVerifier {
      */
     public Verdict verify(Signable request, Headers headers, byte[] body, Instant now) {
         if (headers.input() == null || headers.signature() == null) {
-            return new Refused(Why.SIGNATURE_MISSING);
+            return new Refused(
+                    Why.SIGNATURE_MISSING, "sign the request: it lacks the header Signature-Input or Signature");
         }
-        ParsedSignature parsed = ParsedSignature.read(request, headers.input(), headers.signature());
-        if (parsed == null || !isSigned(request, parsed) || !digestMatches(request, body)) {
-            return new Refused(Why.SIGNATURE_INVALID);
+        ParsedSignature parsed;
+        try {
+            parsed = ParsedSignature.read(request, headers.input(), headers.signature());
+            require(
+                    digestMatches(request, body),
+                    "Content-Digest must be sha-256=:<base64>: of the raw body, and nothing else");
+            require(
+                    isSigned(request, parsed),
+                    "the signature has the right form, but does not match: check keyid and the secret, whose UTF-8 bytes are"
+                            + " the key, and that method, path and query arrive as they were signed");
+        } catch (BrokenRuleException broken) {
+            return new Refused(Why.SIGNATURE_INVALID, broken.getMessage() + " (docs/signed-requests.md)");
         }
         Duration age = Duration.between(parsed.created(), now).abs();
         return age.compareTo(window) > 0
-                ? new Refused(Why.SIGNATURE_EXPIRED)
+                ? new Refused(
+                        Why.SIGNATURE_EXPIRED,
+                        "the signature's created is too far from the time here; sign again, and check the clock")
                 : new Verified(parsed.keyId(), parsed.nonce());
     }
 
@@ -105,42 +118,55 @@ public final class SignatureVerifier {
     private record ParsedSignature(
             Instant created, String nonce, String keyId, String parameters, ByteBuffer signature) {
 
-        /** Parses both headers; null if they do not match the profile for this request. */
-        static @Nullable ParsedSignature read(Signable request, String input, String signature) {
-            try {
-                return only(input) instanceof InnerList covered
-                                && only(signature) instanceof ByteSequenceItem bytes
-                                && isBare(bytes)
-                                && covers(covered, request)
-                        ? of(covered, bytes.get())
-                        : null;
-            } catch (ParseException broken) {
-                return null;
+        /** Parses both headers, which must match the profile for this request. */
+        static ParsedSignature read(Signable request, String input, String signature) throws BrokenRuleException {
+            if (!(only("Signature-Input", input) instanceof InnerList covered) || !covers(covered, request)) {
+                throw new BrokenRuleException(request.components().keySet().stream()
+                        .collect(Collectors.joining(
+                                "\" \"",
+                                "Signature-Input must cover exactly these components, in this order: (\"",
+                                "\")")));
             }
-        }
-
-        private static @Nullable ParsedSignature of(InnerList covered, ByteBuffer signature) {
+            if (!(only("Signature", signature) instanceof ByteSequenceItem bytes) || !isBare(bytes)) {
+                throw new BrokenRuleException("Signature must be " + Profile.LABEL + "=:<base64>:");
+            }
             Parameters parameters = covered.getParams();
-            return parameters.keySet().equals(Profile.PARAMETERS)
-                            && parameters.get(Profile.CREATED) instanceof IntegerItem created
-                            && parameters.get(Profile.NONCE) instanceof StringItem nonce
-                            && parameters.get(Profile.KEY_ID) instanceof StringItem keyId
-                            && parameters.get(Profile.ALG) instanceof StringItem algorithm
-                            && algorithm.get().equals(Profile.ALGORITHM)
-                            && Profile.isNonce(nonce.get())
-                    ? new ParsedSignature(
-                            Instant.ofEpochSecond(created.getAsLong()),
-                            nonce.get(),
-                            keyId.get(),
-                            covered.serialize(),
-                            signature)
-                    : null;
+            require(
+                    parameters.keySet().equals(Profile.PARAMETERS),
+                    "Signature-Input must have the parameters created, nonce, keyid and alg, and no other, such as expires");
+            require(
+                    text(parameters, Profile.ALG).equals(Profile.ALGORITHM),
+                    "alg must be \"" + Profile.ALGORITHM + "\"");
+            require(Profile.isNonce(text(parameters, Profile.NONCE)), "nonce must have 16 to 64 characters");
+            if (!(parameters.get(Profile.CREATED) instanceof IntegerItem created)) {
+                throw new BrokenRuleException("created must be a whole number of seconds since 1970");
+            }
+            return new ParsedSignature(
+                    Instant.ofEpochSecond(created.getAsLong()),
+                    text(parameters, Profile.NONCE),
+                    text(parameters, Profile.KEY_ID),
+                    covered.serialize(),
+                    bytes.get());
         }
 
-        /** The member under the profile's label, if there is no other. */
-        private static @Nullable ListElement<?> only(String header) {
-            var members = Parser.parseDictionary(header).get();
-            return members.size() == 1 ? members.get(Profile.LABEL) : null;
+        private static String text(Parameters parameters, String name) throws BrokenRuleException {
+            if (parameters.get(name) instanceof StringItem text) {
+                return text.get();
+            }
+            throw new BrokenRuleException(name + " must be a string in double quotes");
+        }
+
+        /** The member under the profile's label. */
+        private static @Nullable ListElement<?> only(String name, String header) throws BrokenRuleException {
+            try {
+                var members = Parser.parseDictionary(header).get();
+                require(
+                        members.keySet().equals(Set.of(Profile.LABEL)),
+                        name + " must have the label " + Profile.LABEL + ", and no other");
+                return members.get(Profile.LABEL);
+            } catch (ParseException broken) {
+                throw new BrokenRuleException(name + " must be a dictionary as in RFC 9651");
+            }
         }
 
         // Exactly these, in this order: a signature without the key or the digest would also be valid for another
@@ -155,6 +181,21 @@ public final class SignatureVerifier {
 
         private static boolean isBare(Parametrizable<?> item) {
             return item.getParams().isEmpty();
+        }
+    }
+
+    private static void require(boolean holds, String rule) throws BrokenRuleException {
+        if (!holds) {
+            throw new BrokenRuleException(rule);
+        }
+    }
+
+    /** Its message never quotes the request. */
+    private static final class BrokenRuleException extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        BrokenRuleException(String rule) {
+            super(rule, null, false, false);
         }
     }
 }

@@ -41,10 +41,6 @@ class SignatureTest {
         return new Headers(headers.get("Signature-Input"), headers.get("Signature"));
     }
 
-    private static Refused refused(Why why) {
-        return new Refused(why);
-    }
-
     @Test
     void signed_request_is_verified_with_its_client_and_nonce() {
         assertThat(verifier.verify(order, signed, BODY, NOW)).isEqualTo(new Verified("shop", NONCE));
@@ -82,15 +78,18 @@ class SignatureTest {
     @ParameterizedTest
     @MethodSource("changes")
     void no_part_of_the_request_can_be_another_one(UnaryOperator<Signable> change) {
-        assertThat(verifier.verify(change.apply(order), signed, BODY, NOW)).isEqualTo(refused(Why.SIGNATURE_INVALID));
+        assertThat(verifier.verify(change.apply(order), signed, BODY, NOW))
+                .hasFieldOrPropertyWithValue("why", Why.SIGNATURE_INVALID);
     }
 
     @Test
     void every_single_byte_of_the_body_counts() {
         for (byte[] changed : oneByteChanged(BODY)) {
-            assertThat(verifier.verify(order, signed, changed, NOW)).isEqualTo(refused(Why.SIGNATURE_INVALID));
+            assertThat(verifier.verify(order, signed, changed, NOW))
+                    .hasFieldOrPropertyWithValue("why", Why.SIGNATURE_INVALID);
         }
-        assertThat(verifier.verify(order, signed, NO_BODY, NOW)).isEqualTo(refused(Why.SIGNATURE_INVALID));
+        assertThat(verifier.verify(order, signed, NO_BODY, NOW))
+                .hasFieldOrPropertyWithValue("why", Why.SIGNATURE_INVALID);
     }
 
     @Test
@@ -122,23 +121,23 @@ class SignatureTest {
     void body_without_a_digest_is_refused() {
         Signable bare = new Signable("POST", "/ledger/v1/refunds", null, null, "refund-1");
         assertThat(verifier.verify(bare, headers(new Signer("shop", SECRET), bare), BODY, NOW))
-                .isEqualTo(refused(Why.SIGNATURE_INVALID));
+                .hasFieldOrPropertyWithValue("why", Why.SIGNATURE_INVALID);
     }
 
     @Test
     void request_without_either_header_is_refused_as_missing() {
         assertThat(verifier.verify(order, new Headers(null, signed.signature()), BODY, NOW))
-                .isEqualTo(refused(Why.SIGNATURE_MISSING));
+                .hasFieldOrPropertyWithValue("why", Why.SIGNATURE_MISSING);
         assertThat(verifier.verify(order, new Headers(signed.input(), null), BODY, NOW))
-                .isEqualTo(refused(Why.SIGNATURE_MISSING));
+                .hasFieldOrPropertyWithValue("why", Why.SIGNATURE_MISSING);
     }
 
     @Test
     void wrong_secret_and_unknown_caller_get_the_same_answer() {
         assertThat(verifier.verify(order, headers(new Signer("shop", OTHER), order), BODY, NOW))
-                .isEqualTo(refused(Why.SIGNATURE_INVALID));
+                .hasFieldOrPropertyWithValue("why", Why.SIGNATURE_INVALID);
         assertThat(verifier.verify(order, headers(new Signer("nobody", SECRET), order), BODY, NOW))
-                .isEqualTo(refused(Why.SIGNATURE_INVALID));
+                .isEqualTo(verifier.verify(order, headers(new Signer("shop", OTHER), order), BODY, NOW));
     }
 
     @Test
@@ -154,7 +153,8 @@ class SignatureTest {
     void time_holds_in_both_directions_to_the_second(long seconds, boolean verified) {
         Verdict verdict = verifier.verify(order, signed, BODY, NOW.plusSeconds(seconds));
         assertThat(verdict instanceof Verified).isEqualTo(verified);
-        assertThat(verified || verdict.equals(refused(Why.SIGNATURE_EXPIRED))).isTrue();
+        assertThat(verified || ((Refused) verdict).why() == Why.SIGNATURE_EXPIRED)
+                .isTrue();
     }
 
     /** Correctly signed with the right secret, but not in the profile's format. */
@@ -179,13 +179,32 @@ class SignatureTest {
         String parameters = input.contains("(") ? input.substring(input.indexOf('(')) : input;
         String bytes = java.util.Base64.getEncoder().encodeToString(SECRET.sign(order.base(parameters)));
         Headers headers = new Headers(input, "sig1=:" + bytes + ":");
-        assertThat(verifier.verify(order, headers, BODY, NOW)).isEqualTo(refused(Why.SIGNATURE_INVALID));
+        assertThat(verifier.verify(order, headers, BODY, NOW))
+                .hasFieldOrPropertyWithValue("why", Why.SIGNATURE_INVALID);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            sig1=            | sig=                   | the label sig1
+            "@method" "@path" | "@path" "@method"     | in this order: ("@method" "@path" "@query" "content-digest" "idempotency-key")
+            "@query"         | "@query" "@authority"  | exactly these components
+            ;alg=            | ;expires=1;alg=        | no other, such as expires
+            hmac-sha256      | ed25519                | alg must be
+            nonce-0123456789 | short                  | nonce must have 16
+            "shop"           | shop                   | keyid must be a string
+            "shop"           | "other"                | check keyid and the secret
+            """)
+    void a_refusal_names_the_rule_that_is_broken(String right, String wrong, String rule) {
+        Headers headers = new Headers(signed.input().replace(right, wrong), signed.signature());
+
+        assertThat(((Refused) verifier.verify(order, headers, BODY, NOW)).advice())
+                .contains(rule);
     }
 
     @Test
     void second_label_beside_the_first_is_refused() {
         Headers two = new Headers(signed.input() + ", sig2=()", signed.signature() + ", sig2=:AA==:");
-        assertThat(verifier.verify(order, two, BODY, NOW)).isEqualTo(refused(Why.SIGNATURE_INVALID));
+        assertThat(verifier.verify(order, two, BODY, NOW)).hasFieldOrPropertyWithValue("why", Why.SIGNATURE_INVALID);
     }
 
     @ParameterizedTest
