@@ -37,11 +37,13 @@
     <module>providers/ledger</module>
     <module>providers/adyen</module>
     <module>providers/paypal</module>
+    <module>clients/java</module>
+    <module>clients/testkit</module>
     <module>workflows</module>
+    <module>clients/spring-boot-starter</module>
     <module>activities</module>
     <module>ledger</module>
     <module>dev/ledger-faults</module>
-    <module>examples/order-service</module>
     <module>src</module>
     <module>dev/demo</module>
     <module>dev/benchmark</module>
@@ -50,6 +52,9 @@
   <properties>
     <java.version>21</java.version>
     <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.testRelease>21</maven.compiler.testRelease>
+    <!-- For the modules that an order service depends on. -->
+    <client.release>17</client.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-30T00:00:00Z</project.build.outputTimestamp>
     <!-- Boot 4.1.2 names two versions that are not published everywhere; these are. -->
@@ -111,6 +116,8 @@
       <dependency><groupId>org.springdoc</groupId><artifactId>springdoc-openapi-starter-common</artifactId><version>${springdoc.version}</version></dependency>
       <dependency><groupId>io.swagger.core.v3</groupId><artifactId>swagger-models-jakarta</artifactId><version>${swagger.version}</version></dependency>
       <dependency><groupId>io.swagger.core.v3</groupId><artifactId>swagger-annotations-jakarta</artifactId><version>${swagger.version}</version></dependency>
+      <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-client</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-testkit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.refundfence</groupId><artifactId>workflows</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.refundfence</groupId><artifactId>activities</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.refundfence</groupId><artifactId>activities</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
@@ -118,7 +125,6 @@
       <dependency><groupId>dev.refundfence</groupId><artifactId>ledger</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.refundfence</groupId><artifactId>app</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.refundfence</groupId><artifactId>app</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
-      <dependency><groupId>dev.refundfence</groupId><artifactId>order-service</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.temporal</groupId><artifactId>temporal-sdk</artifactId><version>${temporal.version}</version></dependency>
       <dependency><groupId>io.temporal</groupId><artifactId>temporal-serviceclient</artifactId><version>${temporal.version}</version></dependency>
       <dependency><groupId>io.temporal</groupId><artifactId>temporal-testing</artifactId><version>${temporal.version}</version></dependency>
@@ -144,7 +150,6 @@
         <plugin>
           <artifactId>maven-compiler-plugin</artifactId>
           <configuration>
-            <release>21</release>
             <parameters>true</parameters>
           </configuration>
         </plugin>
@@ -333,6 +338,7 @@
                     <dependency>io.temporal:*</dependency>
                     <!-- Part of Temporal's API, in the versions that Temporal chooses. -->
                     <dependency>io.grpc:*</dependency>
+                    <dependency>io.nexusrpc:*</dependency>
                     <dependency>com.google.protobuf:*</dependency>
                     <!-- Part of the store's API: the application ships it, and only its tests name it. -->
                     <dependency>org.jooq:jooq</dependency>
@@ -362,7 +368,7 @@
                   <outputDirectory>${project.build.directory}</outputDirectory>
                   <outputName>bom</outputName>
                   <outputReactorProjects>false</outputReactorProjects>
-                  <excludeArtifactId>test-runner,provider-testkit,order-service,benchmark,services,ledger-faults,demo</excludeArtifactId>
+                  <excludeArtifactId>test-runner,provider-testkit,refund-fence-testkit,refund-fence-spring-boot-starter,benchmark,services,ledger-faults,demo</excludeArtifactId>
                 </configuration>
               </execution>
             </executions>

@@ -22,6 +22,8 @@
     <dependency><groupId>dev.refundfence</groupId><artifactId>provider-paypal</artifactId><scope>runtime</scope></dependency>
     <!-- The workflow and its activities. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>workflows</artifactId></dependency>
+    <!-- Comes with workflows; only the tests name it. -->
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-client</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>activities</artifactId></dependency>
     <!-- Verifies signed requests and sends webhooks. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>http</artifactId></dependency>
@@ -52,6 +54,7 @@
     <dependency><groupId>org.springdoc</groupId><artifactId>springdoc-openapi-starter-webmvc-ui</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.springdoc</groupId><artifactId>springdoc-openapi-starter-common</artifactId></dependency>
     <dependency><groupId>io.swagger.core.v3</groupId><artifactId>swagger-annotations-jakarta</artifactId></dependency>
+    <dependency><groupId>io.swagger.core.v3</groupId><artifactId>swagger-models-jakarta</artifactId></dependency>
     <!-- Authenticates operators. -->
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-security</artifactId></dependency>
     <!-- Renders the desk's pages. -->
@@ -102,8 +105,8 @@
     <dependency><groupId>dev.refundfence</groupId><artifactId>provider-stripe</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <!-- SQL queries in tests. -->
     <dependency><groupId>org.springframework</groupId><artifactId>spring-jdbc</artifactId><scope>test</scope></dependency>
-    <!-- The example of an order service, tested against the running application. -->
-    <dependency><groupId>dev.refundfence</groupId><artifactId>order-service</artifactId><scope>test</scope></dependency>
+    <!-- The fake passes the same suite as the real clients. -->
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-testkit</artifactId><scope>test</scope></dependency>
     <!-- Tests the dependencies between packages. -->
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
     <!-- Only so that Maven builds the ledger and its faults first: the tests run them as a process of its own. -->

@@ -10,16 +10,19 @@
   <artifactId>workflows</artifactId>
   <description>What crosses Temporal: the workflows, their activities' interface, their payloads and the client that starts them.</description>
 
+  <properties>
+    <maven.compiler.release>${client.release}</maven.compiler.release>
+  </properties>
+
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>core</artifactId></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-client</artifactId></dependency>
     <!-- The workflow engine's client and workflow interfaces. -->
     <dependency><groupId>io.temporal</groupId><artifactId>temporal-sdk</artifactId></dependency>
     <!-- Jackson is what temporal-sdk itself writes payloads with; named here because RefundDataConverter adjusts its mapper. -->
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId></dependency>
-    <!-- gRPC status codes, by which RefundClient distinguishes a closing run from a failure. Comes with temporal-sdk. -->
-    <dependency><groupId>io.grpc</groupId><artifactId>grpc-api</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <!-- Runs the workflow in memory, with time that skips, and replays recorded histories. -->

@@ -14,6 +14,7 @@
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>core</artifactId></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-client</artifactId></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>csv</artifactId></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>app</artifactId></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>services</artifactId></dependency>

@@ -3,23 +3,43 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
   <parent>
-    <groupId>dev.refundfence</groupId>
-    <artifactId>refund-fence</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
+    <groupId>org.springframework.boot</groupId>
+    <artifactId>spring-boot-starter-parent</artifactId>
+    <version>3.5.16</version>
+    <relativePath/>
   </parent>
+  <groupId>com.example</groupId>
   <artifactId>order-service</artifactId>
-  <description>An example: how a shop asks for refunds. Run by the tests of the application, and printed in the README.</description>
+  <version>1.0</version>
+  <description>A shop that takes goods back and refunds them. Copy this folder to begin your own.</description>
+
+  <properties>
+    <java.version>17</java.version>
+    <refundfence.version>0.1.0-SNAPSHOT</refundfence.version>
+  </properties>
 
   <dependencies>
-    <!-- RefundClient and its types. -->
-    <dependency><groupId>dev.refundfence</groupId><artifactId>workflows</artifactId></dependency>
-    <!-- Reaches the Temporal server; comes with workflows. -->
-    <dependency><groupId>io.temporal</groupId><artifactId>temporal-sdk</artifactId></dependency>
-    <!-- The shop's own database; any will do. -->
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-spring-boot-starter</artifactId><version>${refundfence.version}</version></dependency>
+    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-web</artifactId></dependency>
+    <!-- Shows refunds that cannot be delivered, at /actuator/health. -->
+    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-actuator</artifactId></dependency>
     <dependency><groupId>com.mysql</groupId><artifactId>mysql-connector-j</artifactId><scope>runtime</scope></dependency>
-    <!-- Prints the warnings of Temporal's library. Optional, because a shop has its own logging. -->
-    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><scope>runtime</scope><optional>true</optional></dependency>
   </dependencies>
 
+  <build>
+    <finalName>shop</finalName>
+    <plugins>
+      <plugin><groupId>org.springframework.boot</groupId><artifactId>spring-boot-maven-plugin</artifactId></plugin>
+    </plugins>
+  </build>
+
+  <profiles>
+    <profile>
+      <!-- With -Ptemporal and the setting refund-fence.temporal.target, refunds go through Temporal and not over HTTP. -->
+      <id>temporal</id>
+      <dependencies>
+        <dependency><groupId>dev.refundfence</groupId><artifactId>workflows</artifactId><version>${refundfence.version}</version></dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

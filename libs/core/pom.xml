@@ -11,6 +11,10 @@
   <artifactId>core</artifactId>
   <description>Amounts, keys and hashes that every other module uses; only the JDK.</description>
 
+  <properties>
+    <maven.compiler.release>${client.release}</maven.compiler.release>
+  </properties>
+
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>

@@ -11,6 +11,10 @@
   <artifactId>signature</artifactId>
   <description>Signed HTTP requests (RFC 9421, RFC 9530), one fixed profile for ledger, adapter, intake and command line.</description>
 
+  <properties>
+    <maven.compiler.release>${client.release}</maven.compiler.release>
+  </properties>
+
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <!-- SHA-256, and the form of a scope. -->

@@ -24,9 +24,14 @@ spring:
         workflow-classes:
           - dev.refundfence.workflow.RefundWorkflowImpl
           - dev.refundfence.workflow.PaymentWorkflowImpl
+          - dev.refundfence.workflow.StatusWorkflowImpl
+          - dev.refundfence.workflow.AwaitWorkflowImpl
         activity-beans:
           - refundActivities
           - paymentActivity
+          - statusActivity
+        nexus-service-beans:
+          - refundService
 
   jackson:
     property-naming-strategy: SNAKE_CASE
@@ -58,6 +63,9 @@ springdoc:
   # Else each new Accept-Language builds the document again and keeps it, until the heap is full.
   allowed-locales: en
   swagger-ui.enabled: false
+  # So that the document can be compared with docs/openapi.json.
+  writer-with-order-by-keys: true
+  writer-with-default-pretty-printer: true
 
 management:
   # Else every request is timed again in each security filter.

@@ -569,6 +569,8 @@ CREATE TABLE provider_rate_limits (
 CREATE TABLE outbox_events (
     id             BIGINT       NOT NULL AUTO_INCREMENT,
     event_id       CHAR(36)     NOT NULL,
+    -- The caller whose receiver gets it.
+    scope          VARCHAR(64)  NOT NULL,
     -- The refund; for an event about an outflow, the negative of that row's id.
     job_id         BIGINT       NOT NULL,
     type           VARCHAR(64)  NOT NULL,
@@ -593,7 +595,8 @@ CREATE TABLE outbox_events (
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 CREATE INDEX ix_outbox_events_job ON outbox_events (job_id, id);
--- The relay's next page, the list of dead events, and the oldest for deletion.
+-- A relay's next page, the lists of waiting and dead events, and the oldest for deletion.
+CREATE INDEX ix_outbox_events_callers_due ON outbox_events (scope, next_try_at, id);
 CREATE INDEX ix_outbox_events_due ON outbox_events (next_try_at, id);
 CREATE INDEX ix_outbox_events_dead ON outbox_events (dead_at, id);
 CREATE INDEX ix_outbox_events_oldest ON outbox_events (created_at);

@@ -18,10 +18,6 @@ public record OrderSteps(OrderVerifier verifier, RefundIntake acceptances, Cance
     private static final Logger LOG = LoggerFactory.getLogger(OrderSteps.class);
 
     AcceptAnswer accept(RefundOrder order) {
-        RefundKey stored = RefundOrders.storedKey(order);
-        if (stored != null) {
-            return acceptances.recall(stored);
-        }
         RefundOrder plain =
                 order.encryptedText() == null ? order : verifier.decrypt(order).orElse(order);
         return switch (RefundOrders.parse(plain)) {

@@ -46,13 +46,19 @@ public final class OrderVerifier {
         if (signature == null) {
             return allowUnsigned ? null : new Refused(RefusalCode.SIGNATURE_MISSING, "signature: there is none" + fix);
         }
-        byte[] given = signature.getBytes(StandardCharsets.UTF_8);
-        boolean matches = signers.getOrDefault(scope.value(), List.of()).stream()
-                .map(expected)
-                .anyMatch(right -> MessageDigest.isEqual(right.getBytes(StandardCharsets.UTF_8), given));
-        return matches
+        return signerOf(scope, signature, expected) != null
                 ? null
                 : new Refused(RefusalCode.SIGNATURE_INVALID, "signature: it does not match this order" + fix);
+    }
+
+    /** The signer of the scope's secret that gives this signature; null if none does. */
+    @Nullable
+    OrderSigner signerOf(Scope scope, String signature, Function<OrderSigner, String> expected) {
+        byte[] given = signature.getBytes(StandardCharsets.UTF_8);
+        return signers.getOrDefault(scope.value(), List.of()).stream()
+                .filter(signer -> MessageDigest.isEqual(expected.apply(signer).getBytes(StandardCharsets.UTF_8), given))
+                .findFirst()
+                .orElse(null);
     }
 
     /** The order with its reason and metadata; empty if none of its scope's secrets decrypts them. */

@@ -30,10 +30,14 @@ public final class PaymentActivityImpl implements PaymentActivity {
 
     @Override
     public RegisterResult register(PaymentOrder order) {
-        return Steps.run("register", () -> switch (PaymentOrders.parse(order)) {
+        return Steps.run("register", () -> store(order));
+    }
+
+    RegisterResult store(PaymentOrder order) {
+        return switch (PaymentOrders.parse(order)) {
             case PaymentOrders.Parsed parsed -> register(parsed.request(), order.signature());
             case PaymentOrders.Refused refused -> RegisterResult.refused(refused.code(), refused.message());
-        });
+        };
     }
 
     private RegisterResult register(PaymentRequest request, @Nullable String signature) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.provider.ledger.LedgerGateway.LedgerPayment;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.CancelAnswer;
-import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.payment.Payments;
@@ -94,31 +93,6 @@ class OrderServiceStepsTest {
     }
 
     @Test
-    void an_order_that_only_names_a_refund_is_answered_with_what_was_ordered() {
-        payments.register(payment("known", "ledger", 5000));
-        RefundOrder order = order("known-1", "known", 600);
-        steps.accept(order);
-
-        AcceptAnswer answer = steps.accept(RefundOrder.stored("shop", "known-1"));
-
-        assertThat(answer).isInstanceOfSatisfying(AcceptAnswer.AlreadyAccepted.class, stored -> {
-            assertThat(stored.refund().state()).isEqualTo(RefundState.READY);
-            assertThat(stored.refund().paymentId()).isEqualTo("known");
-            assertThat(stored.refund().amount()).hasToString("6.00 EUR");
-        });
-    }
-
-    @Test
-    void a_refusal_that_was_stored_is_answered_again_to_the_name_alone() {
-        payments.register(payment("small", "ledger", 500));
-        AcceptAnswer refused = steps.accept(order("small-1", "small", 501));
-
-        assertThat(steps.accept(RefundOrder.stored("shop", "small-1")))
-                .isEqualTo(refused)
-                .isInstanceOf(AcceptAnswer.Refused.class);
-    }
-
-    @Test
     void an_unknown_key_is_refused_and_leaves_no_row() {
         RefundOrder nobody = RefundOrder.stored("shop", "nobody");
 
@@ -127,7 +101,7 @@ class OrderServiceStepsTest {
             assertThat(steps.accept(nobody))
                     .isInstanceOfSatisfying(
                             AcceptAnswer.Refused.class,
-                            r -> assertThat(r.code()).isEqualTo(RefusalCode.NOT_FOUND));
+                            r -> assertThat(r.code()).isEqualTo(RefusalCode.BODY_INVALID));
         }
     }
 

@@ -125,7 +125,7 @@ class ScaleTest {
         new OutflowLookUps(far.transactions, Duration.ofSeconds(30)).due(StoreFixture.LEDGER, StoreFixture.ACCOUNT, 50);
         new OverdueRefunds(far.transactions, StoreFixture::account).matchOrphans(50);
         new BacklogCounts(far.transactions).read();
-        new Outbox(far.transactions).take(50, Duration.ofSeconds(30));
+        new Outbox(far.transactions).take(StoreFixture.SHOP, 50, Duration.ofSeconds(30));
         List<String> asked = line.said().stream()
                 .filter(QUESTION.asMatchPredicate())
                 .distinct()

@@ -56,7 +56,12 @@ class LedgerConfiguration implements WebMvcConfigurer {
     SignedPaths signedPaths(LedgerProperties.Checked settings, SeenNonces nonces, Clock clock) {
         return new SignedPaths(
                 "/ledger/v1/**",
-                new RequestAuthenticator(settings.verifier(), nonces::take, ClientLimits.UNLIMITED, clock));
+                new RequestAuthenticator(
+                        settings.verifier(),
+                        nonces::take,
+                        ClientLimits.UNLIMITED,
+                        clock,
+                        RequestAuthenticator.Keys.NONE));
     }
 
     /** Also refuses a fault plan that would be ignored. Fault injection is in the module {@code ledger-faults}. */

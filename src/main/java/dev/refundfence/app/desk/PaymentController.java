@@ -108,7 +108,9 @@ class PaymentController {
                 .addObject("proposed", proposed)
                 .addObject("choices", Choice.offered(standing, ""))
                 .addObject("form", form.again(standing))
-                .addObject("refunds", ours.items())
+                .addObject(
+                        "refunds",
+                        ours.items().stream().map(RefundQueries.Ordered::refund).toList())
                 .addObject("first", query.at("/desk/payment"))
                 .addObject("isFirst", before == null)
                 .addObject(

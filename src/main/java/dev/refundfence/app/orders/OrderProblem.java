@@ -7,6 +7,8 @@ import dev.refundfence.refund.RefusalCode;
 
 /** The problem codes specific to the intake, in the order in which they are checked. */
 enum OrderProblem implements ProblemCode {
+    HTTPS_REQUIRED(403, "TLS required"),
+    BEARER_KEY_INVALID(401, "Bearer key invalid"),
     RATE_LIMITED(429, "Too many requests"),
     IDEMPOTENCY_KEY_INVALID(400, "Idempotency-Key invalid"),
     BODY_INVALID(400, "Body invalid"),

@@ -51,7 +51,9 @@ class OrdersConfiguration implements WebMvcConfigurer {
     SignedPaths signedCalls(RefundsProperties properties, SeenNonces nonces, Bulkhead bulkhead) {
         Map<String, List<SigningSecret>> secrets = new HashMap<>();
         Map<String, Integer> perSecond = new HashMap<>();
+        Map<String, String> byKey = new HashMap<>();
         properties.clients().forEach((scope, client) -> {
+            client.bearerKeyHashes().forEach(hash -> byKey.put(hash, scope));
             // The secrets were validated at start-up.
             secrets.put(scope, ClientSecrets.read("refunds.clients", scope, client.secrets(), new ArrayList<>()));
             perSecond.put(scope, client.requestsPerSecond());
@@ -62,7 +64,8 @@ class OrdersConfiguration implements WebMvcConfigurer {
                         new SignatureVerifier(secrets, properties.signatureWindow()),
                         new IntakeNonces(nonces, Nonces.kept(properties.signatureWindow())),
                         new ClientAllowance(perSecond, bulkhead),
-                        Clock.systemUTC()));
+                        Clock.systemUTC(),
+                        new BearerKeys(Map.copyOf(byKey))));
     }
 
     @Bean
@@ -75,6 +78,7 @@ class OrdersConfiguration implements WebMvcConfigurer {
         return new SignedApiDocument(
                 "Refunds",
                 Stream.<ProblemCode>concat(Stream.of(OrderProblem.values()), Stream.of(Bulkhead.Refusal.values()))
-                        .toList());
+                        .toList(),
+                CallersDocument::complete);
     }
 }

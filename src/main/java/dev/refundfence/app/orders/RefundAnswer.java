@@ -4,11 +4,14 @@ import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Scope;
 import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.store.query.RefundDetails;
+import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.workflow.contract.WorkflowIds;
 import java.time.Instant;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +27,8 @@ record RefundAnswer(
         @Nullable Long movedMinor,
         @Nullable String movedCurrency,
         String currency,
+        @Nullable String reason,
+        @Nullable Map<String, String> metadata,
         String state,
         @Nullable String nextAction,
         long attempt,
@@ -42,7 +47,8 @@ record RefundAnswer(
         String workflowId) {
 
     /** {@code replayed}: whether the request repeats one that was already accepted. */
-    static RefundAnswer of(RefundDetails.Refund refund, boolean replayed) {
+    static RefundAnswer of(RefundQueries.Ordered ordered, boolean replayed) {
+        RefundDetails.Refund refund = ordered.refund();
         boolean closed = RefundState.of(refund.state()).isClosed();
         return new RefundAnswer(
                 refund.operationKey(),
@@ -53,6 +59,8 @@ record RefundAnswer(
                 refund.movedMinor(),
                 refund.movedCurrency(),
                 refund.currency(),
+                ordered.extras().reason(),
+                labels(ordered.extras()),
                 refund.state(),
                 closed ? null : refund.nextAction(),
                 refund.attempt(),
@@ -72,7 +80,8 @@ record RefundAnswer(
     }
 
     /** Builds the response from the values that were just stored, without reading the row. */
-    static RefundAnswer accepted(RefundKey key, AcceptAnswer.Accepted accepted) {
+    static RefundAnswer accepted(RefundRequest request, AcceptAnswer.Accepted accepted) {
+        RefundKey key = request.key();
         RefundStatus refund = accepted.refund();
         return new RefundAnswer(
                 key.operationKey().value(),
@@ -83,6 +92,8 @@ record RefundAnswer(
                 null,
                 null,
                 refund.amount().currency(),
+                request.extras().reason(),
+                labels(request.extras()),
                 refund.state().word(),
                 refund.nextAction().word(),
                 0,
@@ -99,5 +110,9 @@ record RefundAnswer(
                 null,
                 false,
                 WorkflowIds.of(key));
+    }
+
+    private static @Nullable Map<String, String> labels(RefundRequest.Extras extras) {
+        return extras.metadata().isEmpty() ? null : extras.metadata();
     }
 }

@@ -98,15 +98,12 @@ class RefundsController {
         return switch (intake.accept(request)) {
             case AcceptAnswer.Accepted accepted -> {
                 waker.start(request);
-                yield RefundAnswer.accepted(request.key(), accepted);
+                yield RefundAnswer.accepted(request, accepted);
             }
             case AcceptAnswer.AlreadyAccepted before -> answer(request.key(), true);
             case AcceptAnswer.Refused refused -> throw OrderProblem.of(refused.code(), refused.message());
             case AcceptAnswer.Conflict conflict ->
-                throw new ProblemException(
-                        OrderProblem.OPERATION_KEY_CONFLICT,
-                        "Idempotency-Key " + request.key().operationKey()
-                                + " was used for another refund before: a new decision needs a key of its own");
+                throw new ProblemException(OrderProblem.OPERATION_KEY_CONFLICT, AcceptAnswer.Conflict.MESSAGE);
         };
     }
 
@@ -114,7 +111,7 @@ class RefundsController {
     @Operation(operationId = "getRefund", summary = "Get a refund")
     RefundAnswer show(@RequestAttribute(CLIENT) String client, @PathVariable String operationKey) {
         RefundKey key = key(client, operationKey);
-        return RefundAnswer.of(found(refunds.find(key), operationKey), false);
+        return RefundAnswer.of(found(refunds.findOrdered(key), operationKey), false);
     }
 
     @GetMapping("/{operationKey}/history")
@@ -172,7 +169,7 @@ class RefundsController {
     }
 
     private RefundAnswer answer(RefundKey key, boolean replayed) {
-        RefundDetails.Refund refund = Objects.requireNonNull(refunds.find(key), "refunds are never deleted");
+        RefundQueries.Ordered refund = Objects.requireNonNull(refunds.findOrdered(key), "refunds are never deleted");
         return RefundAnswer.of(refund, replayed);
     }
 

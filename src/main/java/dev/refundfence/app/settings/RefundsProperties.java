@@ -37,7 +37,6 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param operators the accounts of the operator API; if empty, no login is possible
  * @param review the rules for reviews
  * @param approval which of callers' refunds an operator must approve before they are sent
- * @param events the receiver of refund events
  */
 @ConfigurationProperties("refunds")
 public record RefundsProperties(
@@ -64,8 +63,7 @@ public record RefundsProperties(
         @DefaultValue @Valid Desk desk,
         @DefaultValue List<@Valid Operator> operators,
         @DefaultValue Review review,
-        @DefaultValue Approval approval,
-        @DefaultValue Events events) {
+        @DefaultValue Approval approval) {
 
     private static final String LONGER = "must be longer than zero, for example 30s";
 
@@ -137,6 +135,8 @@ public record RefundsProperties(
      * @param requestsPerSecond its request limit on each instance; bursts may be twice as large
      * @param limits the minor units that it may refund per day (UTC), by currency; if empty there is no limit,
      *     otherwise unlisted currencies are refused
+     * @param bearerKeyHashes the SHA-256 of each key that it may send in place of a signature, in lower-case hex
+     * @param events its receiver of events
      */
     public record Client(
             @DefaultValue List<String> secrets,
@@ -144,7 +144,17 @@ public record RefundsProperties(
             @DefaultValue("200") @Positive(message = "must be more than zero, for example 200")
             int requestsPerSecond,
 
-            @DefaultValue Map<String, Long> limits) {
+            @DefaultValue Map<String, Long> limits,
+
+            @DefaultValue
+            List<
+                            @Pattern(
+                                    regexp = "[0-9a-f]{64}",
+                                    message = "must be the SHA-256 of the key, as 64 digits of lower-case hex")
+                            String>
+                    bearerKeyHashes,
+
+            @DefaultValue Hook events) {
 
         /** Converts currencies to upper case, because Spring lower-cases keys from environment variables. */
         public Client {
@@ -239,13 +249,6 @@ public record RefundsProperties(
                 .collect(Collectors.toUnmodifiableMap(
                         limit -> limit.getKey().toUpperCase(Locale.ROOT), Map.Entry::getValue, Math::min));
     }
-
-    /**
-     * Outgoing refund events.
-     *
-     * @param webhook where they are delivered
-     */
-    public record Events(@DefaultValue Hook webhook) {}
 
     /**
      * The receiver of events. If both values are empty, no events are sent.

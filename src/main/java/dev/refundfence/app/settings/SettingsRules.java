@@ -42,18 +42,23 @@ final class SettingsRules {
                         faults,
                         names.add(operator.name().toLowerCase(Locale.ROOT)),
                         "refunds.operators has a name twice; names are case-insensitive"));
+        Set<String> keys = new HashSet<>();
         settings.clients().forEach((scope, client) -> {
             ClientSecrets.read("refunds.clients", scope, client.secrets(), faults);
             checkAmounts(faults, "refunds.clients." + scope + ".limits.", client.limits());
+            require(
+                    faults,
+                    client.bearerKeyHashes().stream().allMatch(keys::add),
+                    "refunds.clients." + scope + ".bearer-key-hashes has a key that is already in use");
+            RefundsProperties.Hook hook = client.events();
+            if (hook.isSet()) {
+                read(faults, "refunds.clients." + scope + ".events.url", () -> Webhook.address(hook.url()));
+                read(faults, "refunds.clients." + scope + ".events.secret", () -> WebhookSecret.of(hook.secret()));
+            }
         });
         checkAmounts(
                 faults, "refunds.review.four-eyes-above.", settings.review().fourEyesAbove());
         checkAmounts(faults, "refunds.approval.above.", settings.approval().above());
-        RefundsProperties.Hook hook = settings.events().webhook();
-        if (hook.isSet()) {
-            read(faults, "refunds.events.webhook.url", () -> Webhook.address(hook.url()));
-            read(faults, "refunds.events.webhook.secret", () -> WebhookSecret.of(hook.secret()));
-        }
         return List.copyOf(faults);
     }
 

@@ -25,7 +25,6 @@ import dev.refundfence.store.operations.OverdueRefunds;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.payment.Registrations;
 import dev.refundfence.workflow.contract.OrderSigner;
-import dev.refundfence.workflow.contract.PaymentWorkflow.PaymentActivity;
 import dev.refundfence.workflow.contract.RefundActivities;
 import io.temporal.client.WorkflowClient;
 import java.util.HashMap;
@@ -81,7 +80,7 @@ public class ProcessingConfiguration {
     }
 
     @Bean
-    PaymentActivity paymentActivity(Registrations registrations, OrderVerifier verifier) {
+    PaymentActivityImpl paymentActivity(Registrations registrations, OrderVerifier verifier) {
         return new PaymentActivityImpl(verifier, registrations);
     }
 

@@ -1,6 +1,7 @@
 package dev.refundfence.app.webhook;
 
 import dev.refundfence.app.settings.RefundsProperties;
+import dev.refundfence.core.Scope;
 import dev.refundfence.http.webhook.DueEvent;
 import dev.refundfence.http.webhook.EventSource;
 import dev.refundfence.http.webhook.HttpWebhookSender;
@@ -16,7 +17,7 @@ import java.util.List;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Runs the relay in every instance. Without a receiver nothing is sent, but old events are still pruned. */
+/** Runs a relay for each caller that has a receiver, in every instance. The others are sent nothing, but old events are still pruned. */
 @Configuration(proxyBeanMethods = false)
 class RelayConfiguration {
 
@@ -24,18 +25,23 @@ class RelayConfiguration {
     Relays relays(RefundsProperties properties, Outbox outbox) {
         WebhookSender sender = new HttpWebhookSender(Clock.systemUTC(), WebhookSender.AT_MOST);
         return new Relays(
-                properties.events().webhook().receiver().stream()
-                        .map(receiver -> new Relay("refunds", receiver, new OutboxSource(outbox), sender))
+                properties.clients().entrySet().stream()
+                        .flatMap(client -> client.getValue().events().receiver().stream()
+                                .map(receiver -> new Relay(
+                                        client.getKey(),
+                                        receiver,
+                                        new OutboxSource(outbox, new Scope(client.getKey())),
+                                        sender)))
                         .toList(),
                 outbox::prune);
     }
 
     /** Adapts the outbox to the relay's interface. */
-    record OutboxSource(Outbox outbox) implements EventSource {
+    record OutboxSource(Outbox outbox, Scope scope) implements EventSource {
 
         @Override
         public List<DueEvent> take(int atMost, Duration hold) {
-            return outbox.take(atMost, hold).stream()
+            return outbox.take(scope, atMost, hold).stream()
                     .map(event -> new DueEvent(
                             event.id(), event.type(), event.happened(), event.refund(), event.tries(), event.age()))
                     .toList();

@@ -143,7 +143,7 @@ class TidyTest {
     void java_in_the_readme_is_printed_from_sources_that_the_tests_run() throws IOException {
         Matcher block = JAVA.matcher(Files.readString(HOME.resolve("README.md")));
         String example =
-                Files.readString(HOME.resolve("examples/order-service/src/main/java/com/example/shop/Refunds.java"));
+                Files.readString(HOME.resolve("examples/order-service/src/main/java/com/example/shop/Returns.java"));
         List<String> blocks = block.results().map(found -> found.group(1)).toList();
         assertThat(blocks).isNotEmpty().allSatisfy(code -> assertThat(example).contains(code));
     }
@@ -264,7 +264,8 @@ class TidyTest {
     /** Skips generated folders, because other tests delete files there concurrently. */
     private static Stream<Path> filesIn(Path folder) {
         return Stream.of(folder.toFile().list())
-                .filter(name -> !Set.of("target", ".cache", ".git").contains(name))
+                .filter(name ->
+                        !Set.of("target", ".cache", ".git", "node_modules").contains(name))
                 .map(folder::resolve)
                 .flatMap(path -> Files.isDirectory(path) ? filesIn(path) : Stream.of(path));
     }

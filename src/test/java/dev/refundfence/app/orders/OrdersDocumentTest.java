@@ -3,10 +3,13 @@ package dev.refundfence.app.orders;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.orders.OrdersCaller.Response;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.BeforeAll;
@@ -14,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The document at /v3/api-docs says what the intake does. */
 @Tag("service")
@@ -36,8 +40,39 @@ class OrdersDocumentTest {
                 .toList();
 
         assertThat(documented).hasSize(8).containsExactlyInAnyOrderElementsOf(served());
-        assertThat(document.findValues("responses"))
+        assertThat(document.path("paths").findValues("responses"))
                 .allSatisfy(responses -> assertThat(responses.propertyNames()).contains("200", "4XX", "5XX"));
+    }
+
+    @Test
+    void the_committed_document_is_the_one_that_is_served() throws IOException {
+        Path home = Path.of(System.getProperty("refunds.home"));
+        String served = fixture.as(IntakeFixture.SHOP).get("/v3/api-docs").raw().body() + "\n";
+        Files.writeString(home.resolve("src/target/openapi.json"), served);
+
+        assertThat(home.resolve("docs/openapi.json"))
+                .as("if you changed the API: cp src/target/openapi.json docs")
+                .hasContent(served);
+    }
+
+    @Test
+    void an_event_has_only_documented_fields_and_all_that_are_required() {
+        OrdersCaller shop = fixture.as(IntakeFixture.SHOP);
+        shop.pay("pay-told", 100);
+        shop.refund("refund-told", "pay-told", 100);
+        JsonNode data = JsonMapper.shared()
+                .readTree(fixture.sql
+                        .sql("SELECT payload FROM outbox_events WHERE payload LIKE '%refund-told%'")
+                        .query(String.class)
+                        .single());
+        JsonNode schema = document.at("/components/schemas/RefundEventData");
+
+        assertThat(data.propertyNames())
+                .isSubsetOf(schema.path("properties").propertyNames())
+                .containsAll(schema.path("required")
+                        .valueStream()
+                        .map(JsonNode::asString)
+                        .toList());
     }
 
     @Test

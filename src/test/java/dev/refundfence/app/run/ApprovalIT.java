@@ -6,15 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.app.cli.CommandFixture;
 import dev.refundfence.app.orders.OrdersCaller;
 import dev.refundfence.app.stripe.StripeAccount;
+import dev.refundfence.client.Cancellation;
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.client.Refund;
+import dev.refundfence.client.Refund.State;
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.stripe.StandInStripe;
 import dev.refundfence.services.Stack;
 import dev.refundfence.store.payment.Payment;
-import dev.refundfence.workflow.contract.Cancellation;
-import dev.refundfence.workflow.contract.RefundOrder;
-import dev.refundfence.workflow.contract.RefundResult;
 import java.time.Duration;
-import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,18 +37,17 @@ class ApprovalIT {
     private final OrdersCaller caller = new OrdersCaller(STACK.applicationUrl(), SCOPE, SharedStack.SECRET + SCOPE);
 
     @Test
-    void large_refunds_of_both_kinds_of_caller_wait_until_they_are_approved_rejected_or_cancelled()
-            throws TimeoutException {
+    void large_refunds_of_both_kinds_of_caller_wait_until_they_are_approved_rejected_or_cancelled() throws Exception {
         STRIPE.capture("pi_large", 90_000, "chf");
         shop.register("large", new Payment.At("stripe", StripeAccount.NAME, "pi_large"), new Money(90_000, "CHF"));
         OrdersCaller.Response overHttp =
                 caller.post("/v1/refunds", "yes", OrdersCaller.refundBody("large", 5_001, "CHF"));
-        shop.refunds().request(RefundOrder.of(SCOPE, "no", "large", 5_002, "CHF"));
-        shop.refunds().request(RefundOrder.of(SCOPE, "never-mind", "large", 5_003, "CHF"));
-        shop.refunds().request(RefundOrder.of(SCOPE, "small", "large", 5_000, "CHF"));
+        shop.refunds().request(new NewRefund("no", "large", new Money(5_002, "CHF")));
+        shop.refunds().request(new NewRefund("never-mind", "large", new Money(5_003, "CHF")));
+        shop.refunds().request(new NewRefund("small", "large", new Money(5_000, "CHF")));
         shop.awaitState("small", "succeeded");
         assertThat(overHttp.text("pending_reason")).startsWith("held:");
-        assertThat(shop.refunds().status(SCOPE, "no").toString()).contains("held:");
+        assertThat(shop.refunds().status("no").orElseThrow().waitsFor()).contains("held:");
         assertThat(shop.attempts("yes")).isEmpty();
 
         String digest =
@@ -56,9 +55,10 @@ class ApprovalIT {
         refunds("approvals", "approve", "yes", "--scope", SCOPE, "--digest", digest);
         refunds("approvals", "reject", "no", "--scope", SCOPE, "--reason", "the goods did not come back");
 
-        assertThat(shop.refunds().cancel(SCOPE, "never-mind")).isInstanceOf(Cancellation.Cancelled.class);
-        assertThat(shop.refunds().await(SCOPE, "no", Duration.ofMinutes(1)))
-                .isEqualTo(new RefundResult("cancelled", null, "rejected"));
+        assertThat(shop.refunds().cancel("never-mind")).isEqualTo(Cancellation.CANCELLED);
+        assertThat(shop.refunds().await("no", Duration.ofMinutes(1)))
+                .extracting(Refund::state, Refund::failureCode)
+                .containsExactly(State.CANCELLED, "rejected");
         shop.awaitState("yes", "succeeded");
         assertThat(STRIPE.moved("pi_large")).containsExactly(5_000L, 5_001L);
         assertThat(shop.differences()).isEmpty();

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.cli.CommandFixture;
 import dev.refundfence.app.stripe.StripeAccount;
+import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.stripe.StandInStripe;
 import dev.refundfence.store.payment.Payment;
-import dev.refundfence.workflow.contract.RefundOrder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +43,7 @@ class ClosingTheDayIT {
         STRIPE.beforeAnswering(
                 "pi_unheard",
                 () -> STRIPE.beforeAnswering("pi_unheard", () -> SHOP.backdateFirstSend("unheard", "1 DAY")));
-        SHOP.refunds().request(RefundOrder.of(SCOPE, "unheard", "pay-unheard", 1500, "EUR"));
+        SHOP.refunds().request(new NewRefund("unheard", "pay-unheard", new Money(1500, "EUR")));
         SHOP.awaitState("unheard", "manual_review");
         Path report = report("unheard", "refund", "-15.00");
 
@@ -64,7 +64,7 @@ class ClosingTheDayIT {
     @Test
     void line_that_agrees_causes_no_look_up_and_a_return_is_confirmed_and_booked() throws IOException {
         capture("agreed");
-        SHOP.refunds().request(RefundOrder.of(SCOPE, "agreed", "pay-agreed", 1500, "EUR"));
+        SHOP.refunds().request(new NewRefund("agreed", "pay-agreed", new Money(1500, "EUR")));
         SHOP.awaitState("agreed", "succeeded");
 
         assertThat(refunds("reconcile", "stripe", report("agreed", "refund", "-15.00")))

@@ -2,8 +2,9 @@ package dev.refundfence.app.run;
 
 import dev.refundfence.app.run.Cell.Place;
 import dev.refundfence.app.run.PausePointServer.Arrival;
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.core.Money;
 import dev.refundfence.services.Instance;
-import dev.refundfence.workflow.contract.RefundOrder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -146,8 +147,7 @@ final class CrashRunner {
                 .inject(
                         key,
                         Stream.concat(route.faults(), Stream.of(extraFaults)).toArray(String[]::new));
-        RefundOrder order =
-                RefundOrder.of(shop.ledger().scope(), key, route == Route.REFUSED ? SETTLED : PAYMENT, 100, "TWD");
+        NewRefund order = new NewRefund(key, route == Route.REFUSED ? SETTLED : PAYMENT, new Money(100, "TWD"));
         // The request may never return, because the accept step is among those that are crashed.
         var unused = CompletableFuture.runAsync(() -> shop.refunds().request(order));
     }

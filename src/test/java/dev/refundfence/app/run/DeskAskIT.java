@@ -6,9 +6,10 @@ import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.FilePayload;
 import com.microsoft.playwright.options.FormData;
 import com.microsoft.playwright.options.RequestOptions;
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.core.Money;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.Stack;
-import dev.refundfence.workflow.contract.RefundOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -138,7 +139,7 @@ class DeskAskIT {
         String approval = "/desk/approval?scope=boutique&key=" + ask("order-8002", "40", "0001 \u202E");
         assertThat(bob.open(approval).text()).contains("0001 \uFFFD").doesNotContain("same amount");
 
-        shop.refunds().request(RefundOrder.of(SCOPE, "by-the-shop", "order-8002", 4_000, "EUR"));
+        shop.refunds().request(new NewRefund("by-the-shop", "order-8002", new Money(4_000, "EUR")));
         assertThat(bob.press("Approve and send").text())
                 .contains("was not approved: look again", "its payment has had other refunds");
 

@@ -3,11 +3,11 @@ package dev.refundfence.app.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.stripe.StripeAccount;
+import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.stripe.StandInStripe;
 import dev.refundfence.services.Stack;
 import dev.refundfence.store.payment.Payment;
-import dev.refundfence.workflow.contract.RefundOrder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -113,9 +113,9 @@ class DeskClosingIT {
             STRIPE.capture("pi_" + key, 1500, "eur");
             shop.register(
                     "pay-" + key, new Payment.At("stripe", StripeAccount.NAME, "pi_" + key), new Money(1500, "EUR"));
-            shop.refunds().request(RefundOrder.of(SCOPE, key, "pay-" + key, 1500, "EUR"));
+            shop.refunds().request(new NewRefund(key, "pay-" + key, new Money(1500, "EUR")));
             shop.awaitState(key, "succeeded");
-            return shop.refunds().status(SCOPE, key).providerRefundId();
+            return shop.refunds().status(key).orElseThrow().providerRefundId();
         }
     }
 

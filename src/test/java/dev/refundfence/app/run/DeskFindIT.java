@@ -3,6 +3,7 @@ package dev.refundfence.app.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderEvent;
@@ -14,7 +15,6 @@ import dev.refundfence.store.database.DatabaseLogin;
 import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
-import dev.refundfence.workflow.contract.RefundOrder;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -53,18 +53,21 @@ class DeskFindIT {
         pool = Databases.pool(
                 new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword()), "owner", 1);
         owner = new Transactions(pool);
-        List<RefundOrder> orders = List.of(
+        List<NewRefund> orders = List.of(
                 order(7730, 990, "EUR", "order cancelled"),
                 order(7731, 4_237, "EUR", "missing part"),
                 order(7732, 129_900, "EUR", "returned unopened"),
                 order(7733, 12_800, "JPY", "late delivery"),
                 order(7734, 8_650, "USD", "wrong size"),
                 order(7735, 2_400, "EUR", SCRIPT));
-        for (RefundOrder order : orders) {
-            shop.capture(order.paymentId(), 2 * order.amountMinor(), order.currency());
+        for (NewRefund order : orders) {
+            shop.capture(
+                    order.paymentId(),
+                    2 * order.amount().minor(),
+                    order.amount().currency());
             shop.refunds().request(order);
         }
-        orders.forEach(order -> shop.awaitState(order.operationKey(), "succeeded"));
+        orders.forEach(order -> shop.awaitState(order.key(), "succeeded"));
         reportReference("return-7731", ARN);
         reportReference("return-7735", SCRIPT);
         viewer = DeskBrowser.at(stack.applicationUrl()).logIn(SharedStack.VIEWER);
@@ -79,8 +82,8 @@ class DeskFindIT {
         }
     }
 
-    private static RefundOrder order(int number, long minor, String currency, String reason) {
-        return new RefundOrder(SCOPE, "return-" + number, "order-" + number, minor, currency, reason, null);
+    private static NewRefund order(int number, long minor, String currency, String reason) {
+        return new NewRefund("return-" + number, "order-" + number, new Money(minor, currency), reason, Map.of());
     }
 
     private static void reportReference(String key, String reference) {

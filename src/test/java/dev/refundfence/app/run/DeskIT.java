@@ -7,8 +7,8 @@ import com.microsoft.playwright.APIResponse;
 import com.microsoft.playwright.options.FormData;
 import com.microsoft.playwright.options.RequestOptions;
 import com.microsoft.playwright.options.SelectOption;
+import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
-import dev.refundfence.workflow.contract.RefundOrder;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -106,7 +106,7 @@ class DeskIT {
         assertThat(scene.shop.state("desk-both")).isEqualTo("failed");
         assertThat(scene.moved("desk-both")).isEmpty();
 
-        scene.shop.refunds().request(RefundOrder.of("desk-shop", "desk-anew", "pay-desk-both", 700, "EUR"));
+        scene.shop.refunds().request(new NewRefund("desk-anew", "pay-desk-both", new Money(700, "EUR")));
         scene.shop.awaitState("desk-anew", "succeeded");
         assertThat(ann.open(scene.page("refund", "desk-both"))
                         .follow("Decide")
@@ -185,7 +185,7 @@ class DeskIT {
     void a_resend_is_not_approved_in_passing_if_its_payment_has_an_equal_refund() {
         scene.refunded("desk-first", AMOUNT, "damaged");
         scene.stripe.refuseNext(DeskScene.atStripe("desk-first"), "\"code\":\"balance_insufficient\"");
-        scene.shop.refunds().request(RefundOrder.of("desk-shop", "desk-second", "pay-desk-first", 1500, "EUR"));
+        scene.shop.refunds().request(new NewRefund("desk-second", "pay-desk-first", new Money(1500, "EUR")));
         scene.shop.awaitState("desk-second", "manual_review");
 
         assertThat(decide(bob.open(scene.page("decide", "desk-second")), "Send it again", "and ask for approval"))

@@ -4,15 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.orders.OrdersCaller;
 import dev.refundfence.app.stripe.StripeAccount;
+import dev.refundfence.client.Acceptance;
+import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.stripe.StandInStripe;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.Stack;
 import dev.refundfence.store.payment.Payment;
-import dev.refundfence.workflow.contract.Acceptance;
-import dev.refundfence.workflow.contract.RefundOrder;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -60,9 +61,7 @@ final class DeskScene implements AutoCloseable {
                 "pay-" + key,
                 new Payment.At("stripe", StripeAccount.NAME, atStripe(key)),
                 new Money(amount.minor() * 2, amount.currency()));
-        assertThat(shop.refunds()
-                        .request(new RefundOrder(
-                                scope, key, "pay-" + key, amount.minor(), amount.currency(), reason, null)))
+        assertThat(shop.refunds().request(new NewRefund(key, "pay-" + key, amount, reason, Map.of())))
                 .isEqualTo(new Acceptance.Accepted());
     }
 

@@ -9,7 +9,6 @@ import dev.refundfence.provider.stripe.StandInStripe;
 import dev.refundfence.services.Stack;
 import dev.refundfence.store.payment.Payment;
 import java.time.Duration;
-import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,7 +44,7 @@ class DisputesIT {
     }
 
     @Test
-    void refunds_that_wait_are_held_and_end_as_their_disputes_do() throws TimeoutException {
+    void refunds_that_wait_are_held_and_end_as_their_disputes_do() throws Exception {
         SHOP.allowSendsTo("stripe", false);
         try {
             for (String name : new String[] {"dispute_won", "dispute_lost"}) {
@@ -60,9 +59,7 @@ class DisputesIT {
         }
 
         tell("closed", "dispute_lost", "lost", 3_000);
-        assertThat(SHOP.refunds()
-                        .await(SCOPE, "dispute_lost", Duration.ofMinutes(1))
-                        .code())
+        assertThat(SHOP.refunds().await("dispute_lost", Duration.ofMinutes(1)).failureCode())
                 .isEqualTo("dispute_lost");
         assertThat(SHOP.attempts("dispute_won")).isEmpty();
         tell("closed", "dispute_won", "won", 3_000);

@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.cli.CommandFixture;
 import dev.refundfence.app.cli.ExitStatus;
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.core.Money;
 import dev.refundfence.http.webhook.Receiver;
 import dev.refundfence.services.Stack;
-import dev.refundfence.workflow.contract.RefundOrder;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
@@ -97,7 +98,7 @@ class EventsIT {
 
     private static void asksFor(String key) {
         shop.capture("pay-" + key, 700, "TWD");
-        shop.refunds().request(RefundOrder.of(SCOPE, key, "pay-" + key, 700, "TWD"));
+        shop.refunds().request(new NewRefund(key, "pay-" + key, new Money(700, "TWD")));
     }
 
     private static void awaitsHeard(String key, String... types) {

@@ -3,11 +3,12 @@ package dev.refundfence.app.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.startup.DatabaseStart;
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.core.Money;
 import dev.refundfence.services.Instance;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackPlan;
-import dev.refundfence.workflow.contract.RefundOrder;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -81,7 +82,7 @@ class InstancesIT {
     @Test
     void each_invariant_is_found_broken_when_it_is() {
         shop.capture("pay-planted", 1000, "TWD");
-        shop.refunds().request(RefundOrder.of(stack.client().scope(), "planted", "pay-planted", 1000, "TWD"));
+        shop.refunds().request(new NewRefund("planted", "pay-planted", new Money(1000, "TWD")));
         shop.awaitIdle();
         Soak.awaitWebhooksSettled(stack, shop);
 

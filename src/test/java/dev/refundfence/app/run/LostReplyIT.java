@@ -6,15 +6,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.refundfence.app.orders.OrdersCaller;
-import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.client.Acceptance;
+import dev.refundfence.client.Cancellation;
+import dev.refundfence.client.NewPayment;
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.client.Refund;
+import dev.refundfence.client.Refund.State;
+import dev.refundfence.client.RefundClient;
+import dev.refundfence.client.Registration;
+import dev.refundfence.core.Money;
 import dev.refundfence.services.Stack;
-import dev.refundfence.workflow.contract.Acceptance;
-import dev.refundfence.workflow.contract.Cancellation;
-import dev.refundfence.workflow.contract.PaymentOrder;
-import dev.refundfence.workflow.contract.RefundClient;
-import dev.refundfence.workflow.contract.RefundOrder;
-import dev.refundfence.workflow.contract.RefundResult;
-import dev.refundfence.workflow.contract.Registration;
 import io.temporal.api.history.v1.HistoryEvent;
 import java.time.Duration;
 import java.util.List;
@@ -25,7 +26,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -58,15 +58,15 @@ class LostReplyIT {
     }
 
     @Test
-    void a_refund_whose_reply_was_cut_is_looked_up_and_moves_money_once() throws TimeoutException {
+    void a_refund_whose_reply_was_cut_is_looked_up_and_moves_money_once() throws Exception {
         shop.capture("pay-cut", 1500, "TWD");
         shop.ledger().inject("cut-1", "cut_reply times=1");
 
         Acceptance answer = shop.refunds().request(order("cut-1", "pay-cut", 1500));
-        RefundResult result = shop.refunds().await(SCOPE, "cut-1", PATIENCE);
+        Refund result = shop.refunds().await("cut-1", PATIENCE);
 
         assertThat(answer).isInstanceOf(Acceptance.Accepted.class);
-        assertThat(result.state()).isEqualTo("succeeded");
+        assertThat(result.state()).isEqualTo(State.SUCCEEDED);
         assertThat(shop.attempts("cut-1")).containsExactly("send unknown", "reconcile succeeded");
         assertThat(shop.movedAtLedger("pay-cut")).containsExactly(1500L);
         assertThat(shop.events("cut-1")).contains("refund.accepted", "refund.succeeded");
@@ -91,13 +91,13 @@ class LostReplyIT {
     }
 
     @Test
-    void prometheus_reads_what_became_of_a_refund_and_whether_the_database_answers() throws TimeoutException {
+    void prometheus_reads_what_became_of_a_refund_and_whether_the_database_answers() throws Exception {
         shop.capture("pay-counted", 800, "TWD");
         shop.ledger().inject("counted-1", "cut_reply times=1");
         double closed = numbers.sum("refund_time_to_close_seconds_count{state=\"succeeded\"");
 
         shop.refunds().request(order("counted-1", "pay-counted", 800));
-        shop.refunds().await(SCOPE, "counted-1", PATIENCE);
+        shop.refunds().await("counted-1", PATIENCE);
 
         assertThat(numbers.sum("refund_time_to_close_seconds_count{state=\"succeeded\""))
                 .isGreaterThan(closed);
@@ -109,12 +109,12 @@ class LostReplyIT {
     }
 
     @Test
-    void the_ledgers_webhook_about_a_lost_reply_is_kept_with_the_refunds_evidence() throws TimeoutException {
+    void the_ledgers_webhook_about_a_lost_reply_is_kept_with_the_refunds_evidence() throws Exception {
         shop.capture("pay-told", 700, "TWD");
         shop.ledger().inject("told-1", "cut_reply times=1");
 
         shop.refunds().request(order("told-1", "pay-told", 700));
-        assertThat(shop.refunds().await(SCOPE, "told-1", PATIENCE).state()).isEqualTo("succeeded");
+        assertThat(shop.refunds().await("told-1", PATIENCE).state()).isEqualTo(State.SUCCEEDED);
 
         shop.awaitEvent("told-1");
         assertThat(shop.movedAtLedger("pay-told")).containsExactly(700L);
@@ -132,13 +132,13 @@ class LostReplyIT {
     }
 
     @Test
-    void the_same_order_again_is_the_same_refund_even_after_it_closed() throws TimeoutException {
+    void the_same_order_again_is_the_same_refund_even_after_it_closed() throws Exception {
         shop.capture("pay-again", 900, "TWD");
         RefundClient refunds = shop.refunds();
-        RefundOrder order = order("again-1", "pay-again", 400);
+        NewRefund order = order("again-1", "pay-again", 400);
 
         assertThat(refunds.request(order)).isInstanceOf(Acceptance.Accepted.class);
-        refunds.await(SCOPE, "again-1", PATIENCE);
+        refunds.await("again-1", PATIENCE);
 
         assertThat(refunds.request(order)).isInstanceOf(Acceptance.AlreadyAccepted.class);
         assertThat(refunds.request(order("again-1", "pay-again", 401))).isInstanceOf(Acceptance.Conflict.class);
@@ -146,17 +146,17 @@ class LostReplyIT {
     }
 
     @Test
-    void a_refund_that_was_never_sent_can_be_taken_back() throws TimeoutException {
-        PaymentOrder payment = new PaymentOrder(SCOPE, "pay-back", "ledger", null, "wallet-x/pay-back", 900, "TWD");
+    void a_refund_that_was_never_sent_can_be_taken_back() throws Exception {
+        NewPayment payment = new NewPayment("pay-back", "ledger", "wallet-x/pay-back", new Money(900, "TWD"));
         assertThat(shop.refunds().register(payment)).isEqualTo(new Registration.Registered());
-        assertThat(shop.refunds().register(new PaymentOrder(SCOPE, "pay-odd", "ledger", null, "no-slash", 900, "TWD")))
+        assertThat(shop.refunds().register(new NewPayment("pay-odd", "ledger", "no-slash", payment.captured())))
                 .as("nobody could refund it")
                 .isInstanceOf(Registration.Refused.class);
         shop.allowSends(false);
         try {
             shop.refunds().request(order("back-1", "pay-back", 900));
-            assertThat(shop.refunds().cancel(SCOPE, "back-1")).isEqualTo(new Cancellation.Cancelled());
-            assertThat(shop.refunds().await(SCOPE, "back-1", PATIENCE).state()).isEqualTo("cancelled");
+            assertThat(shop.refunds().cancel("back-1")).isEqualTo(Cancellation.CANCELLED);
+            assertThat(shop.refunds().await("back-1", PATIENCE).state()).isEqualTo(State.CANCELLED);
             assertThat(shop.booked("back-1")).isEqualTo("0, reserved 0");
         } finally {
             shop.allowSends(true);
@@ -164,60 +164,18 @@ class LostReplyIT {
         assertThat(shop.attempts("back-1")).isEmpty();
     }
 
-    @Test
-    void orders_that_are_wrong_in_themselves_are_refused_and_nothing_is_stored_or_sent() {
-        shop.capture("pay-wrong", 900, "TWD");
-        List<RefundOrder> wrong = List.of(
-                order("wrong-1", "pay-wrong", 0),
-                order("wrong-2", "pay-wrong", -5),
-                RefundOrder.of(SCOPE, "wrong-3", "pay-wrong", 100, "EUR"),
-                order("wrong-4", "pay-nobody-knows", 100),
-                order("wrong key", "pay-wrong", 100));
-
-        List<RefusalCode> codes = wrong.stream()
-                .map(shop.refunds()::request)
-                .map(LostReplyIT::code)
-                .toList();
-
-        assertThat(codes)
-                .containsExactly(
-                        RefusalCode.AMOUNT_INVALID,
-                        RefusalCode.AMOUNT_INVALID,
-                        RefusalCode.CURRENCY_MISMATCH,
-                        RefusalCode.PAYMENT_UNKNOWN,
-                        RefusalCode.IDEMPOTENCY_KEY_INVALID);
-        assertThat(shop.storedRefunds("wrong")).isZero();
-        assertThat(shop.movedAtLedger("pay-wrong")).isEmpty();
+    private static NewRefund order(String key, String payment, long amount) {
+        return new NewRefund(key, payment, new Money(amount, "TWD"));
     }
 
     @Test
-    void more_than_is_left_is_refused_and_stays_refused() {
-        shop.capture("pay-over", 900, "TWD");
-        RefundOrder order = order("over-1", "pay-over", 901);
-
-        assertThat(code(shop.refunds().request(order))).isEqualTo(RefusalCode.EXCEEDS_REFUNDABLE);
-        assertThat(code(shop.refunds().request(order))).isEqualTo(RefusalCode.EXCEEDS_REFUNDABLE);
-        assertThat(shop.state("over-1")).isEqualTo("failed");
-        assertThat(shop.movedAtLedger("pay-over")).isEmpty();
-    }
-
-    private static RefusalCode code(Acceptance answer) {
-        assertThat(answer).isInstanceOf(Acceptance.Refused.class);
-        return ((Acceptance.Refused) answer).code();
-    }
-
-    private static RefundOrder order(String key, String payment, long amount) {
-        return RefundOrder.of(SCOPE, key, payment, amount, "TWD");
-    }
-
-    @Test
-    void identical_requests_through_both_doors_at_once_are_one_refund() throws TimeoutException {
+    void identical_requests_through_both_doors_at_once_are_one_refund() throws Exception {
         String scope = stack.client().scope();
         OrdersCaller http =
                 new OrdersCaller(stack.applicationUrl(), scope, stack.client().secret());
         try (Shop both = Shop.at(stack, scope)) {
             both.capture("pay-both", 900, "TWD");
-            RefundOrder order = RefundOrder.of(scope, "both-1", "pay-both", 400, "TWD");
+            NewRefund order = new NewRefund("both-1", "pay-both", new Money(400, "TWD"));
             AtomicInteger sent = new AtomicInteger();
             CyclicBarrier together = new CyclicBarrier(200);
 
@@ -240,7 +198,7 @@ class LostReplyIT {
                     .as("the first, who hears a replay if it had to ask again")
                     .hasSizeBetween(sent.get() == 100 ? 1 : 0, 1);
             assertThat(counts.keySet()).isSubsetOf("Accepted", "HTTP 201", "AlreadyAccepted", "HTTP 200");
-            assertThat(both.refunds().await(scope, "both-1", PATIENCE).state()).isEqualTo("succeeded");
+            assertThat(both.refunds().await("both-1", PATIENCE).state()).isEqualTo(State.SUCCEEDED);
             assertThat(both.storedRefunds("both-1")).isEqualTo(1);
             assertThat(both.movedAtLedger("pay-both")).containsExactly(400L);
         }

@@ -2,8 +2,9 @@ package dev.refundfence.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.workflow.contract.Acceptance;
-import dev.refundfence.workflow.contract.RefundOrder;
+import dev.refundfence.client.Acceptance;
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.core.Money;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
@@ -224,7 +225,7 @@ class LyingLedgerIT {
         assertThat(shop.evidence("bounces")).contains("lookup failed");
         assertThat(shop.differences()).isEmpty();
 
-        assertThat(shop.refunds().request(RefundOrder.of(SCOPE, "again", "misled-bounces", AMOUNT, "TWD")))
+        assertThat(shop.refunds().request(new NewRefund("again", "misled-bounces", new Money(AMOUNT, "TWD"))))
                 .isEqualTo(new Acceptance.Accepted());
 
         succeeds("again");
@@ -266,7 +267,7 @@ class LyingLedgerIT {
     private static void askedOf(String provider, String key, String... faults) {
         shop.capture(provider, "misled-" + key, AMOUNT, "TWD");
         shop.ledger().inject(key, faults);
-        assertThat(shop.refunds().request(RefundOrder.of(SCOPE, key, "misled-" + key, AMOUNT, "TWD")))
+        assertThat(shop.refunds().request(new NewRefund(key, "misled-" + key, new Money(AMOUNT, "TWD"))))
                 .isEqualTo(new Acceptance.Accepted());
     }
 
@@ -285,8 +286,8 @@ class LyingLedgerIT {
 
     private static void ends(String key, String standing) {
         try {
-            shop.refunds().await(SCOPE, key, PATIENCE);
-        } catch (TimeoutException open) {
+            shop.refunds().await(key, PATIENCE);
+        } catch (TimeoutException | InterruptedException open) {
             throw new AssertionError(key + " is " + shop.stateAndReason(key) + " after " + shop.attempts(key), open);
         }
         assertThat(shop.stateAndReason(key)).isEqualTo(standing);

@@ -5,10 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.refundfence.app.cli.CommandFixture;
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.client.Refund.State;
+import dev.refundfence.core.Money;
 import dev.refundfence.services.Stack;
-import dev.refundfence.workflow.contract.RefundOrder;
 import java.time.Duration;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -77,7 +78,7 @@ class OperateIT {
     }
 
     @Test
-    void refund_whose_run_is_reset_while_it_waits_is_sent_once() throws TimeoutException {
+    void refund_whose_run_is_reset_while_it_waits_is_sent_once() throws Exception {
         assumeFalse(stack.temporal().isEmbedded(), "needs the temporal CLI on the PATH");
         shop.capture("pay-waits", 900, "TWD");
         shop.allowSends(false);
@@ -87,12 +88,12 @@ class OperateIT {
         } finally {
             shop.allowSends(true);
         }
-        assertThat(end("waits-1")).isEqualTo("succeeded");
+        assertThat(end("waits-1")).isEqualTo(State.SUCCEEDED);
         assertThat(shop.attempts("waits-1")).containsExactly("send succeeded");
     }
 
     @Test
-    void refund_whose_run_is_reset_to_before_its_send_moves_money_once() throws TimeoutException {
+    void refund_whose_run_is_reset_to_before_its_send_moves_money_once() throws Exception {
         assumeFalse(stack.temporal().isEmbedded(), "needs the temporal CLI on the PATH");
         shop.capture("pay-sent", 1500, "TWD");
         // The call is still open when the new run repeats it, and the key would not prevent a second refund.
@@ -101,18 +102,16 @@ class OperateIT {
 
         shop.await("a reset to its send", "sent-1", () -> watch.reset("sent-1", "send"));
 
-        assertThat(end("sent-1")).isEqualTo("succeeded");
+        assertThat(end("sent-1")).isEqualTo(State.SUCCEEDED);
         assertThat(shop.ledger().moved("sent-1")).isEqualTo("REFUND 1 x 600");
     }
 
     /** The final state as a caller sees it, from the newest run. */
-    private static String end(String key) throws TimeoutException {
-        return shop.refunds()
-                .await(stack.client().scope(), key, Duration.ofMinutes(1))
-                .state();
+    private static State end(String key) throws Exception {
+        return shop.refunds().await(key, Duration.ofMinutes(1)).state();
     }
 
-    private static RefundOrder order(String key, String payment, long minor) {
-        return RefundOrder.of(stack.client().scope(), key, payment, minor, "TWD");
+    private static NewRefund order(String key, String payment, long minor) {
+        return new NewRefund(key, payment, new Money(minor, "TWD"));
     }
 }

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.orders.OrdersCaller;
 import dev.refundfence.app.stripe.StripeAccount;
+import dev.refundfence.client.Cancellation;
 import dev.refundfence.provider.stripe.StandInStripe;
 import dev.refundfence.services.Stack;
-import dev.refundfence.workflow.contract.Cancellation;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -106,7 +106,7 @@ class PaymentReadIT {
                 () -> caller.get("/v1/refunds/quarrel").body().toString().contains("held: the payment is disputed"));
         assertThat(STRIPE.moved("pi_quarrel")).isEmpty();
         // Later tests wait until the stack has no open refund.
-        assertThat(SHOP.refunds().cancel(SCOPE, "quarrel")).isInstanceOf(Cancellation.Cancelled.class);
+        assertThat(SHOP.refunds().cancel("quarrel")).isEqualTo(Cancellation.CANCELLED);
     }
 
     @Test

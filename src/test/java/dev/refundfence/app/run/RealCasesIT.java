@@ -5,13 +5,14 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.refundfence.app.orders.OrdersCaller;
 import dev.refundfence.app.stripe.StripeAccount;
+import dev.refundfence.client.Cancellation;
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.client.Refund.State;
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.stripe.StandInStripe;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.TemporalServer;
 import dev.refundfence.store.payment.Payment;
-import dev.refundfence.workflow.contract.Cancellation;
-import dev.refundfence.workflow.contract.RefundOrder;
 import dev.refundfence.workflow.contract.RefundResult;
 import dev.refundfence.workflow.contract.RefundStarts;
 import io.temporal.api.common.v1.WorkflowExecution;
@@ -23,7 +24,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -105,7 +105,7 @@ class RealCasesIT {
     }
 
     @Test
-    void review_keeps_a_run_when_it_is_terminated_or_cancelled_and_no_run_ends_as_cancelled() throws TimeoutException {
+    void review_keeps_a_run_when_it_is_terminated_or_cancelled_and_no_run_ends_as_cancelled() throws Exception {
         assumeFalse(STACK.temporal().isEmbedded(), "needs the temporal CLI on the PATH");
         STRIPE.refuseNext("pi_button", NO_MONEY);
         refund("button", "manual_review");
@@ -119,11 +119,11 @@ class RealCasesIT {
                 "the refusal",
                 "button",
                 () -> ("" + run("button").describe().getMemo("now", String.class)).startsWith("Cancel refused"));
-        assertThat(SHOP.refunds().cancel(SCOPE, "button")).isEqualTo(new Cancellation.AlreadyBegun("manual_review"));
+        assertThat(SHOP.refunds().cancel("button")).isEqualTo(Cancellation.ALREADY_BEGUN);
         assertThat(run("button").describe().getExecution()).isEqualTo(cancelled);
         resolve("button", "confirm_nothing_moved", "", "release 15.00 EUR");
-        assertThat(SHOP.refunds().await(SCOPE, "button", Duration.ofMinutes(1)).state())
-                .isEqualTo("failed");
+        assertThat(SHOP.refunds().await("button", Duration.ofMinutes(1)).state())
+                .isEqualTo(State.FAILED);
         assertThat(SHOP.temporal
                         .fetchHistory(cancelled.getWorkflowId(), cancelled.getRunId())
                         .getLastEvent()
@@ -136,8 +136,8 @@ class RealCasesIT {
     void callers_text_is_stored_and_stands_in_no_history() {
         takes("text");
         SHOP.refunds()
-                .request(new RefundOrder(
-                        SCOPE, "by-client", "text", 100, "EUR", "for Miller", Map.of("name", "Miller")));
+                .request(new NewRefund(
+                        "by-client", "text", new Money(100, "EUR"), "for Miller", Map.of("name", "Miller")));
         caller.post(
                 "/v1/refunds",
                 "by-http",
@@ -161,7 +161,7 @@ class RealCasesIT {
     }
 
     @Test
-    void run_whose_row_has_become_another_refund_does_not_answer_for_it() throws TimeoutException {
+    void run_whose_row_has_become_another_refund_does_not_answer_for_it() throws Exception {
         STRIPE.refuseNext("pi_before", NO_MONEY);
         refund("before", "manual_review");
         owner().sql("UPDATE refund_jobs SET operation_key = 'after' WHERE scope = 'cases' AND operation_key = 'before'")
@@ -219,7 +219,7 @@ class RealCasesIT {
 
     private static void refund(String key, String until) {
         takes(key);
-        SHOP.refunds().request(RefundOrder.of(SCOPE, key, key, 1500, "EUR"));
+        SHOP.refunds().request(new NewRefund(key, key, new Money(1500, "EUR")));
         SHOP.awaitState(key, until);
     }
 

@@ -5,12 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.cli.CommandFixture;
 import dev.refundfence.app.cli.ExitStatus;
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.client.Refund.State;
+import dev.refundfence.core.Money;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackOperators.Operator;
-import dev.refundfence.workflow.contract.RefundOrder;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -43,11 +44,11 @@ class ReviewIT {
     }
 
     @Test
-    void two_people_confirm_what_moved_its_workflow_ends_and_it_is_booked_once() throws TimeoutException {
+    void two_people_confirm_what_moved_its_workflow_ends_and_it_is_booked_once() throws Exception {
         shop.capture("pay-1", 1500, "TWD");
         // Hidden, so that no look-up corrects the reply.
         shop.ledger().inject("odd-1", "webhook_never", "wrong_amount by_minor=-500", "hide");
-        shop.refunds().request(RefundOrder.of(SCOPE, "odd-1", "pay-1", 1500, "TWD"));
+        shop.refunds().request(new NewRefund("odd-1", "pay-1", new Money(1500, "TWD")));
         shop.awaitState("odd-1", "manual_review");
 
         assertThat(refunds("review", "list")).contains("odd-1", "amount_mismatch", "1500");
@@ -87,8 +88,7 @@ class ReviewIT {
 
         approveAs(stack.operators().second(), proposal);
 
-        assertThat(shop.refunds().await(SCOPE, "odd-1", Duration.ofMinutes(1)).state())
-                .isEqualTo("succeeded");
+        assertThat(shop.refunds().await("odd-1", Duration.ofMinutes(1)).state()).isEqualTo(State.SUCCEEDED);
         assertThat(shop.ledger().moved("odd-1")).isEqualTo("REFUND 1 x 1500");
         assertThat(shop.differences()).isEmpty();
         assertThat(refunds("review", "show", "odd-1", "--scope", SCOPE))

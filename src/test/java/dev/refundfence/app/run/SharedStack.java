@@ -73,6 +73,8 @@ final class SharedStack {
                                         "between",
                                         "limited",
                                         "plugin",
+                                        "clients",
+                                        "nexus",
                                         "desk-shop",
                                         "thief"))
                         .with("REFUNDS_OPERATORS_2_NAME", VIEWER.name())
@@ -97,8 +99,8 @@ final class SharedStack {
                         // Recovers a refund that lost its run quickly.
                         .with("REFUNDS_SWEEP_EVERY", "1s")
                         .with("REFUNDS_SWEEP_AFTER", "2s")
-                        .with("REFUNDS_EVENTS_WEBHOOK_URL", "" + RECEIVER.address())
-                        .with("REFUNDS_EVENTS_WEBHOOK_SECRET", Receiver.SECRET),
+                        .with("REFUNDS_CLIENTS_SHOP_EVENTS_URL", "" + RECEIVER.address())
+                        .with("REFUNDS_CLIENTS_SHOP_EVENTS_SECRET", Receiver.SECRET),
                 DatabaseStart::migrate);
         printErrorsAtExit(FOLDER.resolve("application.log"));
     }
@@ -120,7 +122,9 @@ final class SharedStack {
 
     private static String clients(String... scopes) {
         return Stream.of(scopes)
-                .map(scope -> "\"refunds.clients.%s.secrets\":\"%s\"".formatted(scope, SECRET + scope))
+                .map(scope -> """
+                        "refunds.clients.%s":{"secrets":"%s","events":{"url":"%s","secret":"%s"}}\
+                        """.formatted(scope, SECRET + scope, RECEIVER.address(), Receiver.SECRET))
                 .collect(Collectors.joining(",", "{", "}"));
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.cli.call.SignedRequests;
+import dev.refundfence.client.RefundClient;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.Scope;
 import dev.refundfence.services.SchemaAccess;
@@ -17,7 +18,7 @@ import dev.refundfence.store.operations.BookAudit;
 import dev.refundfence.store.operations.BookAudit.BookDifference;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments;
-import dev.refundfence.workflow.contract.RefundClient;
+import dev.refundfence.workflow.contract.TemporalRefundClient;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowClientOptions;
 import io.temporal.serviceclient.WorkflowServiceStubs;
@@ -71,8 +72,8 @@ final class Shop implements AutoCloseable {
                 WorkflowClientOptions.newBuilder()
                         .setNamespace(stack.temporal().namespace())
                         .build());
-        refunds = new RefundClient(
-                temporal, scope.equals(stack.client().scope()) ? stack.client().secret() : SharedStack.SECRET + scope);
+        String secret = scope.equals(stack.client().scope()) ? stack.client().secret() : SharedStack.SECRET + scope;
+        refunds = new TemporalRefundClient(temporal, scope, secret);
     }
 
     static Shop at(Stack stack, String scope) {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.startup.DatabaseStart;
 import dev.refundfence.app.stripe.StripeAccount;
+import dev.refundfence.client.Acceptance;
+import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.stripe.StandInStripe;
 import dev.refundfence.services.Progress;
@@ -11,8 +13,6 @@ import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackPlan;
 import dev.refundfence.store.database.ObservedApplication;
 import dev.refundfence.store.payment.Payment;
-import dev.refundfence.workflow.contract.Acceptance;
-import dev.refundfence.workflow.contract.RefundOrder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -104,7 +104,7 @@ class SilentProviderIT {
 
     private void asks(String payment, int refunds) throws InterruptedException {
         List<Callable<Acceptance>> requests = IntStream.range(0, refunds)
-                .mapToObj(i -> RefundOrder.of(stack.client().scope(), payment + "-" + i, payment, 1, "EUR"))
+                .mapToObj(i -> new NewRefund(payment + "-" + i, payment, new Money(1, "EUR")))
                 .<Callable<Acceptance>>map(order -> () -> shop.refunds().request(order))
                 .toList();
         try (ExecutorService callers = Executors.newFixedThreadPool(CALLERS)) {

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.orders.OrdersCaller;
 import dev.refundfence.app.stripe.StripeAccount;
+import dev.refundfence.client.Acceptance;
+import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.stripe.StandInStripe;
 import dev.refundfence.provider.stripe.StandInStripe.Fault;
 import dev.refundfence.services.Stack;
 import dev.refundfence.store.payment.Payment;
-import dev.refundfence.workflow.contract.Acceptance;
-import dev.refundfence.workflow.contract.RefundOrder;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
@@ -234,15 +234,15 @@ class StripeIT {
     }
 
     private static void asks(String key) {
-        assertThat(shop.refunds().request(RefundOrder.of(scope, key, "pay-" + key, AMOUNT, "EUR")))
+        assertThat(shop.refunds().request(new NewRefund(key, "pay-" + key, new Money(AMOUNT, "EUR"))))
                 .isEqualTo(new Acceptance.Accepted());
     }
 
     /** Waits for the refund to close and returns its summary. */
     private static String end(String key) {
         try {
-            shop.refunds().await(scope, key, PATIENCE);
-        } catch (TimeoutException open) {
+            shop.refunds().await(key, PATIENCE);
+        } catch (TimeoutException | InterruptedException open) {
             throw new AssertionError(key + " is " + standing(key) + " after " + shop.attempts(key), open);
         }
         return standing(key);

@@ -4,25 +4,34 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.refundfence.client.Acceptance;
+import dev.refundfence.client.CredentialsRefusedException;
+import dev.refundfence.client.NewPayment;
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.client.Refund.State;
+import dev.refundfence.client.RefundClient;
+import dev.refundfence.client.Registration;
+import dev.refundfence.core.Money;
 import dev.refundfence.core.ProviderKey;
-import dev.refundfence.refund.PaymentRefusal;
 import dev.refundfence.refund.RefundRequest;
-import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.TemporalServer;
-import dev.refundfence.workflow.contract.Acceptance;
-import dev.refundfence.workflow.contract.Cancellation;
 import dev.refundfence.workflow.contract.PaymentOrder;
-import dev.refundfence.workflow.contract.RefundClient;
+import dev.refundfence.workflow.contract.PaymentWorkflow.RegisterResult;
 import dev.refundfence.workflow.contract.RefundOrder;
 import dev.refundfence.workflow.contract.RefundOrders;
+import dev.refundfence.workflow.contract.RefundResult;
 import dev.refundfence.workflow.contract.RefundStarts;
 import dev.refundfence.workflow.contract.RefundWorkflow;
 import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
-import dev.refundfence.workflow.contract.Registration;
+import dev.refundfence.workflow.contract.StatusWorkflow.StatusOrder;
+import dev.refundfence.workflow.contract.TaskQueues;
+import dev.refundfence.workflow.contract.TemporalRefundClient;
 import io.temporal.client.UpdateOptions;
 import io.temporal.client.WithStartWorkflowOperation;
 import io.temporal.client.WorkflowClient;
+import io.temporal.client.WorkflowOptions;
+import io.temporal.client.WorkflowStub;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -35,11 +44,11 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.web.client.RestClient;
 
@@ -51,45 +60,67 @@ class TheftIT {
     @AutoClose
     private final Shop victim = Shop.at(SharedStack.STACK, "victim");
 
-    private final RefundClient unsigned = new RefundClient(victim.temporal);
-    private final RefundClient thief = new RefundClient(victim.temporal, SharedStack.SECRET + "thief");
+    private final RefundClient thief = new TemporalRefundClient(victim.temporal, "thief", SharedStack.SECRET + "thief");
 
-    private static PaymentOrder payment(String scope, String id) {
-        return new PaymentOrder(scope, id, "ledger", null, "wallet-" + id + "/" + id, 1500, "TWD");
+    private static NewPayment payment(String id) {
+        return new NewPayment(id, "ledger", "wallet-" + id + "/" + id, new Money(1500, "TWD"));
+    }
+
+    private <R> R unsigned(String workflow, String id, Object order, Class<R> result) {
+        WorkflowStub run = victim.temporal.newUntypedWorkflowStub(
+                workflow,
+                WorkflowOptions.newBuilder()
+                        .setTaskQueue(TaskQueues.REFUNDS)
+                        .setWorkflowId(id)
+                        .build());
+        run.start(order);
+        return run.getResult(result);
     }
 
     @Test
-    void only_the_scopes_own_secret_registers_refunds_and_cancels() throws TimeoutException {
+    void only_the_scopes_own_secret_registers_refunds_reads_and_cancels() throws Exception {
         victim.captureAtLedger("loot-1", 1500, "TWD");
-        PaymentOrder payment = payment("victim", "loot-1");
-        RefundOrder order = RefundOrder.of("victim", "loot-1", "loot-1", 600, "TWD");
+        RefundClient impostor = new TemporalRefundClient(victim.temporal, "victim", SharedStack.SECRET + "thief");
+        NewRefund order = new NewRefund("loot-1", "loot-1", new Money(600, "TWD"));
+        var unsignedPayment = new PaymentOrder("victim", "loot-1", "ledger", null, "wallet-loot-1/loot-1", 1500, "TWD");
 
-        assertThat(unsigned.register(payment)).extracting("code").isEqualTo(PaymentRefusal.SIGNATURE_MISSING);
-        assertThat(thief.register(payment)).extracting("code").isEqualTo(PaymentRefusal.SIGNATURE_INVALID);
-        assertThat(victim.refunds().register(payment)).isEqualTo(new Registration.Registered());
+        assertThat(unsigned("PaymentWorkflow", "payment/loot-1", unsignedPayment, RegisterResult.class)
+                        .code())
+                .isEqualTo("signature_missing");
+        assertThatThrownBy(() -> impostor.register(payment("loot-1"))).isInstanceOf(CredentialsRefusedException.class);
+        assertThat(victim.refunds().register(payment("loot-1"))).isEqualTo(new Registration.Registered());
 
-        assertThat(unsigned.request(order)).extracting("code").isEqualTo(RefusalCode.SIGNATURE_MISSING);
-        assertThat(thief.request(order)).extracting("code").isEqualTo(RefusalCode.SIGNATURE_INVALID);
+        var unsignedOrder = new RefundOrder("victim", "loot-1", "loot-1", 600, "TWD", null, null);
+        assertThat(unsigned("RefundWorkflow", "refund/victim/loot-1", unsignedOrder, RefundResult.class)
+                        .code())
+                .isEqualTo("signature_missing");
+        assertThatThrownBy(() -> impostor.request(order)).isInstanceOf(CredentialsRefusedException.class);
         assertThat(victim.storedRefunds("loot-1")).isZero();
 
         victim.refunds().request(order);
-        assertThat(unsigned.cancel("victim", "loot-1")).isEqualTo(new Cancellation.SignatureInvalid());
-        assertThat(thief.cancel("victim", "loot-1")).isEqualTo(new Cancellation.SignatureInvalid());
-        assertThat(victim.refunds()
-                        .await("victim", "loot-1", Duration.ofMinutes(1))
-                        .state())
-                .isEqualTo("succeeded");
+        assertThatThrownBy(() -> impostor.cancel("loot-1")).isInstanceOf(CredentialsRefusedException.class);
+        assertThatThrownBy(() -> impostor.status("loot-1")).isInstanceOf(CredentialsRefusedException.class);
+        assertThat(unsigned(
+                        "StatusWorkflow",
+                        "status/loot-1",
+                        new StatusOrder("victim", "loot-1", null, null),
+                        String.class))
+                .isNull();
+        assertThat(victim.refunds().await("loot-1", Duration.ofMinutes(1)).state())
+                .isEqualTo(State.SUCCEEDED);
         assertThat(victim.movedAtLedger("loot-1")).containsExactly(600L);
     }
 
     @Test
-    void answer_that_was_planted_under_an_orders_hash_is_not_heard() {
+    void answer_that_was_planted_under_an_orders_hash_is_not_heard() throws Exception {
         victim.capture("loot-4", 1500, "TWD");
-        victim.refunds().request(RefundOrder.of("victim", "loot-4", "loot-4", 100, "TWD"));
-        RefundOrder other = RefundOrder.of("victim", "loot-4", "loot-4", 999, "TWD");
-        RefundRequest request = ((RefundOrders.Parsed) RefundOrders.parse(other)).request();
+        victim.refunds().request(new NewRefund("loot-4", "loot-4", new Money(100, "TWD")));
+        NewRefund other = new NewRefund("loot-4", "loot-4", new Money(999, "TWD"));
+        RefundRequest request = ((RefundOrders.Parsed)
+                        RefundOrders.parse(new RefundOrder("victim", "loot-4", "loot-4", 999, "TWD", null, null)))
+                .request();
         RefundOrder stored = RefundOrder.stored("victim", "loot-4");
-        victim.refunds().await("victim", "loot-4");
+        victim.refunds().await("loot-4", Duration.ofMinutes(1));
         RefundWorkflow run = victim.temporal.newWorkflowStub(RefundWorkflow.class, RefundStarts.options(request));
         AcceptResult planted = WorkflowClient.executeUpdateWithStart(
                 run::accept,
@@ -99,30 +130,52 @@ class TheftIT {
                         .build(),
                 new WithStartWorkflowOperation<>(run::run, stored));
 
-        assertThat(planted.answer()).isEqualTo(AcceptResult.ALREADY_ACCEPTED);
+        assertThat(planted.answer()).isEqualTo(AcceptResult.REFUSED);
         assertThat(victim.refunds().request(other)).isInstanceOf(Acceptance.Conflict.class);
     }
 
     @Test
     void stolen_secret_gets_no_payment_that_has_an_owner_and_of_others_only_its_limit() {
         victim.capture("loot-2", 1500, "TWD");
-        assertThat(thief.register(payment("thief", "loot-2")))
-                .isInstanceOf(Registration.Conflict.class)
+        assertThat(thief.register(payment("loot-2")))
                 .asString()
+                .contains("payment_conflict")
                 .doesNotContain("victim", "loot-2");
 
-        assertThat(thief.register(new PaymentOrder("thief", "charge", "stripe", null, "ch_1", 1500, "TWD")))
+        assertThat(thief.register(new NewPayment("charge", "stripe", "ch_1", new Money(1500, "TWD"))))
                 .asString()
                 .contains("must be its payment intent (pi_");
 
-        assertThat(thief.register(payment("thief", "a".repeat(ProviderKey.MAX_LENGTH))))
+        assertThat(thief.register(payment("a".repeat(ProviderKey.MAX_LENGTH))))
                 .asString()
                 .contains("a refund's key");
 
-        thief.register(payment("thief", "loot-3"));
-        assertThat(thief.request(RefundOrder.of("thief", "loot-3", "loot-3", 101, "TWD")))
+        thief.register(payment("loot-3"));
+        assertThat(thief.request(new NewRefund("loot-3", "loot-3", new Money(101, "TWD"))))
                 .extracting("code")
-                .isEqualTo(RefusalCode.DAILY_LIMIT_EXCEEDED);
+                .isEqualTo("daily_limit_exceeded");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', X-Nothing, 404 not_found",
+        "x, X-Nothing, 401 bearer_key_invalid",
+        "'', X-Forwarded-For, 403 https_required"
+    })
+    void a_bearer_key_opens_only_its_own_scope_and_not_over_plain_http(String typo, String header, String answer) {
+        victim.capture("loot-5", 1500, "TWD");
+
+        assertThat(RestClient.create(SharedStack.STACK.applicationUrl())
+                        .get()
+                        .uri("/v1/payments/loot-5")
+                        .header(
+                                "Authorization",
+                                "Bearer " + SharedStack.STACK.client().bearerKey() + typo)
+                        .header(header, "203.0.113.7")
+                        .<String>exchange(
+                                (request, response) -> response.getStatusCode().value() + " "
+                                        + response.bodyTo(Shop.Problem.class).code()))
+                .isEqualTo(answer);
     }
 
     @ParameterizedTest

@@ -87,12 +87,13 @@ class RefundsPropertiesTest {
                 "refunds.signature-window|0s",
                 "refunds.clients.shop.secrets|too short",
                 "refunds.clients.shop.requests-per-second|0",
+                "refunds.clients.shop.bearer-key-hashes|the key itself",
                 "refunds.review.four-eyes-above.TWD|-1",
                 "refunds.review.four-eyes-above.dollars|1",
                 "refunds.approval.above.EUR|-1",
                 "refunds.approval.above.ERU|1",
-                "refunds.events.webhook.url|ftp://shop/hook",
-                "refunds.events.webhook.secret|too short",
+                "refunds.clients.shop.events.url|ftp://shop/hook",
+                "refunds.clients.shop.events.secret|too short",
             })
     void impossible_setting_is_a_fault_that_names_it(String key, String value) {
         String setting = key.substring(key.lastIndexOf('.') + 1);
@@ -214,18 +215,18 @@ class RefundsPropertiesTest {
 
     @Test
     void events_are_sent_nowhere_unless_address_and_secret_are_given_and_neither_is_printed() {
-        String url = "refunds.events.webhook.url";
-        String secret = "refunds.events.webhook.secret";
+        String url = "refunds.clients.shop.events.url";
+        String secret = "refunds.clients.shop.events.secret";
         Map<String, String> both = Map.of(url, "https://shop/hook?token=t", secret, "whsec_" + "c2Vj".repeat(8));
 
         assertThat(receiver(Map.of())).isEmpty();
         assertThat(receiver(Map.of(url, "", secret, ""))).isEmpty();
         assertThat(receiver(both)).isPresent();
-        assertThat(faults(Map.of(url, "https://shop/hook")))
+        assertThat(faults(ofShop(Map.of(url, "https://shop/hook"))))
                 .singleElement()
                 .asString()
                 .startsWith(secret);
-        assertThat(faults(Map.of(secret, both.get(secret))))
+        assertThat(faults(ofShop(Map.of(secret, both.get(secret)))))
                 .singleElement()
                 .asString()
                 .startsWith(url);
@@ -233,8 +234,14 @@ class RefundsPropertiesTest {
     }
 
     private static Optional<Webhook> receiver(Map<String, String> changes) {
-        assertThat(faults(changes)).isEmpty();
-        return bind(changes).events().webhook().receiver();
+        assertThat(faults(ofShop(changes))).isEmpty();
+        return bind(ofShop(changes)).clients().get("shop").events().receiver();
+    }
+
+    private static Map<String, String> ofShop(Map<String, String> changes) {
+        Map<String, String> all = new HashMap<>(changes);
+        all.put("refunds.clients.shop.secrets", "s".repeat(32));
+        return all;
     }
 
     @Test

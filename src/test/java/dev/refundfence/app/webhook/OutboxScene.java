@@ -40,7 +40,7 @@ final class OutboxScene implements AutoCloseable {
 
     /** The relay of one more instance. */
     Relay relay(Receiver receiver, WebhookSender courier) {
-        return new Relay("refunds", receiver.webhook(), new OutboxSource(new Outbox(transactions)), courier);
+        return new Relay("refunds", receiver.webhook(), new OutboxSource(new Outbox(transactions), SHOP), courier);
     }
 
     /** A refund with a reason and labels that was accepted and then cancelled: two events. */
@@ -61,9 +61,9 @@ final class OutboxScene implements AutoCloseable {
     /** Adds one event to each of that many refunds, with the data {@code {"job":7,"number":1}}. */
     void oneMoreEventEach(int refunds, int number) {
         sql.sql(
-                        "INSERT INTO outbox_events (event_id, job_id, type, payload, created_at)"
+                        "INSERT INTO outbox_events (scope, event_id, job_id, type, payload, created_at)"
                                 + " WITH RECURSIVE refund (id) AS (SELECT 1 UNION ALL SELECT id + 1 FROM refund WHERE id < ?)"
-                                + " SELECT UUID(), id, 'refund.accepted', JSON_OBJECT('job', id, 'number', ?), UTC_TIMESTAMP(6) FROM refund")
+                                + " SELECT 'shop', UUID(), id, 'refund.accepted', JSON_OBJECT('job', id, 'number', ?), UTC_TIMESTAMP(6) FROM refund")
                 .params(refunds, number)
                 .update();
     }

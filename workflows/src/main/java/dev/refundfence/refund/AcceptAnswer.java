@@ -24,5 +24,11 @@ public sealed interface AcceptAnswer {
      * @param storedHash the {@link RefundRequest#hash} of the stored request
      * @param givenHash the hash of this request
      */
-    record Conflict(String storedHash, String givenHash) implements AcceptAnswer {}
+    record Conflict(String storedHash, String givenHash) implements AcceptAnswer {
+
+        /** For the caller. It must not advise a new key, because the stored refund may be this very debt with another amount. */
+        public static final String MESSAGE =
+                "operation_key: it already names a refund of another payment, amount or currency."
+                        + " That refund stays as it is and may be paid, so read it before you decide anything";
+    }
 }

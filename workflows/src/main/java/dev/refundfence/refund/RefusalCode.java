@@ -6,8 +6,6 @@ import java.util.Locale;
 public enum RefusalCode {
     /** The scope or the operation key is malformed. Not stored. */
     IDEMPOTENCY_KEY_INVALID,
-    /** The order only names a refund, and this caller has none with that key. Not stored. */
-    NOT_FOUND,
     /** A field of the request is malformed. Not stored. */
     BODY_INVALID,
     /** The order came through Temporal without a signature. Not stored. */
@@ -46,7 +44,6 @@ public enum RefusalCode {
         return switch (this) {
             case PAYMENT_DISPUTED, EXCEEDS_REFUNDABLE -> true;
             case IDEMPOTENCY_KEY_INVALID,
-                    NOT_FOUND,
                     BODY_INVALID,
                     PAYMENT_UNKNOWN,
                     CURRENCY_MISMATCH,
@@ -56,25 +53,6 @@ public enum RefusalCode {
                     SIGNATURE_INVALID,
                     BALANCE_UNDECIDED,
                     DAILY_LIMIT_EXCEEDED -> false;
-        };
-    }
-
-    /** Whether the same order may be accepted later: once the payment is registered, a setting is fixed, the balance is decided, or the day is over. */
-    public boolean isTemporary() {
-        return switch (this) {
-            case SIGNATURE_MISSING,
-                    SIGNATURE_INVALID,
-                    PAYMENT_UNKNOWN,
-                    PROVIDER_UNKNOWN,
-                    BALANCE_UNDECIDED,
-                    DAILY_LIMIT_EXCEEDED -> true;
-            case IDEMPOTENCY_KEY_INVALID,
-                    NOT_FOUND,
-                    BODY_INVALID,
-                    CURRENCY_MISMATCH,
-                    AMOUNT_INVALID,
-                    PAYMENT_DISPUTED,
-                    EXCEEDS_REFUNDABLE -> false;
         };
     }
 }

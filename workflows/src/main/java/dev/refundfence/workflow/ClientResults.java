@@ -9,27 +9,43 @@ import dev.refundfence.workflow.contract.RefundResult;
 import dev.refundfence.workflow.contract.RefundView;
 import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
 import dev.refundfence.workflow.contract.RefundWorkflow.CancelResult;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Converts internal results to the plain records that clients read. */
-final class ClientResults {
+public final class ClientResults {
 
     /** The result code of a run whose key was already used for a different order. */
     private static final String CONFLICT = "operation_key_conflict";
 
+    private static final Map<Class<? extends CancelAnswer>, String> CANCEL_WORDS = Map.of(
+            CancelAnswer.Cancelled.class, CancelResult.CANCELLED,
+            CancelAnswer.AlreadyBegun.class, CancelResult.ALREADY_BEGUN,
+            CancelAnswer.InProgress.class, CancelResult.IN_PROGRESS,
+            CancelAnswer.Closed.class, CancelResult.CLOSED,
+            CancelAnswer.NotFound.class, CancelResult.NOT_FOUND,
+            CancelAnswer.SignatureInvalid.class, CancelResult.SIGNATURE_INVALID);
+
     private ClientResults() {}
 
-    static AcceptResult toClient(AcceptAnswer answer) {
-        return switch (answer) {
-            case AcceptAnswer.Accepted a ->
-                new AcceptResult(AcceptResult.ACCEPTED, state(a.refund()), null, null, view(a.refund()));
-            case AcceptAnswer.AlreadyAccepted a ->
-                new AcceptResult(AcceptResult.ALREADY_ACCEPTED, state(a.refund()), null, null, view(a.refund()));
-            case AcceptAnswer.Refused r ->
-                new AcceptResult(
-                        AcceptResult.REFUSED, stateOf(r.code()), r.code().word(), r.message(), null);
-            case AcceptAnswer.Conflict c -> new AcceptResult(AcceptResult.CONFLICT, null, CONFLICT, message(c), null);
-        };
+    /** The result of a request. */
+    public static AcceptResult toClient(AcceptAnswer answer) {
+        if (answer instanceof AcceptAnswer.Refused refused) {
+            return new AcceptResult(
+                    AcceptResult.REFUSED,
+                    stateOf(refused.code()),
+                    refused.code().word(),
+                    refused.message());
+        }
+        if (answer instanceof AcceptAnswer.Conflict) {
+            return new AcceptResult(AcceptResult.CONFLICT, null, CONFLICT, AcceptAnswer.Conflict.MESSAGE);
+        }
+        return new AcceptResult(
+                answer instanceof AcceptAnswer.Accepted ? AcceptResult.ACCEPTED : AcceptResult.ALREADY_ACCEPTED,
+                state(Objects.requireNonNull(accepted(answer))),
+                null,
+                null);
     }
 
     static RefundView view(RefundStatus status) {
@@ -44,21 +60,25 @@ final class ClientResults {
     /** False if the result shows that there is nothing to claim. */
     static boolean callMayFollow(AcceptAnswer answer) {
         if (answer instanceof AcceptAnswer.Refused refused) {
-            return !refused.code().isStored() && refused.code() != RefusalCode.NOT_FOUND;
+            return !refused.code().isStored();
         }
         RefundStatus refund = accepted(answer);
         return refund == null || refund.dueIn() != null;
     }
 
     static boolean callMayFollow(CancelAnswer answer) {
-        return switch (answer) {
-            case CancelAnswer.Cancelled c -> c.status().dueIn() != null;
-            case CancelAnswer.AlreadyBegun a -> a.status().dueIn() != null;
-            case CancelAnswer.Closed c -> c.status().dueIn() != null;
-            case CancelAnswer.InProgress i -> true;
-            case CancelAnswer.SignatureInvalid s -> true;
-            case CancelAnswer.NotFound n -> false;
-        };
+        RefundStatus refund = status(answer);
+        return refund == null ? !(answer instanceof CancelAnswer.NotFound) : refund.dueIn() != null;
+    }
+
+    private static @Nullable RefundStatus status(CancelAnswer answer) {
+        if (answer instanceof CancelAnswer.Cancelled cancelled) {
+            return cancelled.status();
+        }
+        if (answer instanceof CancelAnswer.AlreadyBegun begun) {
+            return begun.status();
+        }
+        return answer instanceof CancelAnswer.Closed closed ? closed.status() : null;
     }
 
     /** Whether the requested refund has a row. */
@@ -70,35 +90,31 @@ final class ClientResults {
 
     /** The refund that was accepted, now or before; else null. */
     static @Nullable RefundStatus accepted(AcceptAnswer answer) {
-        return switch (answer) {
-            case AcceptAnswer.Accepted a -> a.refund();
-            case AcceptAnswer.AlreadyAccepted a -> a.refund();
-            case AcceptAnswer.Refused r -> null;
-            case AcceptAnswer.Conflict c -> null;
-        };
+        if (answer instanceof AcceptAnswer.Accepted now) {
+            return now.refund();
+        }
+        return answer instanceof AcceptAnswer.AlreadyAccepted before ? before.refund() : null;
     }
 
     /** The result of a run that has no refund to process. */
     static RefundResult nothingToDo(AcceptAnswer answer) {
-        return switch (answer) {
-            case AcceptAnswer.Accepted a -> outcome(a.refund());
-            case AcceptAnswer.AlreadyAccepted a -> outcome(a.refund());
-            case AcceptAnswer.Refused r ->
-                new RefundResult(endedAs(r.code()), null, r.code().word());
-            case AcceptAnswer.Conflict c -> new RefundResult(RefundResult.CONFLICT, null, CONFLICT);
-        };
+        if (answer instanceof AcceptAnswer.Refused refused) {
+            String state = Objects.requireNonNullElse(stateOf(refused.code()), RefundResult.REFUSED);
+            return new RefundResult(state, null, refused.code().word());
+        }
+        RefundStatus refund = accepted(answer);
+        return refund == null ? new RefundResult(RefundResult.CONFLICT, null, CONFLICT) : outcome(refund);
     }
 
-    static CancelResult toClient(CancelAnswer answer) {
-        return switch (answer) {
-            case CancelAnswer.Cancelled c -> new CancelResult(CancelResult.CANCELLED, state(c.status()), 0);
-            case CancelAnswer.AlreadyBegun a -> new CancelResult(CancelResult.ALREADY_BEGUN, state(a.status()), 0);
-            case CancelAnswer.InProgress i ->
-                new CancelResult(CancelResult.IN_PROGRESS, null, i.retryAfter().toMillis());
-            case CancelAnswer.Closed c -> new CancelResult(CancelResult.CLOSED, state(c.status()), 0);
-            case CancelAnswer.NotFound n -> new CancelResult(CancelResult.NOT_FOUND, null, 0);
-            case CancelAnswer.SignatureInvalid s -> new CancelResult(CancelResult.SIGNATURE_INVALID, null, 0);
-        };
+    /** The result of a cancel. */
+    public static CancelResult toClient(CancelAnswer answer) {
+        RefundStatus refund = status(answer);
+        return new CancelResult(
+                Objects.requireNonNull(CANCEL_WORDS.get(answer.getClass())),
+                refund == null ? null : state(refund),
+                answer instanceof CancelAnswer.InProgress busy
+                        ? busy.retryAfter().toMillis()
+                        : 0);
     }
 
     static RefundResult outcome(RefundStatus status) {
@@ -110,24 +126,7 @@ final class ClientResults {
         return status.state().word();
     }
 
-    private static String endedAs(RefusalCode code) {
-        if (code == RefusalCode.NOT_FOUND) {
-            return RefundResult.NOT_FOUND;
-        }
-        return code.isStored() ? RefundState.FAILED.word() : RefundResult.REFUSED;
-    }
-
     private static @Nullable String stateOf(RefusalCode code) {
         return code.isStored() ? RefundState.FAILED.word() : null;
-    }
-
-    private static String message(AcceptAnswer.Conflict conflict) {
-        return "operation_key was used for another refund before (meaning " + hashPrefix(conflict.storedHash())
-                + ", now " + hashPrefix(conflict.givenHash())
-                + "): a new decision needs a key of its own";
-    }
-
-    private static String hashPrefix(String hash) {
-        return hash.substring(0, Math.min(8, hash.length()));
     }
 }

@@ -6,7 +6,6 @@ import dev.refundfence.refund.CallReport;
 import dev.refundfence.refund.OperatorText;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
-import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.workflow.contract.RefundOrder;
 import dev.refundfence.workflow.contract.RefundResult;
@@ -104,7 +103,7 @@ final class OperatorView {
     /** Returns the run's result. {@code status}: null if there is no such refund. */
     RefundResult ended(@Nullable RefundStatus status) {
         if (status == null) {
-            return refused(new RefundResult(RefundResult.NOT_FOUND, null, RefusalCode.NOT_FOUND.word()));
+            return refused(new RefundResult(RefundResult.NOT_FOUND, null, RefundResult.NOT_FOUND));
         }
         idle(status, "nothing: it is closed");
         return ClientResults.outcome(status);

@@ -41,6 +41,10 @@ final class RefundSteps {
 
     /** A local activity for a database step, retried without limit. */
     static RefundActivities step(String summary) {
+        return Workflow.newLocalActivityStub(RefundActivities.class, stepOptions(summary));
+    }
+
+    static LocalActivityOptions stepOptions(String summary) {
         return local(summary, STEP_TIMEOUT, RETRY_FOREVER);
     }
 
@@ -52,7 +56,8 @@ final class RefundSteps {
     /** The claim's one call, never retried. If the activity fails, the write reads from the database how far it got. */
     static CallReport call(String summary, Duration lease, Function<RefundActivities, CallReport> call) {
         try {
-            return call.apply(local(summary, CallLimits.startToClose(lease), ONCE));
+            return call.apply(Workflow.newLocalActivityStub(
+                    RefundActivities.class, local(summary, CallLimits.startToClose(lease), ONCE)));
         } catch (ActivityFailure failed) {
             return new CallReport(CallReport.Verdict.RESCHEDULE, "unknown: the call broke off");
         }
@@ -77,15 +82,13 @@ final class RefundSteps {
                 .setSummary(OperatorText.line(summary));
     }
 
-    private static RefundActivities local(String summary, Duration limit, RetryOptions retries) {
-        return Workflow.newLocalActivityStub(
-                RefundActivities.class,
-                LocalActivityOptions.newBuilder()
-                        .setStartToCloseTimeout(limit)
-                        .setRetryOptions(retries)
-                        .setLocalRetryThreshold(LONGEST_LOCAL_WAIT)
-                        .setSummary(OperatorText.line(summary))
-                        .build());
+    private static LocalActivityOptions local(String summary, Duration limit, RetryOptions retries) {
+        return LocalActivityOptions.newBuilder()
+                .setStartToCloseTimeout(limit)
+                .setRetryOptions(retries)
+                .setLocalRetryThreshold(LONGEST_LOCAL_WAIT)
+                .setSummary(OperatorText.line(summary))
+                .build();
     }
 
     /** {@code Workflow.await} with a timer that has a label in the UI. */

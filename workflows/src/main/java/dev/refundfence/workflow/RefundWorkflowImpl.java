@@ -120,7 +120,7 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
             boolean held = refund.state() == RefundState.READY;
             view.idle(refund, held ? "send, when it is no longer held" : "a person's resolution, or new evidence");
             RefundSteps.await(RECHECK, "wait " + OperatorText.time(RECHECK) + ", then read again", requests::isWoken);
-        } else if (due.isPositive()) {
+        } else if (due.compareTo(Duration.ZERO) > 0) {
             // Round up: timers have milliseconds and the database microseconds, and the timer must not fire early.
             Duration time = Duration.ofMillis(due.toMillis() + 1);
             RefundSteps.await(time, view.waiting(refund, time), requests::isWoken);

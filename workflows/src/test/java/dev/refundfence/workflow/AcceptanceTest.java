@@ -10,13 +10,13 @@ import static dev.refundfence.workflow.ActivityResults.refused;
 import static dev.refundfence.workflow.ActivityResults.unclaimed;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.client.Acceptance;
+import dev.refundfence.client.Refund.State;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.ClaimAnswer.Result;
 import dev.refundfence.refund.RefusalCode;
-import dev.refundfence.workflow.contract.Acceptance;
 import dev.refundfence.workflow.contract.RefundOrder;
 import dev.refundfence.workflow.contract.RefundResult;
-import dev.refundfence.workflow.contract.RefundView;
 import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
 import io.temporal.api.history.v1.HistoryEvent;
 import io.temporal.client.WorkflowStub;
@@ -51,8 +51,8 @@ class AcceptanceTest {
         assertThat(script.steps()).containsExactly("accept", "claim", "send");
 
         script.release("send");
-        assertThat(fixture.await()).isEqualTo(new RefundResult("succeeded", "re_1", null));
-        assertThat(fixture.request()).isEqualTo(new Acceptance.AlreadyAccepted("succeeded"));
+        assertThat(fixture.result()).isEqualTo(new RefundResult("succeeded", "re_1", null));
+        assertThat(fixture.request()).isEqualTo(new Acceptance.AlreadyAccepted());
         assertThat(script.steps()).containsOnlyOnce("send");
     }
 
@@ -70,7 +70,7 @@ class AcceptanceTest {
 
         assertThat(fixture.request()).isEqualTo(new Acceptance.Accepted());
 
-        assertThat(fixture.await().state()).isEqualTo("succeeded");
+        assertThat(fixture.await()).isEqualTo(State.SUCCEEDED);
         assertThat(script.steps()).containsOnlyOnce("send");
     }
 
@@ -92,34 +92,20 @@ class AcceptanceTest {
     }
 
     @Test
-    void a_malformed_order_and_one_that_only_names_a_refund_are_refused_without_a_call() {
-        assertThat(fixture.refunds.request(RefundOrder.of("shop", "order 1", "pay-1001", 1250, "EUR")))
-                .isInstanceOfSatisfying(
-                        Acceptance.Refused.class,
-                        r -> assertThat(r.code()).isEqualTo(RefusalCode.IDEMPOTENCY_KEY_INVALID));
-        assertThat(fixture.refunds.request(RefundOrder.stored("shop", fixture.key)))
-                .isInstanceOfSatisfying(
-                        Acceptance.Refused.class, r -> assertThat(r.code()).isEqualTo(RefusalCode.BODY_INVALID));
-        assertThat(script.steps()).isEmpty();
-    }
-
-    @Test
     void a_refusal_that_is_stored_ends_the_run_as_failed() {
         AcceptAnswer refusal = refused(RefusalCode.EXCEEDS_REFUNDABLE);
         // A slow step is repeated, and the store gives a stored refusal each time.
-        script.on("accept", refusal, refusal).on("recall", refusal);
+        script.on("accept", refusal, refusal);
 
-        assertThat(fixture.request())
-                .isEqualTo(new Acceptance.Refused(RefusalCode.EXCEEDS_REFUNDABLE, "refused by the script"));
+        assertThat(fixture.request()).isEqualTo(new Acceptance.Refused("exceeds_refundable", "refused by the script"));
         assertThat(fixture.result()).isEqualTo(new RefundResult("failed", null, "exceeds_refundable"));
-        assertThat(fixture.status()).isEqualTo(new RefundView("failed", null, 0, "exceeds_refundable", null));
     }
 
     @Test
     void a_refusal_that_is_not_stored_is_evaluated_anew_when_asked_again() {
         script.on("accept", refused(RefusalCode.PAYMENT_UNKNOWN));
 
-        assertThat(fixture.request()).isInstanceOf(Acceptance.Refused.class);
+        assertThat(fixture.request()).isInstanceOf(Acceptance.Deferred.class);
         assertThat(fixture.request()).isEqualTo(new Acceptance.Accepted());
     }
 
@@ -128,9 +114,8 @@ class AcceptanceTest {
         script.on("accept", accepted(), conflict()).block("claim");
         assertThat(fixture.request()).isEqualTo(new Acceptance.Accepted());
 
-        assertThat(fixture.refunds.request(fixture.order(999)))
-                .isInstanceOfSatisfying(
-                        Acceptance.Conflict.class, c -> assertThat(c.message()).contains("aaaaaaaa", "bbbbbbbb"));
+        assertThat(fixture.refunds.request(fixture.refund(999)))
+                .isEqualTo(new Acceptance.Conflict(AcceptAnswer.Conflict.MESSAGE));
         script.release("claim");
         assertThat(fixture.result().state()).isEqualTo("succeeded");
     }
@@ -165,7 +150,7 @@ class AcceptanceTest {
     void a_refund_that_was_stored_before_is_already_accepted() {
         script.stored(inReview());
 
-        assertThat(fixture.request()).isEqualTo(new Acceptance.AlreadyAccepted("manual_review"));
+        assertThat(fixture.request()).isEqualTo(new Acceptance.AlreadyAccepted());
     }
 
     @Test

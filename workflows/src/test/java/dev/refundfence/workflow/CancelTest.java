@@ -10,10 +10,10 @@ import static dev.refundfence.workflow.ActivityResults.waiting;
 import static dev.refundfence.workflow.WorkflowFixture.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.client.Cancellation;
 import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.ClaimAnswer.Result;
-import dev.refundfence.workflow.contract.Cancellation;
 import dev.refundfence.workflow.contract.RefundOrder;
 import dev.refundfence.workflow.contract.RefundResult;
 import dev.refundfence.workflow.contract.RefundStarts;
@@ -47,16 +47,18 @@ class CancelTest {
     void a_cancel_that_starts_the_run_comes_before_the_claim() {
         script.stored(due());
 
-        assertThat(fixture.cancel()).isEqualTo(new Cancellation.Cancelled());
+        assertThat(fixture.cancel()).isEqualTo(Cancellation.CANCELLED);
         assertThat(fixture.result()).isEqualTo(new RefundResult("cancelled", null, null));
-        assertThat(script.asked("cancel")).containsExactly(RefundOrder.stored("shop", fixture.key));
+        assertThat(script.asked("cancel"))
+                .containsExactly(RefundOrder.stored("shop", fixture.key)
+                        .signed(ScriptedWorkers.SIGNER.cancel(fixture.parsed().key())));
     }
 
     @Test
     void no_claim_overtakes_a_cancel_that_waits_for_the_database() {
         script.stored(due()).on("cancel", databaseDown(Duration.ofMillis(200)));
 
-        assertThat(fixture.cancel()).isEqualTo(new Cancellation.Cancelled());
+        assertThat(fixture.cancel()).isEqualTo(Cancellation.CANCELLED);
         assertThat(script.steps()).containsExactly("cancel", "cancel", "claim");
     }
 
@@ -67,7 +69,7 @@ class CancelTest {
         fixture.startEagerly();
         fixture.awaitIdle();
 
-        assertThat(fixture.cancel()).isEqualTo(new Cancellation.Cancelled());
+        assertThat(fixture.cancel()).isEqualTo(Cancellation.CANCELLED);
         assertThat(fixture.result().state()).isEqualTo("cancelled");
     }
 
@@ -87,19 +89,15 @@ class CancelTest {
     void a_cancel_of_a_closed_refund_is_refused_and_makes_no_call() {
         script.stored(succeeded(1)).on("cancel", new CancelAnswer.Closed(succeeded(1)));
 
-        assertThat(fixture.cancel()).isEqualTo(new Cancellation.Closed("succeeded"));
+        assertThat(fixture.cancel()).isEqualTo(Cancellation.ALREADY_CLOSED);
         assertThat(fixture.result().state()).isEqualTo("succeeded");
         assertThat(script.steps()).containsExactly("cancel", "claim");
     }
 
     static Stream<Arguments> refusals() {
         return Stream.of(
-                Arguments.of(
-                        new CancelAnswer.AlreadyBegun(waiting(Duration.ZERO)), new Cancellation.AlreadyBegun("ready")),
-                Arguments.of(
-                        new CancelAnswer.InProgress(Duration.ofMillis(1500)),
-                        new Cancellation.InProgress(Duration.ofMillis(1500))),
-                Arguments.of(new CancelAnswer.SignatureInvalid(), new Cancellation.SignatureInvalid()));
+                Arguments.of(new CancelAnswer.AlreadyBegun(waiting(Duration.ZERO)), Cancellation.ALREADY_BEGUN),
+                Arguments.of(new CancelAnswer.InProgress(Duration.ofMillis(1500)), Cancellation.IN_PROGRESS));
     }
 
     @ParameterizedTest

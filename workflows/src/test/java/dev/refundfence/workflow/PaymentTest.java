@@ -2,10 +2,11 @@ package dev.refundfence.workflow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.client.NewPayment;
+import dev.refundfence.client.Registration;
+import dev.refundfence.core.Money;
 import dev.refundfence.refund.PaymentRefusal;
-import dev.refundfence.workflow.contract.PaymentOrder;
 import dev.refundfence.workflow.contract.PaymentWorkflow.RegisterResult;
-import dev.refundfence.workflow.contract.Registration;
 import dev.refundfence.workflow.contract.TaskQueues;
 import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
@@ -23,11 +24,8 @@ class PaymentTest {
     @AutoClose
     private final WorkflowFixture fixture = WorkflowFixture.skippingTime(script);
 
-    private final PaymentOrder payment = payment(fixture.key);
-
-    private static PaymentOrder payment(String id) {
-        return new PaymentOrder("shop", id, "ledger", null, "wallet-1/debit-1", 5000, "EUR");
-    }
+    private final NewPayment payment =
+            new NewPayment(fixture.key, "ledger", "wallet-1/debit-1", new Money(5000, "EUR"));
 
     @Test
     void each_registration_is_answered_by_the_database_and_not_by_an_older_run() {
@@ -36,8 +34,9 @@ class PaymentTest {
 
         assertThat(fixture.refunds.register(payment)).isEqualTo(new Registration.Registered());
         assertThat(fixture.refunds.register(payment)).isEqualTo(new Registration.Same());
-        assertThat(fixture.refunds.register(payment)).isEqualTo(new Registration.Conflict("another payment"));
-        assertThat(script.asked("register")).containsOnly(payment);
+        assertThat(fixture.refunds.register(payment))
+                .isEqualTo(new Registration.Refused("payment_conflict", "another payment"));
+        assertThat(script.asked("register")).extracting("paymentId").containsOnly(fixture.key);
     }
 
     @Test
@@ -45,14 +44,14 @@ class PaymentTest {
         script.on("register", RegisterResult.refused(PaymentRefusal.PROVIDER_UNKNOWN, "provider: none"));
 
         assertThat(fixture.refunds.register(payment))
-                .isEqualTo(new Registration.Refused(PaymentRefusal.PROVIDER_UNKNOWN, "provider: none"));
+                .isEqualTo(new Registration.Refused("provider_unknown", "provider: none"));
     }
 
     @Test
     void a_malformed_payment_is_refused_without_a_call() {
-        assertThat(fixture.refunds.register(payment("pay 1001")))
+        assertThat(fixture.refunds.register(new NewPayment("pay", "Ledger", "debit", payment.captured())))
                 .isInstanceOfSatisfying(
-                        Registration.Refused.class, r -> assertThat(r.code()).isEqualTo(PaymentRefusal.BODY_INVALID));
+                        Registration.Refused.class, r -> assertThat(r.code()).isEqualTo("body_invalid"));
     }
 
     @Test

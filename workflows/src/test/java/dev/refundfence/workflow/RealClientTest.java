@@ -3,10 +3,11 @@ package dev.refundfence.workflow;
 import static dev.refundfence.workflow.ActivityResults.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.client.Acceptance;
+import dev.refundfence.client.Refund.State;
+import dev.refundfence.client.RefundClient;
 import dev.refundfence.services.Ports;
 import dev.refundfence.services.TemporalServer;
-import dev.refundfence.workflow.contract.Acceptance;
-import dev.refundfence.workflow.contract.RefundClient;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -53,7 +54,7 @@ class RealClientTest {
                 .containsOnlyOnce(new Acceptance.Accepted())
                 .filteredOn(Acceptance.AlreadyAccepted.class::isInstance)
                 .hasSize(199);
-        assertThat(fixture.await().state()).isEqualTo("succeeded");
+        assertThat(fixture.await()).isEqualTo(State.SUCCEEDED);
         assertThat(script.steps()).containsOnlyOnce("send");
     }
 
@@ -62,19 +63,20 @@ class RealClientTest {
         script.stored(succeeded(1));
         // Each has another amount, so each is an update of its own to a run that ends as soon as it has answered.
         List<Callable<Acceptance>> all = IntStream.rangeClosed(1, 30)
-                .<Callable<Acceptance>>mapToObj(amount -> () -> fixture.refunds.request(fixture.order(amount)))
+                .<Callable<Acceptance>>mapToObj(amount -> () -> fixture.refunds.request(fixture.refund(amount)))
                 .toList();
 
         // Fewer than the ten updates at once beyond which the server makes callers back off for seconds.
-        assertThat(atOnce(6, all)).hasSameSizeAs(all).containsOnly(new Acceptance.AlreadyAccepted("succeeded"));
+        assertThat(atOnce(6, all)).hasSameSizeAs(all).containsOnly(new Acceptance.AlreadyAccepted());
     }
 
     @Test
     void a_request_that_is_made_while_temporal_is_away_is_answered_when_it_is_back() throws Exception {
         int port = Ports.free();
         WorkflowServiceStubs server = WorkflowFixture.connect("127.0.0.1:" + port);
-        RefundClient shop = new RefundClient(WorkflowClient.newInstance(server, fixture.client.getOptions()));
-        var request = BackgroundCall.start(() -> shop.request(fixture.order)).isIn("isUnreachable");
+        RefundClient shop = WorkflowFixture.shop(WorkflowClient.newInstance(server, fixture.client.getOptions()));
+        var request =
+                BackgroundCall.start(() -> shop.request(fixture.refund(1250))).isIn("isUnreachable");
 
         TcpProxy proxy = TcpProxy.open(port, TemporalServer.shared().address());
         try (proxy) {
@@ -105,8 +107,8 @@ class RealClientTest {
                 .addGrpcClientInterceptor(slowOnce)
                 .build());
         try {
-            RefundClient shop = new RefundClient(WorkflowClient.newInstance(server, fixture.client.getOptions()));
-            assertThat(shop.request(fixture.order)).isEqualTo(new Acceptance.Accepted());
+            RefundClient shop = WorkflowFixture.shop(WorkflowClient.newInstance(server, fixture.client.getOptions()));
+            assertThat(shop.request(fixture.refund(1250))).isEqualTo(new Acceptance.Accepted());
         } finally {
             server.shutdownNow();
         }

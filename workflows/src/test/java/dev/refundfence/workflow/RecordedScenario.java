@@ -65,7 +65,7 @@ enum RecordedScenario {
             }
             case UPDATED_BETWEEN_STEPS -> {
                 script.awaitStep("claim");
-                fixture.refunds.request(fixture.order(999));
+                fixture.refunds.request(fixture.refund(999));
                 script.release("claim");
                 script.awaitStep("complete");
                 fixture.cancel();

@@ -58,7 +58,7 @@ class ReplayTest {
 
         @Override
         public AcceptResult accept(RefundOrder order) {
-            return new AcceptResult(AcceptResult.ACCEPTED, null, null, null, null);
+            return new AcceptResult(AcceptResult.ACCEPTED, null, null, null);
         }
 
         @Override

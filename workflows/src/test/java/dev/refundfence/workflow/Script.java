@@ -22,10 +22,10 @@ import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.ClaimAnswer.Result;
 import dev.refundfence.refund.RefundStatus;
-import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.workflow.contract.RefundOrder;
 import dev.refundfence.workflow.contract.RefundOrders;
+import dev.refundfence.workflow.contract.StatusWorkflow.StatusOrder;
 import io.temporal.failure.ApplicationFailure;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -42,8 +42,7 @@ import java.util.function.Function;
 
 /**
  * Fakes the activities of one refund. A step returns the scripted results first, and then acts as if the provider paid at once.
- * Steps have their activity's name, except {@code gate} (a claim there) and {@code recall} (an accept that only names the
- * refund).
+ * Steps have their activity's name, except {@code gate} (a claim there).
  */
 final class Script {
     private record Asked(String step, Object request) {}
@@ -125,7 +124,7 @@ final class Script {
     private Object usual(String step, Object request) {
         return switch (step) {
             case "accept" -> accept((RefundOrder) request);
-            case "recall" -> row == null ? refused(RefusalCode.NOT_FOUND) : alreadyAccepted(row);
+            case "status" -> status((StatusOrder) request);
             case "cancel" -> cancel();
             case "claim", "gate" -> claim((UUID) request);
             case "send", "reconcile" -> report(Verdict.COMPLETE);
@@ -142,6 +141,15 @@ final class Script {
             return refused(malformed.code());
         }
         return row == null ? accepted() : alreadyAccepted(row);
+    }
+
+    private String status(StatusOrder order) {
+        String document = row == null
+                ? ""
+                : """
+                {"operation_key":"%s","payment_id":"pay-1001","amount_minor":1250,"moved_minor":1250,"currency":"EUR","state":"%s"}\
+                """.formatted(order.operationKey(), row.state().word());
+        return ScriptedWorkers.SIGNER.encrypt(document, order.signature());
     }
 
     private CancelAnswer cancel() {

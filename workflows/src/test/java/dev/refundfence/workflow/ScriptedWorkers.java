@@ -2,12 +2,13 @@ package dev.refundfence.workflow;
 
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
+import dev.refundfence.workflow.contract.OrderSigner;
 import dev.refundfence.workflow.contract.PaymentOrder;
 import dev.refundfence.workflow.contract.RefundActivities.GateActivity;
 import dev.refundfence.workflow.contract.RefundDataConverter;
 import dev.refundfence.workflow.contract.RefundOrder;
-import dev.refundfence.workflow.contract.RefundOrders;
 import dev.refundfence.workflow.contract.RefundStarts;
+import dev.refundfence.workflow.contract.StatusWorkflow.StatusOrder;
 import dev.refundfence.workflow.contract.TaskQueues;
 import io.temporal.activity.Activity;
 import io.temporal.activity.ActivityExecutionContext;
@@ -23,6 +24,8 @@ import java.util.concurrent.ConcurrentHashMap;
 /** The real workflows over scripted activities. Tests share them: each refund's key finds its own script. */
 final class ScriptedWorkers {
     static final Map<String, Script> SCRIPTS = new ConcurrentHashMap<>();
+    static final String SECRET = "s".repeat(32);
+    static final OrderSigner SIGNER = new OrderSigner(SECRET);
     static final WorkflowClientOptions CLIENT = WorkflowClientOptions.newBuilder()
             .setIdentity("recorder")
             .setDataConverter(RefundDataConverter.create())
@@ -32,7 +35,8 @@ final class ScriptedWorkers {
 
     static WorkerFactory start(WorkerFactory workers) {
         Worker refunds = workers.newWorker(TaskQueues.REFUNDS);
-        refunds.registerWorkflowImplementationTypes(RefundWorkflowImpl.class, PaymentWorkflowImpl.class);
+        refunds.registerWorkflowImplementationTypes(
+                RefundWorkflowImpl.class, PaymentWorkflowImpl.class, StatusWorkflowImpl.class);
         refunds.registerActivitiesImplementations((DynamicActivity) ScriptedWorkers::execute);
         workers.newWorker(TaskQueues.gate("ledger")).registerActivitiesImplementations((GateActivity)
                 (key, id) -> (ClaimAnswer) script().answer("gate", id));
@@ -44,10 +48,8 @@ final class ScriptedWorkers {
         ActivityExecutionContext context = Activity.getExecutionContext();
         String step = context.getInfo().getActivityType();
         return switch (step) {
-            case "accept" -> {
-                RefundOrder order = arguments.get(0, RefundOrder.class);
-                yield script().answer(RefundOrders.storedKey(order) == null ? step : "recall", order);
-            }
+            case "accept" -> script().answer(step, arguments.get(0, RefundOrder.class));
+            case "status" -> script().answer(step, arguments.get(0, StatusOrder.class));
             case "replaceRun" -> {
                 RefundStarts.replaceCancelled(
                         context.getWorkflowClient(),

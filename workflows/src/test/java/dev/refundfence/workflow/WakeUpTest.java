@@ -11,11 +11,12 @@ import static dev.refundfence.workflow.ActivityResults.unclaimed;
 import static dev.refundfence.workflow.ActivityResults.waiting;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.client.Acceptance;
 import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.ClaimAnswer.Result;
 import dev.refundfence.refund.RefusalCode;
-import dev.refundfence.workflow.contract.Acceptance;
+import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -91,7 +92,7 @@ class WakeUpTest {
 
     @Test
     void an_order_that_is_stored_while_the_run_finds_no_refund_is_carried_out() {
-        script.on("cancel", new CancelAnswer.SignatureInvalid()).block("claim");
+        script.on("cancel", new CancelAnswer.InProgress(Duration.ZERO)).block("claim");
         fixture.cancel();
         script.awaitStep("claim");
 

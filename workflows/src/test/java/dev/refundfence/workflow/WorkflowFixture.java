@@ -4,18 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import dev.refundfence.client.Acceptance;
+import dev.refundfence.client.Cancellation;
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.client.Refund;
+import dev.refundfence.client.Refund.State;
+import dev.refundfence.client.RefundClient;
+import dev.refundfence.core.Money;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.services.TemporalServer;
-import dev.refundfence.workflow.contract.Acceptance;
-import dev.refundfence.workflow.contract.Cancellation;
-import dev.refundfence.workflow.contract.RefundClient;
 import dev.refundfence.workflow.contract.RefundOrder;
 import dev.refundfence.workflow.contract.RefundOrders;
 import dev.refundfence.workflow.contract.RefundResult;
 import dev.refundfence.workflow.contract.RefundSearchAttributes;
 import dev.refundfence.workflow.contract.RefundStarts;
-import dev.refundfence.workflow.contract.RefundView;
 import dev.refundfence.workflow.contract.TaskQueues;
+import dev.refundfence.workflow.contract.TemporalRefundClient;
 import dev.refundfence.workflow.contract.WorkflowIds;
 import io.temporal.activity.LocalActivityOptions;
 import io.temporal.api.history.v1.HistoryEvent;
@@ -37,6 +41,7 @@ import io.temporal.worker.WorkerFactoryOptions;
 import io.temporal.workflow.Workflow;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
@@ -60,7 +65,7 @@ final class WorkflowFixture implements AutoCloseable {
         this.workers = workers;
         this.script = script;
         this.client = client;
-        refunds = new RefundClient(WorkflowClient.newInstance(
+        refunds = shop(WorkflowClient.newInstance(
                 client.getWorkflowServiceStubs(),
                 WorkflowClientOptions.newBuilder()
                         .setNamespace(client.getOptions().getNamespace())
@@ -104,12 +109,27 @@ final class WorkflowFixture implements AutoCloseable {
         }
     }
 
+    static RefundClient shop(WorkflowClient client) {
+        return new TemporalRefundClient(client, "shop", ScriptedWorkers.SECRET);
+    }
+
+    NewRefund refund(long amountMinor) {
+        return new NewRefund(key, "pay-1001", new Money(amountMinor, "EUR"));
+    }
+
+    /** As the client sends it. */
     RefundOrder order(long amountMinor) {
-        return RefundOrder.of("shop", key, "pay-1001", amountMinor, "EUR");
+        RefundRequest request = parsed(amountMinor);
+        return RefundOrders.of(request).signed(ScriptedWorkers.SIGNER.refund(request));
     }
 
     RefundRequest parsed() {
-        return ((RefundOrders.Parsed) RefundOrders.parse(order)).request();
+        return parsed(1250);
+    }
+
+    private RefundRequest parsed(long amountMinor) {
+        return ((RefundOrders.Parsed) RefundOrders.parse(RefundOrder.of("shop", key, "pay-1001", amountMinor, "EUR")))
+                .request();
     }
 
     /** Starts a run with that input, without an update. */
@@ -144,19 +164,19 @@ final class WorkflowFixture implements AutoCloseable {
     }
 
     Acceptance request() {
-        return refunds.request(order);
+        return refunds.request(refund(1250));
     }
 
-    RefundResult await() throws TimeoutException {
-        return refunds.await("shop", key, LONG);
+    State await() throws TimeoutException, InterruptedException {
+        return refunds.await(key, LONG).state();
     }
 
-    RefundView status() {
-        return refunds.status("shop", key);
+    Optional<Refund> status() {
+        return refunds.status(key);
     }
 
     Cancellation cancel() {
-        return refunds.cancel("shop", key);
+        return refunds.cancel(key);
     }
 
     WorkflowExecutionHistory history() {

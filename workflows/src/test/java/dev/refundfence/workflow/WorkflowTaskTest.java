@@ -11,11 +11,11 @@ import static dev.refundfence.workflow.ActivityResults.unclaimed;
 import static dev.refundfence.workflow.ActivityResults.waiting;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.client.Acceptance;
+import dev.refundfence.client.Cancellation;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.ClaimAnswer.Result;
-import dev.refundfence.workflow.contract.Acceptance;
-import dev.refundfence.workflow.contract.Cancellation;
 import io.temporal.api.history.v1.HistoryEvent;
 import io.temporal.api.workflowservice.v1.ResetWorkflowExecutionRequest;
 import java.util.List;
@@ -102,8 +102,8 @@ class WorkflowTaskTest {
         fixture.startEagerly();
         script.awaitStep("send");
 
-        var other = BackgroundCall.start(() -> fixture.refunds.request(fixture.order(999)));
-        assertThat(fixture.cancel()).isInstanceOf(Cancellation.AlreadyBegun.class);
+        var other = BackgroundCall.start(() -> fixture.refunds.request(fixture.refund(999)));
+        assertThat(fixture.cancel()).isEqualTo(Cancellation.ALREADY_BEGUN);
         assertThat(other.answer()).isInstanceOf(Acceptance.Conflict.class);
         script.release("send");
 

@@ -5,7 +5,6 @@ import static dev.refundfence.schema.Tables.PAYMENTS;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.refundfence.core.Money;
-import dev.refundfence.core.RefundKey;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.AcceptAnswer.Accepted;
@@ -162,19 +161,6 @@ public final class RefundIntake {
         }
     }
 
-    /**
-     * Returns what is stored under the key, without comparing the request; a refusal if there is nothing. Stores
-     * nothing.
-     */
-    public AcceptAnswer recall(RefundKey key) {
-        return transactions.read(sql -> {
-            RefundJobsRecord stored = Jobs.find(sql, key);
-            return stored == null
-                    ? new Refused(RefusalCode.NOT_FOUND, "operation_key: there is no refund " + key)
-                    : replay(stored, () -> DatabaseClock.read(sql));
-        });
-    }
-
     private AcceptAnswer storeOrRefuse(RefundRequest request, @Nullable String operator, boolean needsApproval) {
         try {
             return transactions.run(sql -> store(sql, request, operator, needsApproval, null));
@@ -289,12 +275,9 @@ public final class RefundIntake {
     }
 
     static AcceptAnswer replay(RefundJobsRecord stored, RefundRequest request, Supplier<Instant> now) {
-        return stored.getRequestHash().equals(request.hash())
-                ? replay(stored, now)
-                : new Conflict(stored.getRequestHash(), request.hash());
-    }
-
-    private static AcceptAnswer replay(RefundJobsRecord stored, Supplier<Instant> now) {
+        if (!stored.getRequestHash().equals(request.hash())) {
+            return new Conflict(stored.getRequestHash(), request.hash());
+        }
         return stored.getRefused()
                 ? balanceRefusal(RefusalCode.of(stored.getFailureCode()))
                 : new AlreadyAccepted(Jobs.status(stored, now.get()));

@@ -2,6 +2,7 @@ package dev.refundfence.store.outbox;
 
 import static dev.refundfence.schema.Tables.OUTBOX_EVENTS;
 
+import dev.refundfence.core.Scope;
 import dev.refundfence.schema.tables.OutboxEvents;
 import dev.refundfence.schema.tables.records.OutboxEventsRecord;
 import dev.refundfence.store.database.DatabaseClock;
@@ -50,13 +51,13 @@ public final class Outbox {
     public record Try(String eventId, int number) {}
 
     /**
-     * Takes due events for delivery, the longest due first. No other sender gets them for {@code hold}. Empty only if
+     * Takes one caller's due events for delivery, the longest due first. No other sender gets them for {@code hold}. Empty only if
      * none can be delivered now.
      */
-    public List<OutgoingEvent> take(int atMost, Duration hold) {
+    public List<OutgoingEvent> take(Scope scope, int atMost, Duration hold) {
         OutboxPage page;
         do {
-            page = transactions.write(sql -> OutboxPage.take(sql, atMost, hold));
+            page = transactions.write(sql -> OutboxPage.take(sql, scope, atMost, hold));
         } while (page.taken().isEmpty() && !page.isLast());
         return page.taken();
     }
@@ -143,8 +144,8 @@ public final class Outbox {
      */
     private record OutboxPage(List<OutgoingEvent> taken, boolean isLast) {
 
-        static OutboxPage take(DSLContext sql, int atMost, Duration hold) {
-            List<OutboxEventsRecord> due = due(sql, atMost);
+        static OutboxPage take(DSLContext sql, Scope scope, int atMost, Duration hold) {
+            List<OutboxEventsRecord> due = due(sql, scope, atMost);
             if (due.isEmpty()) {
                 return new OutboxPage(List.of(), true);
             }
@@ -165,9 +166,9 @@ public final class Outbox {
                     taken.stream().map(event -> outgoing(event, now)).toList(), due.size() < atMost);
         }
 
-        private static List<OutboxEventsRecord> due(DSLContext sql, int atMost) {
-            return sql.selectFrom(OUTBOX_EVENTS)
-                    .where(OUTBOX_EVENTS.NEXT_TRY_AT.le(DatabaseClock.NOW))
+        private static List<OutboxEventsRecord> due(DSLContext sql, Scope scope, int atMost) {
+            return sql.selectFrom(OUTBOX_EVENTS.forceIndex("ix_outbox_events_callers_due"))
+                    .where(OUTBOX_EVENTS.SCOPE.eq(scope.value()), OUTBOX_EVENTS.NEXT_TRY_AT.le(DatabaseClock.NOW))
                     .orderBy(OUTBOX_EVENTS.NEXT_TRY_AT, OUTBOX_EVENTS.ID)
                     .limit(atMost)
                     .forUpdate()
@@ -182,8 +183,10 @@ public final class Outbox {
         private static Map<Long, OutboxEventsRecord> firsts(DSLContext sql, List<OutboxEventsRecord> due) {
             return sql
                     .select(OUTBOX_EVENTS.ID, OUTBOX_EVENTS.JOB_ID, OUTBOX_EVENTS.NEXT_TRY_AT)
-                    .from(OUTBOX_EVENTS)
-                    .where(OUTBOX_EVENTS.JOB_ID.in(due.stream()
+                    .from(OUTBOX_EVENTS.forceIndex("ix_outbox_events_job"))
+                    // An outflow can move to another caller's payment, and must not wait for its former receiver.
+                    .where(OUTBOX_EVENTS.SCOPE.eq(due.getFirst().getScope()))
+                    .and(OUTBOX_EVENTS.JOB_ID.in(due.stream()
                             .map(OutboxEventsRecord::getJobId)
                             .distinct()
                             .toList()))

@@ -22,7 +22,7 @@ public final class RefundEvent {
 
     /** {@code moved}: what was booked, which may differ from what was ordered; null if nothing was. */
     public static void publish(DSLContext sql, String type, RefundJobsRecord row, @Nullable Money moved) {
-        insert(sql, row.getId(), type, payload(row, moved), row.getUpdatedAt());
+        insert(sql, row.getScope(), row.getId(), type, payload(row, moved), row.getUpdatedAt());
     }
 
     /** For an outflow that no refund accounts for. Its events are kept in order like a refund's, under the negative of its id. */
@@ -39,22 +39,28 @@ public final class RefundEvent {
         money.put("source", row.getSource());
         money.put("created_at", text(row.getCountedAt()));
         money.put("updated_at", text(now));
-        insert(sql, -row.getId(), type, money.removeIf(JsonNode::isNull).toString(), now);
+        insert(
+                sql,
+                row.getScope(),
+                -row.getId(),
+                type,
+                money.removeIf(JsonNode::isNull).toString(),
+                now);
     }
 
-    private static void insert(DSLContext sql, long jobId, String type, String payload, Instant at) {
+    private static void insert(DSLContext sql, String scope, long jobId, String type, String payload, Instant at) {
         PlainSql.execute(
                 sql,
-                "INSERT INTO outbox_events (event_id, job_id, type, payload, created_at) VALUES (?, ?, ?, ?, ?)",
+                "INSERT INTO outbox_events (event_id, scope, job_id, type, payload, created_at) VALUES (?, ?, ?, ?, ?, ?)",
                 UUID.randomUUID().toString(),
+                scope,
                 jobId,
                 type,
                 payload,
                 at);
     }
 
-    // Null fields are omitted. Reason and metadata are left out, because they may hold personal data and events have
-    // many receivers.
+    // Null fields are omitted. Reason and metadata are left out, because they may hold personal data.
     private static String payload(RefundJobsRecord row, @Nullable Money moved) {
         boolean isOpen = row.getClosedAt() == null;
         ObjectNode refund = JsonNodeFactory.instance.objectNode();

@@ -121,7 +121,7 @@ public final class UndeliveredEvents {
                         OUTBOX_EVENTS.ID,
                         OUTBOX_EVENTS.EVENT_ID,
                         OUTBOX_EVENTS.TYPE,
-                        DSL.coalesce(REFUND_JOBS.SCOPE, OUTFLOWS.SCOPE),
+                        OUTBOX_EVENTS.SCOPE,
                         DSL.coalesce(REFUND_JOBS.OPERATION_KEY, OUTFLOWS.REFERENCE),
                         OUTBOX_EVENTS.CREATED_AT,
                         OUTBOX_EVENTS.TRIES,

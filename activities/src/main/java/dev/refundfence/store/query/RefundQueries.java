@@ -9,6 +9,8 @@ import static dev.refundfence.schema.Tables.REFUND_TRANSITIONS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 import static dev.refundfence.schema.Tables.UNREAD_EVIDENCE;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Scope;
 import dev.refundfence.refund.RefundRequest;
@@ -21,6 +23,7 @@ import dev.refundfence.store.job.LostCommits;
 import dev.refundfence.store.review.Approvals;
 import dev.refundfence.store.review.OtherRefunds;
 import dev.refundfence.store.review.Reviews;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +32,7 @@ import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Record1;
-import org.jooq.Record2;
+import org.jooq.Record4;
 import org.jooq.Records;
 import org.jooq.SelectField;
 import org.jooq.impl.DSL;
@@ -79,6 +82,8 @@ public final class RefundQueries {
                     REFUND_JOBS.CLOSED_AT)
             .mapping(RefundDetails.Refund::new);
 
+    private static final ObjectReader LABELS = new ObjectMapper().readerForMapOf(String.class);
+
     private final Transactions transactions;
 
     public RefundQueries(Transactions transactions) {
@@ -108,13 +113,33 @@ public final class RefundQueries {
             int limit) {}
 
     /** A page. {@code next} is the {@code before} of the next page; null on the last. */
-    public record Listing(
-            List<RefundDetails.Refund> items, @Nullable Long next) {}
+    public record Listing(List<Ordered> items, @Nullable Long next) {}
+
+    /** A refund with its caller's reason and metadata, which may hold personal data. */
+    public record Ordered(RefundDetails.Refund refund, RefundRequest.Extras extras) {}
 
     /** The refund; null if this caller has none with that key. */
     public RefundDetails.@Nullable Refund find(RefundKey key) {
         return transactions.read(
                 sql -> sql.select(REFUND).from(REFUND_JOBS).where(Jobs.is(key)).fetchOne(Record1::value1));
+    }
+
+    /** As {@link #find}, for the refund's caller. */
+    public @Nullable Ordered findOrdered(RefundKey key) {
+        return transactions.read(sql -> sql.select(REFUND, REFUND_JOBS.REASON, REFUND_JOBS.METADATA)
+                .from(REFUND_JOBS)
+                .where(Jobs.is(key))
+                .fetchOne(Records.mapping(RefundQueries::ordered)));
+    }
+
+    private static Ordered ordered(RefundDetails.Refund refund, @Nullable String reason, @Nullable String metadata) {
+        try {
+            return new Ordered(
+                    refund, new RefundRequest.Extras(reason, metadata == null ? Map.of() : LABELS.readValue(metadata)));
+        } catch (IOException e) {
+            // Without the cause, which quotes the text.
+            throw new IllegalStateException("the metadata of refund " + refund.operationKey() + " is unreadable");
+        }
     }
 
     /** Everything about that refund; null if there is none. */
@@ -176,12 +201,13 @@ public final class RefundQueries {
     /** A page of a caller's refunds. */
     public Listing list(Page page) {
         // One extra row shows whether another page follows.
-        Map<Long, RefundDetails.Refund> found = transactions.read(sql -> sql.select(REFUND_JOBS.ID, REFUND)
-                .from(REFUND_JOBS)
-                .where(which(page))
-                .orderBy(REFUND_JOBS.ID.desc())
-                .limit(page.limit() + 1)
-                .fetchMap(Record2::value1, Record2::value2));
+        Map<Long, Ordered> found =
+                transactions.read(sql -> sql.select(REFUND_JOBS.ID, REFUND, REFUND_JOBS.REASON, REFUND_JOBS.METADATA)
+                        .from(REFUND_JOBS)
+                        .where(which(page))
+                        .orderBy(REFUND_JOBS.ID.desc())
+                        .limit(page.limit() + 1)
+                        .fetchMap(Record4::value1, row -> ordered(row.value2(), row.value3(), row.value4())));
         List<Long> ids = found.keySet().stream().limit(page.limit()).toList();
         return new Listing(ids.stream().map(found::get).toList(), found.size() > page.limit() ? ids.getLast() : null);
     }

@@ -4,6 +4,7 @@ import static dev.refundfence.schema.Tables.OUTBOX_EVENTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.refundfence.core.Scope;
 import dev.refundfence.schema.tables.records.OutboxEventsRecord;
 import dev.refundfence.store.Blocked;
 import dev.refundfence.store.Rows;
@@ -52,13 +53,13 @@ class OutboxTest {
     void event_waits_for_the_one_before_it_and_for_none_of_another_refund() {
         long one = store.closedAsSucceeded().jobId();
         long two = store.closedAsFailed().jobId();
-        List<OutgoingEvent> first = outbox.take(10, HOLD);
+        List<OutgoingEvent> first = outbox.take(StoreFixture.SHOP, 10, HOLD);
         assertThat(names(first)).containsExactly(one + " refund.accepted", two + " refund.accepted");
-        assertThat(outbox.take(10, HOLD)).isEmpty();
+        assertThat(outbox.take(StoreFixture.SHOP, 10, HOLD)).isEmpty();
         outbox.delivered(first.getLast().id());
-        assertThat(names(outbox.take(10, HOLD))).containsExactly(two + " refund.failed");
+        assertThat(names(outbox.take(StoreFixture.SHOP, 10, HOLD))).containsExactly(two + " refund.failed");
         outbox.delivered(first.getFirst().id());
-        assertThat(names(outbox.take(10, HOLD))).containsExactly(one + " refund.succeeded");
+        assertThat(names(outbox.take(StoreFixture.SHOP, 10, HOLD))).containsExactly(one + " refund.succeeded");
     }
 
     @Test
@@ -66,7 +67,7 @@ class OutboxTest {
         long job = store.accepted();
         OutgoingEvent accepted = taken();
         store.cancels.cancel(store.rows.key(job));
-        assertThat(outbox.take(10, HOLD)).isEmpty();
+        assertThat(outbox.take(StoreFixture.SHOP, 10, HOLD)).isEmpty();
         outbox.delivered(accepted.id());
         assertThat(taken().type()).isEqualTo("refund.cancelled");
     }
@@ -77,7 +78,8 @@ class OutboxTest {
         OutgoingEvent accepted = taken();
         everythingIsDue();
         store.rows.execute("UPDATE outbox_events SET next_try_at = UTC_TIMESTAMP(6) + INTERVAL 1 HOUR WHERE tries > 0");
-        try (Paused<List<OutgoingEvent>> putsOff = Paused.at(PausePoint.BEFORE_COMMIT, () -> outbox.take(10, HOLD))) {
+        try (Paused<List<OutgoingEvent>> putsOff =
+                Paused.at(PausePoint.BEFORE_COMMIT, () -> outbox.take(StoreFixture.SHOP, 10, HOLD))) {
             CompletableFuture<Void> arrives =
                     CompletableFuture.runAsync(() -> outbox.delivered(accepted.id()), Thread::startVirtualThread);
             Blocked.untilWaiting(store, arrives);
@@ -91,19 +93,19 @@ class OutboxTest {
     void take_reads_pages_until_it_finds_a_deliverable_event() {
         store.closedAsSucceeded();
         store.closedAsSucceeded();
-        outbox.take(10, HOLD);
+        outbox.take(StoreFixture.SHOP, 10, HOLD);
         long free = store.accepted();
         store.rows.execute(
                 "UPDATE outbox_events SET next_try_at = UTC_TIMESTAMP(6) - INTERVAL 1 HOUR WHERE tries = 0 AND job_id <> "
                         + free);
-        assertThat(names(outbox.take(1, HOLD))).containsExactly(free + " refund.accepted");
+        assertThat(names(outbox.take(StoreFixture.SHOP, 1, HOLD))).containsExactly(free + " refund.accepted");
     }
 
     @Test
     void event_of_a_dead_sender_is_due_again_after_the_hold() {
         store.accepted();
         OutgoingEvent first = taken();
-        assertThat(outbox.take(10, HOLD)).isEmpty();
+        assertThat(outbox.take(StoreFixture.SHOP, 10, HOLD)).isEmpty();
         everythingIsDue();
         OutgoingEvent second = taken();
         assertThat(second.tries()).isEqualTo(2);
@@ -119,10 +121,10 @@ class OutboxTest {
         OutgoingEvent second = taken();
         outbox.later(tryOf(late), "late", Duration.ZERO);
         outbox.dead(tryOf(late), "late");
-        assertThat(outbox.take(10, HOLD)).isEmpty();
+        assertThat(outbox.take(StoreFixture.SHOP, 10, HOLD)).isEmpty();
         outbox.delivered(late.id());
         outbox.later(tryOf(second), "late", Duration.ZERO);
-        assertThat(outbox.take(10, HOLD)).isEmpty();
+        assertThat(outbox.take(StoreFixture.SHOP, 10, HOLD)).isEmpty();
         assertThat(row(late.id()).getDeliveredAt()).isNotNull();
     }
 
@@ -165,7 +167,7 @@ class OutboxTest {
         store.accepted();
         assertThat(outbox.prune(Duration.ofDays(21))).isZero();
         assertThat(outbox.prune(Duration.ofDays(19))).isEqualTo(2);
-        assertThat(outbox.take(10, HOLD)).hasSize(1);
+        assertThat(outbox.take(StoreFixture.SHOP, 10, HOLD)).hasSize(1);
     }
 
     /** {@code dueIn}: of the events that stand before the new one, in seconds. */
@@ -178,23 +180,31 @@ class OutboxTest {
             Transactions session = new Transactions(one);
             Rows counters = new Rows(session);
             long before = counters.rowsRead();
-            assertThat(new Outbox(session).take(20, HOLD)).isNotEmpty();
+            assertThat(new Outbox(session).take(StoreFixture.SHOP, 20, HOLD)).isNotEmpty();
             assertThat(counters.rowsRead() - before).isLessThan(500);
         }
     }
 
+    @Test
+    void a_caller_gets_only_its_own_events() {
+        store.accepted();
+
+        assertThat(outbox.take(new Scope("other"), 10, HOLD)).isEmpty();
+        assertThat(outbox.take(StoreFixture.SHOP, 10, HOLD)).isNotEmpty();
+    }
+
     /** Two events a refund, and the second never goes before the first. */
     private static void tenThousandWait(int dueIn) {
-        store.rows.execute("INSERT INTO outbox_events (event_id, job_id, type, payload, created_at, next_try_at)"
+        store.rows.execute("INSERT INTO outbox_events (scope, event_id, job_id, type, payload, created_at, next_try_at)"
                 + " WITH RECURSIVE digit (d) AS (SELECT 0 UNION ALL SELECT d + 1 FROM digit WHERE d < 9)"
-                + " SELECT UUID(), 1000000 + a.d + 10 * b.d + 100 * c.d + 1000 * (e.d DIV 2), 'refund.accepted', '{}',"
+                + " SELECT 'shop', UUID(), 1000000 + a.d + 10 * b.d + 100 * c.d + 1000 * (e.d DIV 2), 'refund.accepted', '{}',"
                 + " UTC_TIMESTAMP(6), UTC_TIMESTAMP(6) + INTERVAL " + dueIn + " SECOND"
                 + " FROM digit a, digit b, digit c, digit e");
         store.rows.execute("ANALYZE TABLE outbox_events");
     }
 
     private OutgoingEvent taken() {
-        List<OutgoingEvent> events = outbox.take(10, HOLD);
+        List<OutgoingEvent> events = outbox.take(StoreFixture.SHOP, 10, HOLD);
         assertThat(events).hasSize(1);
         return events.getFirst();
     }

@@ -128,6 +128,7 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
         try (Submission submission = new Submission(
                 stack.temporal().address(),
                 stack.temporal().namespace(),
+                stack.client().scope(),
                 stack.client().secret())) {
             return submission.submit(orders, half);
         }

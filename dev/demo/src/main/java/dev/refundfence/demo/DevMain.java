@@ -19,6 +19,7 @@ public final class DevMain {
         CommandLine line = Main.commandLine();
         List<String> production = List.copyOf(line.getSubcommands().keySet());
         line.addSubcommand(new Demo()).addSubcommand(new Up()).addSubcommand(new Down());
+        line.addSubcommand(new CommandLine(new TestPayment()).setCaseInsensitiveEnumValuesAllowed(true));
         // The help lists commands in the order in which they were added.
         for (String name : production) {
             line.addSubcommand(name, line.getCommandSpec().removeSubcommand(name));

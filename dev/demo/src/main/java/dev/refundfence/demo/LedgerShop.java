@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.refundfence.app.cli.call.SignedRequests;
 import dev.refundfence.demo.ShopFiles.PaidOrder;
 import dev.refundfence.signature.Signer;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -76,6 +77,27 @@ final class LedgerShop implements FaultyProvider {
                                 .toList()))
                 .retrieve()
                 .toBodilessEntity();
+    }
+
+    /** Replaces the faults of one debit's refunds, and keeps those of the others. */
+    void setFaults(String debit, List<Map<String, Object>> faults) {
+        Plan plan = Objects.requireNonNull(
+                ledger.get().uri("/ledger/_faults").retrieve().body(Plan.class));
+        List<Map<String, Object>> all = new ArrayList<>(plan.faults());
+        all.removeIf(fault -> debit.equals(fault.get("for_ref_tx")));
+        all.forEach(fault -> fault.remove("struck"));
+        for (Map<String, Object> fault : faults) {
+            all.add(new HashMap<>(fault));
+            all.getLast().put("for_ref_tx", debit);
+        }
+        ledger.put().uri("/ledger/_faults").body(new Plan(all)).retrieve().toBodilessEntity();
+    }
+
+    private record Plan(List<Map<String, Object>> faults) {}
+
+    /** After this the ledger declines the debit's refunds. */
+    void settle(String debit) {
+        post("/ledger/v1/settlements", "settles-" + debit, Map.of("ref_tx", debit));
     }
 
     @Override

@@ -1,12 +1,15 @@
 package dev.refundfence.demo;
 
 import dev.refundfence.app.cli.submit.Bar;
-import dev.refundfence.workflow.contract.Acceptance;
-import dev.refundfence.workflow.contract.RefundClient;
+import dev.refundfence.client.Acceptance;
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.client.NoAnswerException;
+import dev.refundfence.client.RefundClient;
+import dev.refundfence.core.Money;
 import dev.refundfence.workflow.contract.RefundOrder;
+import dev.refundfence.workflow.contract.TemporalRefundClient;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowClientOptions;
-import io.temporal.client.WorkflowServiceException;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.io.PrintStream;
@@ -39,15 +42,16 @@ final class Submission implements AutoCloseable {
                 case Acceptance.AlreadyAccepted before -> true;
                 case Acceptance.Conflict conflict -> false;
                 case Acceptance.Refused refused -> false;
+                case Acceptance.Deferred deferred -> false;
             };
         }
 
         void printIfRefused(PrintStream out) {
             switch (answer) {
-                case Acceptance.Refused refused ->
-                    out.printf(
-                            "refused %s: %s (%s)%n",
-                            order.operationKey(), refused.code().word(), refused.message());
+                case Acceptance.Refused(String code, String message) ->
+                    out.printf("refused %s: %s (%s)%n", order.operationKey(), code, message);
+                case Acceptance.Deferred(String code, String message) ->
+                    out.printf("refused %s: %s (%s)%n", order.operationKey(), code, message);
                 case Acceptance.Conflict conflict ->
                     out.printf("conflict %s: %s%n", order.operationKey(), conflict.message());
                 case Acceptance.Accepted accepted -> {}
@@ -80,12 +84,12 @@ final class Submission implements AutoCloseable {
     private final WorkflowServiceStubs stubs;
     private final RefundClient client;
 
-    Submission(String address, String namespace, String secret) {
+    Submission(String address, String namespace, String scope, String secret) {
         stubs = WorkflowServiceStubs.newServiceStubs(
                 WorkflowServiceStubsOptions.newBuilder().setTarget(address).build());
         WorkflowClientOptions options =
                 WorkflowClientOptions.newBuilder().setNamespace(namespace).build();
-        client = new RefundClient(WorkflowClient.newInstance(stubs, options), secret);
+        client = new TemporalRefundClient(WorkflowClient.newInstance(stubs, options), scope, secret);
     }
 
     /** Submits all orders. {@code half} runs on another thread once half of them have a response, and ends before this returns. */
@@ -121,8 +125,12 @@ final class Submission implements AutoCloseable {
                 throw new IllegalStateException("what was to happen half way failed", atHalf.exceptionNow());
             }
             try {
-                return client.request(order);
-            } catch (WorkflowServiceException e) {
+                Money amount = new Money(order.amountMinor(), order.currency());
+                return client.request(
+                        new NewRefund(order.operationKey(), order.paymentId(), amount, order.reason(), Map.of()));
+            } catch (IllegalArgumentException malformed) {
+                return new Acceptance.Refused("body_invalid", String.valueOf(malformed.getMessage()));
+            } catch (NoAnswerException e) {
                 // The order may or may not have been accepted, so it is repeated with the same key.
                 if (tries == MAX_TRIES) {
                     throw e;

@@ -72,6 +72,7 @@ final class Up implements Callable<Integer> {
         StackPlan plan = StackPlan.kept(LocalStack.folder());
         try (Stack stack = Stack.start(
                 progress, allInterfaces ? plan.with("SERVER_ADDRESS", "0.0.0.0") : plan, DatabaseStart::migrate)) {
+            LoginFile.saveForCaller(LocalStack.folder(), stack);
             print(stack.addresses(), System.out);
             StackState.ofThisProcess(stack.addresses()).save(LocalStack.folder());
             new CountDownLatch(1).await();
@@ -80,8 +81,12 @@ final class Up implements Callable<Integer> {
     }
 
     private static void sayLogins(Progress progress) {
-        progress.say("the names and secrets of the order service and of the desk's operators are in "
-                + LoginFile.of(LocalStack.folder()) + "; each start of the stack makes new ones");
+        progress.say("a caller needs REFUND_FENCE_URL, _SCOPE, and _SECRET or _BEARER_KEY. This loads them, and the"
+                + " operator's DESK_PASSWORD: . " + LoginFile.ofCaller(LocalStack.folder()));
+        progress.say(
+                "all logins are in " + LoginFile.of(LocalStack.folder()) + "; each start of the stack makes new ones");
+        progress.say(
+                "./refunds test-payment order-1001 makes a payment to refund; docs/first-refund.md goes on from there");
         progress.say(
                 "./refunds review list finds this stack as 'operator'; to approve, REFUNDS_OPERATOR=second-operator");
     }

@@ -29,7 +29,7 @@ class DevMainTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"demo", "up", "down", "ledger"})
+    @ValueSource(strings = {"demo", "up", "down", "test-payment", "ledger"})
     void every_command_explains_itself_and_is_routed_here_by_the_launcher(String command) throws IOException {
         assertThat(run(command, "--help")).isEqualTo(ExitStatus.DONE);
         assertThat(out.toString()).contains("refunds " + command);
@@ -51,7 +51,7 @@ class DevMainTest {
     @Test
     void help_and_shell_completion_know_these_commands_and_the_production_ones() {
         assertThat(DevMain.commandLine().getSubcommands().keySet())
-                .startsWith("demo", "up", "down", "migrate", "serve", "ledger", "submit");
+                .startsWith("demo", "up", "down", "test-payment", "migrate", "serve", "ledger", "submit");
         assertThat(run("generate-completion")).isEqualTo(ExitStatus.DONE);
         assertThat(out.toString()).contains("complete", "ledger", "serve");
     }

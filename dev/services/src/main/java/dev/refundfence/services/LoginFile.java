@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.Properties;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,6 +27,7 @@ public final class LoginFile {
                 "client." + settings.client().scope(), settings.client().secret());
         Stream.of(settings.operators().first(), settings.operators().second())
                 .forEach(operator -> logins.setProperty("operator." + operator.name(), operator.secret()));
+        logins.setProperty("ledger.secret", settings.ledgerSecret());
         logins.setProperty("database.url", settings.applicationSchema().url());
         logins.setProperty("database.user", settings.applicationSchema().user());
         logins.setProperty("database.password", settings.applicationSchema().password());
@@ -35,6 +37,46 @@ public final class LoginFile {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + of(folder), e);
         }
+    }
+
+    /** The signing secret of the stack's caller. */
+    public static String clientSecret(Path folder) {
+        return Folders.properties(of(folder)).getProperty("client." + StackClient.SCOPE, "");
+    }
+
+    /** The signing secret of the ledger's only client, {@code refunds}. */
+    public static String ledgerSecret(Path folder) {
+        return Folders.properties(of(folder)).getProperty("ledger.secret", "");
+    }
+
+    /** The shell script that exports what a caller of the stack in this folder needs. */
+    public static Path ofCaller(Path folder) {
+        return folder.resolve("caller.env");
+    }
+
+    /** Writes {@link #ofCaller}. Unless the database is somebody else's, it gets a schema for the example shop. */
+    public static void saveForCaller(Path folder, Stack stack) {
+        Map<String, String> variables = new TreeMap<>(Map.of(
+                "REFUND_FENCE_URL", stack.applicationUrl(),
+                "REFUND_FENCE_SCOPE", stack.client().scope(),
+                "REFUND_FENCE_SECRET", stack.client().secret(),
+                "REFUND_FENCE_BEARER_KEY", stack.client().bearerKey(),
+                "DESK_PASSWORD", stack.operators().first().secret()));
+        if (!System.getenv().containsKey("REFUNDS_DB_URL")) {
+            SchemaAccess shop = stack.database().createSchema("shop");
+            variables.putAll(Map.of(
+                    "SHOP_DB_URL",
+                    shop.url(),
+                    "SHOP_DB_USER",
+                    shop.migrationUser(),
+                    "SHOP_DB_PASSWORD",
+                    shop.migrationPassword()));
+        }
+        Folders.write(
+                createPrivate(ofCaller(folder)),
+                variables.entrySet().stream()
+                        .map(variable -> "export " + variable.getKey() + "='" + variable.getValue() + "'\n")
+                        .collect(Collectors.joining()));
     }
 
     /** The variables that connect a command to the ledger's database. */

@@ -1,23 +1,39 @@
 package dev.refundfence.services;
 
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+
 /**
  * The stack's only caller, as which {@code submit}, {@code get} and similar commands sign. Each start generates a new secret.
  *
  * @param scope its name; without a dash, because it becomes part of an environment variable's name
  * @param secret its signing secret
+ * @param bearerKey what it may send in place of a signature
  */
-public record StackClient(String scope, String secret) {
+public record StackClient(String scope, String secret, String bearerKey) {
 
-    private static final String SCOPE = "shop";
+    /** The caller's name. */
+    public static final String SCOPE = "shop";
 
     // Letters and digits are a byte each; a signing secret has at least 32.
     private static final int SECRET_LETTERS = 64;
 
     static StackClient fresh() {
-        return new StackClient(SCOPE, Randoms.letters(SECRET_LETTERS));
+        return new StackClient(SCOPE, Randoms.letters(SECRET_LETTERS), Randoms.letters(SECRET_LETTERS));
     }
 
-    /** Without the secret. */
+    String bearerKeyHash() {
+        try {
+            return HexFormat.of()
+                    .formatHex(MessageDigest.getInstance("SHA-256").digest(bearerKey.getBytes(StandardCharsets.UTF_8)));
+        } catch (NoSuchAlgorithmException missing) {
+            throw new IllegalStateException("every Java platform has SHA-256", missing);
+        }
+    }
+
+    /** Without the secrets. */
     @Override
     public String toString() {
         return scope;

@@ -125,6 +125,9 @@ record StackSettings(
                 Map.entry(
                         "REFUNDS_CLIENTS_" + peers.client().scope().toUpperCase(Locale.ROOT) + "_SECRETS_0",
                         peers.client().secret()),
+                Map.entry(
+                        "REFUNDS_CLIENTS_" + peers.client().scope().toUpperCase(Locale.ROOT) + "_BEARERKEYHASHES_0",
+                        peers.client().bearerKeyHash()),
                 Map.entry("SERVER_PORT", "" + plan.port(StackPort.APPLICATION)),
                 Map.entry("MANAGEMENT_SERVER_PORT", "" + plan.port(StackPort.APPLICATION_MANAGEMENT)));
     }

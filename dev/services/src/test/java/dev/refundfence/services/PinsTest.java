@@ -34,7 +34,7 @@ class PinsTest {
 
     @Test
     void python_packages_have_a_version_and_hashes() {
-        for (String folder : List.of("ledger/src/test/resources/client", "src/test/resources/schemathesis")) {
+        for (String folder : List.of("examples/python", "src/test/resources/schemathesis")) {
             assertThat(lines(folder + "/requirements.txt"))
                     .isNotEmpty()
                     .allMatch(line -> line.matches("[\\w-]+==[\\w.]+( --hash=sha256:" + SUM + ")+"));

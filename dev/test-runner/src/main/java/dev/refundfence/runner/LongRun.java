@@ -13,6 +13,7 @@ enum LongRun {
     FILES(2, 38, "-Dsettlement.refunds=5000", "-Dsubmit.lines=100", "-Dsubmit.intake-lines=1000", "-Dintake.rounds=30"),
     CRASHES(3, 90, "-Dcrash.cells=5"),
     LEDGER(4, 25, "-Dload.keys=400", "-Dload.kills=2"),
+    SHOP(4, 20, "-Dshop.kills=2", "-Dshop.refunds=40"),
     /** Also repeats the ordinary tests that use a database. */
     MARIADB(LongRun.EVERY_DAY, 9, "-Dscripts.count=20"),
     MODEL(5, 30, "-Dscripts.count=200", "-Dstories.count=400", "-Dsimulator.count=400", "-Dsimulator.from=100"),

@@ -1,2 +1,2 @@
-/** An example order service that stores each refund decision before it requests the refund. */
+/** A shop that takes goods back and refunds them. */
 package com.example.shop;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.refundfence.ledger.TestLedger;
+import dev.refundfence.services.Folders;
 import dev.refundfence.services.PythonPackages;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -28,7 +29,8 @@ class IndependentClientTest {
 
     @BeforeAll
     static void call() throws Exception {
-        Optional<Path> python = PythonPackages.python("ledger-client", Files.readAllLines(file("requirements.txt")));
+        Optional<Path> python = PythonPackages.python(
+                "python-client", Files.readAllLines(Folders.home().resolve("examples/python/requirements.txt")));
         if (python.isPresent()) {
             output = callWith(python.get());
         }

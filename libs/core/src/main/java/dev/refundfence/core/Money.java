@@ -28,7 +28,7 @@ public record Money(long minor, String currency) {
     private static final Set<String> IN_USE = Stream.concat(
                     Stream.of("VES"),
                     Stream.of(Locale.getISOCountries())
-                            .map(country -> Currency.getInstance(Locale.of("", country)))
+                            .map(country -> Currency.getInstance(Locale.forLanguageTag("und-" + country)))
                             .filter(Objects::nonNull)
                             .map(Currency::getCurrencyCode))
             .collect(Collectors.toUnmodifiableSet());

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Authenticates a request with three checks, in this order: a valid and current signature, the client's limits, and an unused nonce.
- * Idempotency keys are handled later, only for requests that pass.
+ * A request with one of the {@link Keys} has only the limits to pass. Idempotency keys are handled later, only for requests that pass.
  */
 public final class RequestAuthenticator {
 
@@ -20,8 +20,21 @@ public final class RequestAuthenticator {
     private final Nonces nonces;
     private final ClientLimits limits;
     private final Clock clock;
+    private final Keys keys;
 
-    public RequestAuthenticator(SignatureVerifier verifier, Nonces nonces, ClientLimits limits, Clock clock) {
+    /** Knows a client by a key that it sends in place of a signature. */
+    public interface Keys {
+        /** Every request must be signed. */
+        Keys NONE = request -> null;
+
+        /** The client's scope; null if the request has no key. Throws a {@link ProblemException} for a key that is refused. */
+        @Nullable
+        String clientOf(HttpServletRequest request);
+    }
+
+    public RequestAuthenticator(
+            SignatureVerifier verifier, Nonces nonces, ClientLimits limits, Clock clock, Keys keys) {
+        this.keys = keys;
         this.verifier = verifier;
         this.nonces = nonces;
         this.limits = limits;
@@ -33,6 +46,11 @@ public final class RequestAuthenticator {
         String path = request.getRequestURI();
         if (path.length() > Nonces.LONGEST_PATH) {
             throw new ProblemException(RequestProblem.NOT_FOUND, "the path is too long");
+        }
+        String client = keys.clientOf(request);
+        if (client != null) {
+            limits.admit(client, request);
+            return client;
         }
         Headers headers = new Headers(header(request, "Signature-Input"), header(request, "Signature"));
         return switch (verifier.verify(signable(request), headers, body, clock.instant())) {

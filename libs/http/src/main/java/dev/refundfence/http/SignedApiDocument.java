@@ -17,6 +17,7 @@ import java.lang.reflect.RecordComponent;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.springdoc.core.customizers.GlobalOpenApiCustomizer;
 import org.springdoc.core.customizers.GlobalOperationCustomizer;
@@ -31,10 +32,17 @@ public final class SignedApiDocument implements GlobalOperationCustomizer, Globa
 
     private final String title;
     private final List<ProblemCode> codes;
+    private final Consumer<OpenAPI> lastStep;
     private final Set<Class<?>> records = ConcurrentHashMap.newKeySet();
 
-    /** {@code codes}: those that this service has besides {@link RequestProblem}. */
+    /** Without a last step. */
     public SignedApiDocument(String title, List<? extends ProblemCode> codes) {
+        this(title, codes, document -> {});
+    }
+
+    /** {@code codes}: those that this service has besides {@link RequestProblem}. {@code lastStep} may add to the finished document. */
+    public SignedApiDocument(String title, List<? extends ProblemCode> codes, Consumer<OpenAPI> lastStep) {
+        this.lastStep = lastStep;
         this.title = title;
         this.codes = Stream.<ProblemCode>concat(Stream.of(RequestProblem.values()), codes.stream())
                 .toList();
@@ -88,12 +96,13 @@ public final class SignedApiDocument implements GlobalOperationCustomizer, Globa
             }
         }
         var code = new StringSchema();
-        codes.stream().map(ProblemCode::word).forEach(code::addEnumItem);
+        codes.stream().map(ProblemCode::word).distinct().forEach(code::addEnumItem);
         Schema<?> problem =
                 new ObjectSchema().addProperty("status", new IntegerSchema()).addProperty("code", code);
         List.of("type", "title", "detail").forEach(text -> problem.addProperty(text, new StringSchema()));
         problem.setRequired(List.copyOf(problem.getProperties().keySet()));
         document.schema("Problem", problem);
+        lastStep.accept(document);
     }
 
     private void collect(ResolvableType type) {

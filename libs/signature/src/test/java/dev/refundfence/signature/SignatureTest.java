@@ -9,6 +9,7 @@ import dev.refundfence.signature.Verdict.Verified;
 import dev.refundfence.signature.Verdict.Why;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -52,6 +53,20 @@ class SignatureTest {
                 .isEqualTo("sig1=(\"@method\" \"@path\" \"@query\" \"content-digest\" \"idempotency-key\")"
                         + ";created=1796040000;nonce=\"nonce-0123456789\";keyid=\"shop\";alg=\"hmac-sha256\"");
         assertThat(signed.signature()).matches("sig1=:[A-Za-z0-9+/]{43}=:");
+    }
+
+    @Test
+    void the_documented_vector_is_what_we_sign() {
+        String body = "{\"payment_id\":\"order-1001\",\"amount_minor\":3000,\"currency\":\"EUR\"}";
+        Signable request =
+                Signable.of("POST", URI.create("/v1/refunds"), body.getBytes(StandardCharsets.UTF_8), "return-1");
+
+        assertThat(new Signer("shop", SECRET).sign(request, NOW, NONCE))
+                .hasSize(3)
+                .allSatisfy((name, value) -> assertThat(
+                                Path.of(System.getProperty("refunds.home"), "docs/signed-requests.md"))
+                        .content()
+                        .contains(name + ": " + value, body));
     }
 
     @Test

@@ -28,6 +28,12 @@ public final class OrderSigner {
 
     private static final String ALGORITHM = "HmacSHA256";
     private static final int MIN_BYTES = 32;
+    private static final int NONCE_BYTES = 12;
+    private static final int TAG_BITS = 128;
+    private static final SecureRandom RANDOM = new SecureRandom();
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private record Text(@Nullable String reason, @Nullable Map<String, String> metadata) {}
 
     private final SecretKeySpec key;
 
@@ -70,20 +76,79 @@ public final class OrderSigner {
         return sign("cancel", refund.scope().value(), refund.operationKey().value());
     }
 
+    /** The signature that asks where this refund stands. {@code nonce} makes it, and so the key of its answer, unique. */
+    public String status(RefundKey refund, String nonce) {
+        return sign("status", refund.scope().value(), refund.operationKey().value(), nonce);
+    }
+
     /** The order as it may cross Temporal: signed, with reason and metadata encrypted. */
     RefundOrder protect(RefundOrder order, RefundRequest request) {
-        RefundOrder signed = order.signed(refund(request));
-        return signed.hasText() ? TextCipher.encrypt(signed, textKey(signed)) : signed;
+        String signature = refund(request);
+        RefundOrder signed = order.signed(signature);
+        try {
+            return signed.hasText()
+                    ? signed.withText(
+                            null,
+                            null,
+                            encrypt(JSON.writeValueAsString(new Text(order.reason(), order.metadata())), signature))
+                    : signed;
+        } catch (IOException e) {
+            throw new IllegalStateException("reason and metadata could not be written", e);
+        }
     }
 
     /** The order with its reason and metadata; empty unless they were encrypted for this order with this secret. */
     public Optional<RefundOrder> decrypt(RefundOrder order) {
-        return TextCipher.decrypt(order, textKey(order));
+        String json = decrypt(String.valueOf(order.encryptedText()), String.valueOf(order.signature()))
+                .orElse("null");
+        try {
+            return Optional.ofNullable(JSON.readValue(json, Text.class))
+                    .map(text -> order.withText(text.reason(), text.metadata(), null));
+        } catch (IOException unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    /** Empty if the text is damaged, or was not encrypted with this secret for the order with that signature. */
+    Optional<String> decrypt(String encrypted, String signature) {
+        try {
+            byte[] both = Base64.getDecoder().decode(encrypted);
+            if (both.length < NONCE_BYTES + TAG_BITS / Byte.SIZE) {
+                return Optional.empty();
+            }
+            byte[] text =
+                    cipher(Cipher.DECRYPT_MODE, signature, both).doFinal(both, NONCE_BYTES, both.length - NONCE_BYTES);
+            return Optional.of(new String(text, StandardCharsets.UTF_8));
+        } catch (GeneralSecurityException | IllegalArgumentException unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    /** Encrypts a text for the order with that signature: AES-256-GCM, written as base64 of nonce and ciphertext. */
+    public String encrypt(String text, String signature) {
+        byte[] nonce = new byte[NONCE_BYTES];
+        RANDOM.nextBytes(nonce);
+        try {
+            byte[] secret =
+                    cipher(Cipher.ENCRYPT_MODE, signature, nonce).doFinal(text.getBytes(StandardCharsets.UTF_8));
+            return Base64.getEncoder()
+                    .encodeToString(ByteBuffer.allocate(NONCE_BYTES + secret.length)
+                            .put(nonce)
+                            .put(secret)
+                            .array());
+        } catch (GeneralSecurityException missing) {
+            throw new IllegalStateException("every Java platform has AES-GCM", missing);
+        }
     }
 
     // One key per order, so that a ciphertext cannot be moved to another order.
-    private byte[] textKey(RefundOrder order) {
-        return HexFormat.of().parseHex(sign("text", String.valueOf(order.signature())));
+    private Cipher cipher(int mode, String signature, byte[] nonce) throws GeneralSecurityException {
+        Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
+        cipher.init(
+                mode,
+                new SecretKeySpec(HexFormat.of().parseHex(sign("text", signature)), "AES"),
+                new GCMParameterSpec(TAG_BITS, nonce, 0, NONCE_BYTES));
+        return cipher;
     }
 
     // No field of a well-formed order contains a line feed, and no signed HTTP request begins with this first line.
@@ -95,57 +160,6 @@ public final class OrderSigner {
             return HexFormat.of().formatHex(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)));
         } catch (GeneralSecurityException missing) {
             throw new IllegalStateException("every Java platform has " + ALGORITHM, missing);
-        }
-    }
-
-    /** Encrypts an order's reason and metadata: AES-256-GCM over JSON, written as base64 of nonce and ciphertext. Thread-safe. */
-    private static final class TextCipher {
-        private static final int NONCE_BYTES = 12;
-        private static final int TAG_BITS = 128;
-        private static final SecureRandom RANDOM = new SecureRandom();
-        private static final ObjectMapper JSON = new ObjectMapper();
-
-        private record Text(
-                @Nullable String reason, @Nullable Map<String, String> metadata) {}
-
-        private TextCipher() {}
-
-        static RefundOrder encrypt(RefundOrder order, byte[] key) {
-            byte[] nonce = new byte[NONCE_BYTES];
-            RANDOM.nextBytes(nonce);
-            try {
-                byte[] text = cipher(Cipher.ENCRYPT_MODE, key, nonce)
-                        .doFinal(JSON.writeValueAsBytes(new Text(order.reason(), order.metadata())));
-                byte[] both = ByteBuffer.allocate(NONCE_BYTES + text.length)
-                        .put(nonce)
-                        .put(text)
-                        .array();
-                return order.withText(null, null, Base64.getEncoder().encodeToString(both));
-            } catch (GeneralSecurityException | IOException e) {
-                throw new IllegalStateException("reason and metadata could not be encrypted", e);
-            }
-        }
-
-        /** Empty if the text is damaged or was encrypted with another key. */
-        static Optional<RefundOrder> decrypt(RefundOrder order, byte[] key) {
-            try {
-                byte[] both = Base64.getDecoder().decode(String.valueOf(order.encryptedText()));
-                if (both.length < NONCE_BYTES + TAG_BITS / Byte.SIZE) {
-                    return Optional.empty();
-                }
-                byte[] json =
-                        cipher(Cipher.DECRYPT_MODE, key, both).doFinal(both, NONCE_BYTES, both.length - NONCE_BYTES);
-                return Optional.ofNullable(JSON.readValue(json, Text.class))
-                        .map(text -> order.withText(text.reason(), text.metadata(), null));
-            } catch (GeneralSecurityException | IOException | IllegalArgumentException unreadable) {
-                return Optional.empty();
-            }
-        }
-
-        private static Cipher cipher(int mode, byte[] key, byte[] nonce) throws GeneralSecurityException {
-            Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
-            cipher.init(mode, new SecretKeySpec(key, "AES"), new GCMParameterSpec(TAG_BITS, nonce, 0, NONCE_BYTES));
-            return cipher;
         }
     }
 }

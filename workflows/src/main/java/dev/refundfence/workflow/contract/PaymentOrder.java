@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param providerPaymentId the provider's id of the payment
  * @param capturedMinor integer minor units, more than zero
  * @param currency upper-case ISO 4217 code
- * @param signature see {@link OrderSigner}; {@link RefundClient} adds it; null if unsigned
+ * @param signature see {@link OrderSigner}; {@link TemporalRefundClient} adds it; null if unsigned
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record PaymentOrder(

@@ -29,8 +29,8 @@ public interface PaymentWorkflow {
     }
 
     /**
-     * The result of registering a payment, in plain fields that any data converter can read. {@link RefundClient} converts it to a
-     * {@link Registration}.
+     * The result of registering a payment, in plain fields that any data converter can read. {@link TemporalRefundClient} converts it to a
+     * {@code Registration}.
      *
      * @param answer {@code registered}, {@code same} or {@code refused}
      * @param code the refusal's code; null unless refused

@@ -22,7 +22,7 @@ import java.util.UUID;
 @ActivityInterface
 public interface RefundActivities {
 
-    /** Stores the order and reserves its amount, or returns what is already stored. For {@link RefundOrder#stored} it only reads. */
+    /** Stores the order and reserves its amount, or returns what is already stored. */
     @ActivityMethod(name = "accept")
     AcceptAnswer accept(RefundOrder order);
 

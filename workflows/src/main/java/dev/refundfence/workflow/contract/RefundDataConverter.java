@@ -62,7 +62,12 @@ public final class RefundDataConverter {
             try {
                 return super.fromData(content, valueClass, valueType);
             } catch (DataConverterException malformed) {
-                if (valueClass != RefundOrder.class && valueClass != PaymentOrder.class) {
+                if (!List.of(
+                                RefundOrder.class,
+                                PaymentOrder.class,
+                                StatusWorkflow.StatusOrder.class,
+                                AwaitWorkflow.AwaitOrder.class)
+                        .contains(valueClass)) {
                     throw malformed;
                 }
                 return null;

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param currency upper-case ISO 4217 code, the payment's
  * @param reason the caller's free text; null if none
  * @param metadata the caller's labels; null means none
- * @param signature see {@link OrderSigner}; {@link RefundClient} adds it; null if unsigned
- * @param encryptedText reason and metadata on their way through Temporal; {@link RefundClient} sets it; else null
+ * @param signature see {@link OrderSigner}; {@link TemporalRefundClient} adds it; null if unsigned
+ * @param encryptedText reason and metadata on their way through Temporal; {@link TemporalRefundClient} sets it; else null
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record RefundOrder(
@@ -64,7 +64,7 @@ public record RefundOrder(
         return new RefundOrder(scope, operationKey, paymentId, amountMinor, currency, null, null);
     }
 
-    /** An order that only names a refund. It stores nothing, and returns the stored refund if there is one. */
+    /** An order that only names a refund. It starts the run of a stored refund, or cancels that refund. */
     public static RefundOrder stored(String scope, String operationKey) {
         return of(scope, operationKey, "", 0, "");
     }

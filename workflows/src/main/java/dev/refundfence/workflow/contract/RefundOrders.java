@@ -1,5 +1,6 @@
 package dev.refundfence.workflow.contract;
 
+import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class RefundOrders {
 
     /** The maximum length of a reason, in characters. */
-    public static final int MAX_REASON = 500;
+    public static final int MAX_REASON = NewRefund.MAX_REASON;
 
     private RefundOrders() {}
 

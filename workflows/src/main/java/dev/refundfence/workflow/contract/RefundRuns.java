@@ -1,5 +1,6 @@
 package dev.refundfence.workflow.contract;
 
+import dev.refundfence.client.NoAnswerException;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.PaymentRequest;
 import dev.refundfence.workflow.contract.PaymentWorkflow.RegisterResult;
@@ -8,23 +9,17 @@ import dev.refundfence.workflow.contract.RefundWorkflow.CancelResult;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.temporal.api.common.v1.WorkflowExecution;
-import io.temporal.api.enums.v1.QueryRejectCondition;
 import io.temporal.client.UpdateOptions;
 import io.temporal.client.WithStartWorkflowOperation;
 import io.temporal.client.WorkflowClient;
-import io.temporal.client.WorkflowClientOptions;
 import io.temporal.client.WorkflowException;
-import io.temporal.client.WorkflowFailedException;
-import io.temporal.client.WorkflowNotFoundException;
 import io.temporal.client.WorkflowOptions;
-import io.temporal.client.WorkflowQueryConditionallyRejectedException;
-import io.temporal.client.WorkflowServiceException;
 import io.temporal.client.WorkflowStub;
 import io.temporal.client.WorkflowUpdateHandle;
 import io.temporal.client.WorkflowUpdateStage;
 import io.temporal.failure.ApplicationFailure;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -34,77 +29,66 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends {@link RefundClient}'s updates and queries to a refund's open run, or starts one. An update is retried if the run closes
- * meanwhile. Thread-safe.
+ * Sends {@link TemporalRefundClient}'s updates to a refund's open run, or starts one. An update is retried if the run closes
+ * meanwhile. Every failure is a {@link NoAnswerException}. Thread-safe.
  */
 final class RefundRuns {
 
     // A run takes milliseconds to close, so more failures than this have another cause.
     private static final int TRIES = 8;
     private static final Duration FIRST_PAUSE = Duration.ofMillis(10);
+    private static final Duration BETWEEN_RUNS = Duration.ofSeconds(1);
     private static final Duration CONNECT_PAUSE = Duration.ofMillis(100);
 
     private final WorkflowClient client;
-    private final WorkflowClient openOnly;
     private final Duration timeout;
 
     /** {@code timeout}: the total time for one request, retries included. */
     RefundRuns(WorkflowClient client, Duration timeout) {
         this.client = client;
-        this.openOnly = WorkflowClient.newInstance(
-                client.getWorkflowServiceStubs(),
-                WorkflowClientOptions.newBuilder(client.getOptions())
-                        .setQueryRejectCondition(QueryRejectCondition.QUERY_REJECT_CONDITION_NOT_OPEN)
-                        .build());
         this.timeout = timeout;
     }
 
     AcceptResult accept(RefundOrder order, WorkflowOptions options) {
-        return sendUpdate(options.getWorkflowId(), id -> {
+        return sendUpdate(id -> {
             RefundWorkflow refund = client.newWorkflowStub(RefundWorkflow.class, options);
             return WorkflowClient.startUpdateWithStart(
                     refund::accept, order, update(id), new WithStartWorkflowOperation<>(refund::run, order));
         });
     }
 
-    /** Reads a refund from the database by its key. */
-    AcceptResult readStored(RefundKey key) {
+    CancelResult cancel(RefundKey key, String signature) {
         RefundOrder stored = stored(key);
-        return accept(stored, RefundStarts.options(key, stored));
-    }
-
-    CancelResult cancel(RefundKey key, @Nullable String signature) {
-        RefundOrder stored = stored(key);
-        return sendUpdate(WorkflowIds.of(key), id -> {
+        return sendUpdate(id -> {
             RefundWorkflow refund = client.newWorkflowStub(RefundWorkflow.class, RefundStarts.options(key, stored));
             return WorkflowClient.startUpdateWithStart(
                     refund::cancel, signature, update(id), new WithStartWorkflowOperation<>(refund::run, stored));
         });
     }
 
-    /** The open run's status; null if no run is open. */
+    /** See {@link StatusWorkflow#status}. */
     @Nullable
-    RefundView openView(RefundKey key) {
-        String id = WorkflowIds.of(key);
-        try {
-            return withDeadline(
-                    id,
-                    Deadline.of(timeout),
-                    () -> openOnly.newUntypedWorkflowStub(id).query("status", RefundView.class));
-        } catch (WorkflowNotFoundException | WorkflowQueryConditionallyRejectedException noneIsOpen) {
-            return null;
-        }
+    String status(StatusWorkflow.StatusOrder order, RefundKey key) {
+        WorkflowOptions options = WorkflowOptions.newBuilder()
+                .setTaskQueue(TaskQueues.REFUNDS)
+                .setWorkflowId(WorkflowIds.ofStatus(key, String.valueOf(order.nonce())))
+                // Otherwise the questions of an outage would pile up, and delay the refunds after it.
+                .setWorkflowExecutionTimeout(timeout.plusSeconds(1))
+                .setStaticSummary("STATUS of " + key)
+                .build();
+        return runOnce(client.newWorkflowStub(StatusWorkflow.class, options), order, String.class);
     }
 
-    /** The result of the open run, or of a new one if none is open; null if that run was terminated or failed. */
-    @Nullable
-    RefundResult result(RefundKey key, Deadline deadline) throws TimeoutException {
+    /** Returns when the open run has ended, or a new one if none is open, or after {@code atMost}. */
+    void awaitEnd(RefundKey key, Duration atMost) {
         RefundOrder stored = stored(key);
         RefundWorkflow refund = client.newWorkflowStub(RefundWorkflow.class, RefundStarts.options(key, stored));
+        Deadline deadline = Deadline.of(atMost);
         try {
-            return startAndAwait(WorkflowStub.fromTyped(refund), stored, RefundResult.class, deadline);
-        } catch (WorkflowFailedException stopped) {
-            return null;
+            var unused = startAndAwait(WorkflowStub.fromTyped(refund), stored, RefundResult.class, deadline);
+        } catch (TimeoutException | WorkflowException | StatusRuntimeException notEnded) {
+            // The status that is read next reports a fault that lasts.
+            deadline.pause(BETWEEN_RUNS);
         }
     }
 
@@ -114,11 +98,14 @@ final class RefundRuns {
                 .setWorkflowId(WorkflowIds.newOf(request))
                 .setStaticSummary("PAYMENT " + request.captured() + " as " + request.paymentId())
                 .build();
-        WorkflowStub run = WorkflowStub.fromTyped(client.newWorkflowStub(PaymentWorkflow.class, options));
+        return runOnce(client.newWorkflowStub(PaymentWorkflow.class, options), order, RegisterResult.class);
+    }
+
+    private <R> R runOnce(Object workflow, Object order, Class<R> type) {
         try {
-            return startAndAwait(run, order, RegisterResult.class, Deadline.of(timeout));
-        } catch (TimeoutException e) {
-            throw noResponse(options.getWorkflowId(), e);
+            return startAndAwait(WorkflowStub.fromTyped(workflow), order, type, Deadline.of(timeout));
+        } catch (TimeoutException | WorkflowException | StatusRuntimeException e) {
+            throw noAnswer(e);
         }
     }
 
@@ -128,30 +115,22 @@ final class RefundRuns {
         return run.getResult(deadline.leftNanos(), TimeUnit.NANOSECONDS, type);
     }
 
-    private <R> R sendUpdate(String workflowId, Function<String, WorkflowUpdateHandle<R>> request) {
+    private <R> R sendUpdate(Function<String, WorkflowUpdateHandle<R>> request) {
         Deadline deadline = Deadline.of(timeout);
         for (int tries = 1; ; tries++) {
             // Always new: for a known id Temporal returns its recorded result, and the database is not asked.
             String id = UUID.randomUUID().toString();
             try {
-                return withDeadline(
-                        workflowId,
-                        deadline,
-                        () -> request.apply(id).getResult(deadline.leftNanos(), TimeUnit.NANOSECONDS));
+                return whenConnected(
+                        deadline, () -> request.apply(id).getResult(deadline.leftNanos(), TimeUnit.NANOSECONDS));
             } catch (WorkflowException e) {
                 if (tries == TRIES || !hitClosingRun(e)) {
-                    throw e;
+                    throw noAnswer(e);
                 }
+            } catch (TimeoutException | StatusRuntimeException e) {
+                throw noAnswer(e);
             }
             deadline.pause(FIRST_PAUSE.multipliedBy(1L << tries));
-        }
-    }
-
-    private <R> R withDeadline(String workflowId, Deadline deadline, Supplier<R> request) {
-        try {
-            return whenConnected(deadline, request);
-        } catch (TimeoutException | StatusRuntimeException e) {
-            throw noResponse(workflowId, e);
         }
     }
 
@@ -178,10 +157,11 @@ final class RefundRuns {
         }
     }
 
-    private static WorkflowServiceException noResponse(String workflowId, Exception cause) {
-        WorkflowExecution run =
-                WorkflowExecution.newBuilder().setWorkflowId(workflowId).build();
-        return new WorkflowServiceException(run, null, cause);
+    private static NoAnswerException noAnswer(Exception cause) {
+        String what = cause instanceof TimeoutException
+                ? "no refund worker answered in time"
+                : Objects.requireNonNullElse(cause.getCause(), cause).toString();
+        return new NoAnswerException("no answer through Temporal: " + what, cause);
     }
 
     // The server reports this in two ways: the run closed before the update began, or while it waited.
@@ -264,7 +244,7 @@ final class RefundRuns {
                 TimeUnit.NANOSECONDS.sleep(Math.min(time.toNanos(), leftNanos()));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new IllegalStateException("interrupted while waiting for a refund", e);
+                throw new NoAnswerException("interrupted", e);
             }
         }
     }

@@ -12,7 +12,7 @@ import io.temporal.client.WorkflowTargetOptions;
 import io.temporal.common.SearchAttributes;
 import java.util.Map;
 
-/** Starts and wakes a refund's workflow, for {@link RefundClient}, the HTTP API and the sweep. */
+/** Starts and wakes a refund's workflow, for {@link TemporalRefundClient}, the HTTP API and the sweep. */
 public final class RefundStarts {
 
     /** What Temporal's UI shows after its own cancel request. */

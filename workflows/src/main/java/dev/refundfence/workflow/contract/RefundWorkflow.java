@@ -42,22 +42,20 @@ public interface RefundWorkflow {
     RefundView status();
 
     /**
-     * The result of the update {@code accept}, in plain fields that any data converter can read. {@link RefundClient} converts it to
-     * an {@link Acceptance}.
+     * The result of the update {@code accept}, in plain fields that any data converter can read. {@link TemporalRefundClient} converts it to
+     * an {@code Acceptance}.
      *
      * @param answer {@code accepted}, {@code already_accepted}, {@code conflict} or {@code refused}
      * @param state the refund's state; null unless it is stored
      * @param code the refusal's code; null unless refused
      * @param message null unless refused or in conflict
-     * @param refund the current status; null unless it was accepted, now or before
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
     record AcceptResult(
             String answer,
             @Nullable String state,
             @Nullable String code,
-            @Nullable String message,
-            @Nullable RefundView refund) {
+            @Nullable String message) {
 
         /** Stored by this request. */
         public static final String ACCEPTED = "accepted";
@@ -73,13 +71,13 @@ public interface RefundWorkflow {
 
         /** This result as a request should see it that did not cause it. */
         AcceptResult asRepeat() {
-            return answer.equals(ACCEPTED) ? new AcceptResult(ALREADY_ACCEPTED, state, code, message, refund) : this;
+            return answer.equals(ACCEPTED) ? new AcceptResult(ALREADY_ACCEPTED, state, code, message) : this;
         }
     }
 
     /**
-     * The result of the update {@code cancel}, in plain fields that any data converter can read. {@link RefundClient} converts it to
-     * a {@link Cancellation}.
+     * The result of the update {@code cancel}, in plain fields that any data converter can read. {@link TemporalRefundClient} converts it to
+     * a {@code Cancellation}.
      *
      * @param answer {@code cancelled}, {@code already_begun}, {@code in_progress}, {@code closed}, {@code not_found} or
      *     {@code signature_invalid}

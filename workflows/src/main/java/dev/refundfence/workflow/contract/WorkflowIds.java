@@ -32,6 +32,11 @@ public final class WorkflowIds {
         return "payment/" + payment.scope() + "/" + payment.paymentId() + "/" + UUID.randomUUID();
     }
 
+    /** {@code status/<scope>/<operation key>/<nonce>}. */
+    static String ofStatus(RefundKey key, String nonce) {
+        return "status/" + key.scope() + "/" + key.operationKey() + "/" + nonce;
+    }
+
     /** The refund of a workflow id. Throws {@link IllegalArgumentException} for any other id. */
     public static RefundKey keyOf(String workflowId) {
         String[] parts = workflowId.split("/", -1);

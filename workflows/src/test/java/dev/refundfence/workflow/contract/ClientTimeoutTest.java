@@ -2,10 +2,14 @@ package dev.refundfence.workflow.contract;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.refundfence.client.NewPayment;
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.client.NoAnswerException;
+import dev.refundfence.client.RefundClient;
+import dev.refundfence.core.Money;
 import dev.refundfence.services.TemporalServer;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowClientOptions;
-import io.temporal.client.WorkflowServiceException;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.time.Duration;
@@ -23,8 +27,8 @@ import org.junit.jupiter.api.Timeout;
 class ClientTimeoutTest {
 
     private static final Duration SHORT = Duration.ofMillis(500);
-    private static final PaymentOrder PAYMENT =
-            new PaymentOrder("patience", "pay-1", "ledger", null, "wallet-1/debit-1", 5000, "EUR");
+    private static final NewPayment PAYMENT =
+            new NewPayment("pay-1", "ledger", "wallet-1/debit-1", new Money(5000, "EUR"));
 
     private TemporalServer temporal;
     private WorkflowServiceStubs stubs;
@@ -37,13 +41,14 @@ class ClientTimeoutTest {
         stubs = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
                 .setTarget(temporal.address())
                 .build());
-        refunds = new RefundClient(
+        refunds = new TemporalRefundClient(
                 WorkflowClient.newInstance(
                         stubs,
                         WorkflowClientOptions.newBuilder()
                                 .setNamespace(temporal.namespace())
                                 .build()),
-                null,
+                "patience",
+                "s".repeat(32),
                 SHORT);
     }
 
@@ -55,20 +60,14 @@ class ClientTimeoutTest {
 
     @Test
     void every_question_ends_all_the_same() {
-        endsInTime(() -> refunds.request(RefundOrder.of("patience", "refund-1", "pay-1", 100, "EUR")));
-        endsInTime(() -> refunds.cancel("patience", "refund-2"));
-        endsInTime(() -> refunds.status("patience", "refund-2"));
+        endsInTime(() -> refunds.request(new NewRefund("refund-1", "pay-1", new Money(100, "EUR"))));
+        endsInTime(() -> refunds.cancel("refund-2"));
+        endsInTime(() -> refunds.status("refund-2"));
         endsInTime(() -> refunds.register(PAYMENT));
-    }
-
-    @Test
-    void a_wait_with_an_end_ends() {
-        assertThatThrownBy(() -> refunds.await("patience", "refund-3", SHORT)).isInstanceOf(TimeoutException.class);
+        endsInTime(() -> refunds.await("refund-3", SHORT));
     }
 
     private static void endsInTime(ThrowingCallable question) {
-        assertThatThrownBy(question)
-                .isInstanceOf(WorkflowServiceException.class)
-                .hasCauseInstanceOf(TimeoutException.class);
+        assertThatThrownBy(question).isInstanceOf(NoAnswerException.class).hasCauseInstanceOf(TimeoutException.class);
     }
 }

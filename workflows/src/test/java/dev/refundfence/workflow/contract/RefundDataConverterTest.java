@@ -132,12 +132,8 @@ class RefundDataConverterTest {
         Stream.of(
                         RefundOrder.of("shop", "order-1", "pay-1", 1250, "EUR"),
                         new RefundOrder("shop", "order-1", "pay-1", 1250, "EUR", "broken", Map.of("a", "b")),
-                        new AcceptResult(
-                                AcceptResult.ACCEPTED,
-                                "ready",
-                                null,
-                                null,
-                                new RefundView("ready", "send", 0, null, null)),
+                        new AcceptResult(AcceptResult.ACCEPTED, "ready", null, null),
+                        new StatusWorkflow.StatusOrder("shop", "order-1", "nonce", "signature"),
                         new RefundResult("succeeded", "re_1", null),
                         new RefundView("ready", null, 3, null, "re_1"),
                         new CancelResult(CancelResult.IN_PROGRESS, null, 1500),

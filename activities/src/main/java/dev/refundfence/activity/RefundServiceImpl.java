@@ -1,0 +1,111 @@
+package dev.refundfence.activity;
+
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.CancelAnswer;
+import dev.refundfence.workflow.ClientResults;
+import dev.refundfence.workflow.contract.AwaitWorkflow;
+import dev.refundfence.workflow.contract.AwaitWorkflow.AwaitOrder;
+import dev.refundfence.workflow.contract.PaymentOrder;
+import dev.refundfence.workflow.contract.PaymentWorkflow.RegisterResult;
+import dev.refundfence.workflow.contract.RefundOrder;
+import dev.refundfence.workflow.contract.RefundOrders;
+import dev.refundfence.workflow.contract.RefundService;
+import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
+import dev.refundfence.workflow.contract.RefundWorkflow.CancelResult;
+import dev.refundfence.workflow.contract.StatusWorkflow.StatusOrder;
+import io.nexusrpc.handler.HandlerException;
+import io.nexusrpc.handler.OperationHandler;
+import io.nexusrpc.handler.OperationImpl;
+import io.nexusrpc.handler.ServiceImpl;
+import io.temporal.client.WorkflowOptions;
+import io.temporal.nexus.Nexus;
+import io.temporal.nexus.WorkflowRunOperation;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The Nexus service. Like the HTTP API, it waits only for the database. Temporal repeats an operation that throws. Thread-safe. */
+@ServiceImpl(service = RefundService.class)
+public final class RefundServiceImpl {
+
+    private final OrderSteps orders;
+    private final PaymentActivityImpl payments;
+    private final StatusActivityImpl statuses;
+    private final Consumer<RefundKey> wake;
+
+    /** {@code wake} starts or wakes the workflow of a stored refund, in the background. */
+    public RefundServiceImpl(
+            OrderSteps orders, PaymentActivityImpl payments, StatusActivityImpl statuses, Consumer<RefundKey> wake) {
+        this.orders = orders;
+        this.payments = payments;
+        this.statuses = statuses;
+        this.wake = wake;
+    }
+
+    /** See {@link RefundService}. */
+    @OperationImpl
+    public OperationHandler<PaymentOrder, RegisterResult> register() {
+        return sync(payments::store);
+    }
+
+    /** See {@link RefundService}. */
+    @OperationImpl
+    public OperationHandler<RefundOrder, AcceptResult> request() {
+        return sync(order -> {
+            AcceptAnswer answer = orders.accept(order);
+            if (answer instanceof AcceptAnswer.Accepted) {
+                wake.accept(keyOf(order));
+            }
+            return ClientResults.toClient(answer);
+        });
+    }
+
+    /** See {@link RefundService}. */
+    @OperationImpl
+    public OperationHandler<StatusOrder, String> status() {
+        return sync(statuses::readSummary);
+    }
+
+    /** See {@link RefundService}. */
+    @OperationImpl
+    public OperationHandler<RefundOrder, CancelResult> cancel() {
+        return sync(order -> {
+            CancelAnswer answer = orders.cancel(order);
+            if (answer instanceof CancelAnswer.Cancelled) {
+                wake.accept(keyOf(order));
+            }
+            return ClientResults.toClient(answer);
+        });
+    }
+
+    /** See {@link RefundService}. */
+    @OperationImpl
+    public OperationHandler<AwaitOrder, String> await() {
+        // The request id is the same in each retry, so a retry starts no second run.
+        return WorkflowRunOperation.fromWorkflowMethod((context, details, order) -> Nexus.getOperationContext()
+                .getWorkflowClient()
+                .newWorkflowStub(
+                        AwaitWorkflow.class,
+                        WorkflowOptions.newBuilder()
+                                .setWorkflowId("await/" + details.getRequestId())
+                                .build())::await);
+    }
+
+    private static RefundKey keyOf(RefundOrder valid) {
+        return Objects.requireNonNull(RefundOrders.storedKey(RefundOrder.stored(valid.scope(), valid.operationKey())));
+    }
+
+    private static <T, R> OperationHandler<T, R> sync(Function<T, @Nullable R> operation) {
+        return OperationHandler.sync((context, details, order) -> {
+            if (order == null) {
+                throw new HandlerException(
+                        HandlerException.ErrorType.BAD_REQUEST,
+                        new IllegalArgumentException(
+                                "the order must be a JSON object with the fields and types of RefundService"));
+            }
+            return operation.apply(order);
+        });
+    }
+}

@@ -1,0 +1,68 @@
+package dev.refundfence.activity;
+
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Scope;
+import dev.refundfence.workflow.contract.OrderSigner;
+import dev.refundfence.workflow.contract.StatusWorkflow.StatusActivity;
+import dev.refundfence.workflow.contract.StatusWorkflow.StatusOrder;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Answers a caller that asks through Temporal where its refund stands. Thread-safe. */
+public final class StatusActivityImpl implements StatusActivity {
+
+    /** Reads refunds. */
+    public interface Documents {
+        /** The refund as the HTTP API shows it; empty if there is none. {@code withText}: whether with reason and metadata. */
+        String of(RefundKey key, boolean withText);
+    }
+
+    private record Asker(RefundKey key, OrderSigner signer) {}
+
+    private final OrderVerifier verifier;
+    private final Documents documents;
+
+    /** Answers the questions that pass {@code verifier}. */
+    public StatusActivityImpl(OrderVerifier verifier, Documents documents) {
+        this.verifier = verifier;
+        this.documents = documents;
+    }
+
+    @Override
+    public @Nullable String status(StatusOrder order) {
+        Asker asker = asker(order);
+        return asker == null
+                ? null
+                : Steps.run(
+                        "status",
+                        () -> asker.signer()
+                                .encrypt(documents.of(asker.key(), true), String.valueOf(order.signature())));
+    }
+
+    @Override
+    public @Nullable String summary(StatusOrder order) {
+        return Steps.run("summary", () -> Optional.ofNullable(readSummary(order)))
+                .orElse(null);
+    }
+
+    @Nullable
+    String readSummary(StatusOrder order) {
+        Asker asker = asker(order);
+        return asker == null ? null : documents.of(asker.key(), false);
+    }
+
+    /** Null if the question is malformed, or its signature is wrong. */
+    private @Nullable Asker asker(StatusOrder order) {
+        String scope = Objects.toString(order.scope(), "");
+        String operationKey = Objects.toString(order.operationKey(), "");
+        if (!Scope.isValid(scope) || !OperationKey.isValid(operationKey)) {
+            return null;
+        }
+        RefundKey key = new RefundKey(new Scope(scope), new OperationKey(operationKey));
+        OrderSigner signer = verifier.signerOf(
+                key.scope(), String.valueOf(order.signature()), any -> any.status(key, String.valueOf(order.nonce())));
+        return signer == null ? null : new Asker(key, signer);
+    }
+}

@@ -1,0 +1,13 @@
+package dev.refundfence.client;
+
+/** The service does not accept this caller's name, secret or clock. Every call fails until that is fixed; then repeat it with the same key. */
+public final class CredentialsRefusedException extends RuntimeException {
+
+    private static final long serialVersionUID = 1L;
+
+    /** {@code scope}: the caller's name. {@code why}: the service's words. */
+    public CredentialsRefusedException(String scope, String why) {
+        super("the refund service refuses the signature of caller " + scope + " (" + why
+                + "). Its secret must be one of refunds.clients." + scope + ".secrets there");
+    }
+}

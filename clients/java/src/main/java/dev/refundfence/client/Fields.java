@@ -1,0 +1,65 @@
+package dev.refundfence.client;
+
+import com.fasterxml.jackson.jr.ob.JSON;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.OperationKey;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The fields of a JSON object, and the checks of what callers pass. Every fault is an {@link IllegalArgumentException}. */
+record Fields(Map<String, Object> values) {
+
+    static Fields parse(String json) {
+        try {
+            Map<String, Object> values = JSON.std.mapFrom(json);
+            return new Fields(values == null ? Map.of() : values);
+        } catch (IOException e) {
+            // Without the cause, which quotes the text.
+            throw new IllegalArgumentException(
+                    "it is no JSON object (" + e.getClass().getSimpleName() + ")");
+        }
+    }
+
+    @Nullable
+    String optional(String name) {
+        return values.get(name) instanceof String text ? text : null;
+    }
+
+    String text(String name) {
+        if (values.get(name) instanceof String text) {
+            return text;
+        }
+        throw new IllegalArgumentException(name + " is no text");
+    }
+
+    long whole(String name) {
+        Object value = values.get(name);
+        if (value instanceof Integer || value instanceof Long) {
+            return ((Number) value).longValue();
+        }
+        throw new IllegalArgumentException(name + " is no whole number");
+    }
+
+    Map<String, String> labels(String name) {
+        Map<String, String> labels = new HashMap<>();
+        if (values.get(name) instanceof Map<?, ?> given) {
+            given.forEach((label, value) -> labels.put(String.valueOf(label), String.valueOf(value)));
+        }
+        return labels;
+    }
+
+    static void requireName(String field, String value) {
+        if (!OperationKey.isValid(value)) {
+            throw new IllegalArgumentException(field + " must be " + OperationKey.RULE);
+        }
+    }
+
+    static void requireAmount(String field, Money amount) {
+        if (amount.minor() < 1 || amount.minor() > Money.MAX_MINOR) {
+            throw new IllegalArgumentException(
+                    field + " must be 1 to " + Money.MAX_MINOR + " minor units; it is " + amount.minor());
+        }
+    }
+}

@@ -1,0 +1,246 @@
+package dev.refundfence.client;
+
+import com.fasterxml.jackson.jr.ob.JSON;
+import dev.refundfence.core.Scope;
+import dev.refundfence.signature.Signable;
+import dev.refundfence.signature.Signer;
+import dev.refundfence.signature.SigningSecret;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A {@link RefundClient} over the signed HTTP API (docs/intake.md). A call that gets no answer, or is asked to wait, is repeated with
+ * the same key and a new signature until the time-out. Thread-safe; create one and share it.
+ */
+public final class HttpRefundClient implements RefundClient {
+
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
+    private static final long FIRST_PAUSE_MILLIS = 100;
+    private static final long LONGEST_PAUSE_MILLIS = 5_000;
+    private static final String REFUNDS = "/v1/refunds";
+
+    private final HttpClient http;
+    private final URI address;
+    private final String scope;
+    private final Signer signer;
+    private final Duration timeout;
+
+    /** With a time-out of 30 seconds. */
+    public HttpRefundClient(URI address, String scope, String secret) {
+        this(address, scope, secret, DEFAULT_TIMEOUT, HttpClient.newHttpClient());
+    }
+
+    /**
+     * Creates a client, without contacting the service.
+     *
+     * @param address such as {@code https://refunds.example}, without a path
+     * @param scope the caller's name in the service's settings
+     * @param secret one of {@code refunds.clients.<scope>.secrets}; it is never sent
+     * @param timeout for one call, retries included
+     * @param http for your own proxy or certificates
+     * @throws IllegalArgumentException if the address, the scope or the secret is malformed
+     */
+    public HttpRefundClient(URI address, String scope, String secret, Duration timeout, HttpClient http) {
+        // Under a wrong path every refund would seem not to exist.
+        if (!address.toString().matches("https?://[^/?#@]+/?") || address.getHost() == null) {
+            throw new IllegalArgumentException("the address must be like https://host:port, without a user or a path");
+        }
+        this.address = address;
+        this.scope = new Scope(scope).value();
+        this.signer = new Signer(scope, SigningSecret.of(secret));
+        this.timeout = timeout;
+        this.http = http;
+    }
+
+    @Override
+    public Registration register(NewPayment payment) {
+        Map<String, @Nullable Object> body = new LinkedHashMap<>();
+        body.put("provider", payment.provider());
+        body.put("provider_account", payment.providerAccount());
+        body.put("provider_payment_id", payment.providerPaymentId());
+        body.put("captured_minor", payment.captured().minor());
+        body.put("currency", payment.captured().currency());
+        Reply reply = call("PUT", "/v1/payments/" + payment.paymentId(), null, json(body));
+        if (reply.confirms("payment_id", payment.paymentId())) {
+            return reply.status() == 201 ? new Registration.Registered() : new Registration.Same();
+        }
+        return new Registration.Refused(reply.refusal(), reply.detail());
+    }
+
+    @Override
+    public Acceptance request(NewRefund refund) {
+        Map<String, @Nullable Object> body = new LinkedHashMap<>();
+        body.put("payment_id", refund.paymentId());
+        body.put("amount_minor", refund.amount().minor());
+        body.put("currency", refund.amount().currency());
+        body.put("reason", refund.reason());
+        body.put("metadata", refund.metadata());
+        Reply reply = call("POST", REFUNDS, refund.key(), json(body));
+        if (reply.confirms("operation_key", refund.key())) {
+            return reply.status() == 201 ? new Acceptance.Accepted() : new Acceptance.AlreadyAccepted();
+        }
+        return Acceptance.ofRefusal(reply.refusal(), reply.detail());
+    }
+
+    @Override
+    public Optional<Refund> status(String key) {
+        Fields.requireName("key", key);
+        Reply reply = call("GET", REFUNDS + "/" + key, null, new byte[0]);
+        if (reply.code().equals("not_found")) {
+            return Optional.empty();
+        }
+        if (!reply.confirms("operation_key", key)) {
+            throw reply.unexpected();
+        }
+        try {
+            return Optional.of(Refund.fromJson(reply.body()));
+        } catch (IllegalArgumentException unreadable) {
+            throw new NoAnswerException("the refund is unreadable: " + unreadable.getMessage(), unreadable);
+        }
+    }
+
+    @Override
+    public Cancellation cancel(String key) {
+        Fields.requireName("key", key);
+        Reply reply = call("POST", REFUNDS + "/" + key + "/cancel", null, new byte[0]);
+        if (reply.confirms("operation_key", key)) {
+            return Cancellation.CANCELLED;
+        }
+        return switch (reply.code()) {
+            case "already_begun" -> Cancellation.ALREADY_BEGUN;
+            case "already_closed" -> Cancellation.ALREADY_CLOSED;
+            case "in_progress" -> Cancellation.IN_PROGRESS;
+            case "not_found" -> Cancellation.NOT_FOUND;
+            default -> throw reply.unexpected();
+        };
+    }
+
+    private Reply call(String method, String path, @Nullable String key, byte[] body) {
+        long end = System.nanoTime() + timeout.toNanos();
+        try {
+            for (long pause = FIRST_PAUSE_MILLIS; ; pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS)) {
+                NoAnswerException failure;
+                long wait = pause;
+                try {
+                    Reply reply = exchange(signed(method, path, key, body), end - System.nanoTime());
+                    if (reply.code().startsWith("signature_")) {
+                        throw new CredentialsRefusedException(scope, reply.code() + ": " + reply.detail());
+                    }
+                    if (!reply.asksForARepeat()) {
+                        return reply;
+                    }
+                    failure = reply.unexpected();
+                    wait = Math.max(pause, TimeUnit.SECONDS.toMillis(reply.retryAfterSeconds()));
+                } catch (ExecutionException | TimeoutException e) {
+                    failure = new NoAnswerException(
+                            "no reply from " + address + " (" + Objects.requireNonNullElse(e.getCause(), e) + ")", e);
+                }
+                if (TimeUnit.MILLISECONDS.toNanos(wait) >= end - System.nanoTime()) {
+                    throw failure;
+                }
+                TimeUnit.MILLISECONDS.sleep(wait);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new NoAnswerException("interrupted", e);
+        }
+    }
+
+    private HttpRequest signed(String method, String path, @Nullable String key, byte[] body) {
+        URI uri = address.resolve(path);
+        HttpRequest.Builder request = HttpRequest.newBuilder(uri)
+                .version(HttpClient.Version.HTTP_1_1)
+                .method(method, HttpRequest.BodyPublishers.ofByteArray(body));
+        if (body.length > 0) {
+            request.header("Content-Type", "application/json");
+        }
+        if (key != null) {
+            request.header("Idempotency-Key", key);
+        }
+        signer.sign(Signable.of(method, uri, body, key)).forEach(request::header);
+        return request.build();
+    }
+
+    // A request's own time-out would not cover a body that stalls.
+    private Reply exchange(HttpRequest request, long nanos)
+            throws ExecutionException, TimeoutException, InterruptedException {
+        CompletableFuture<HttpResponse<String>> sent = http.sendAsync(request, HttpResponse.BodyHandlers.ofString());
+        try {
+            HttpResponse<String> response = sent.get(nanos, TimeUnit.NANOSECONDS);
+            String retryAfter = response.headers().firstValue("Retry-After").orElse("");
+            return new Reply(
+                    response.statusCode(),
+                    response.body(),
+                    retryAfter.matches("\\d{1,6}") ? Long.parseLong(retryAfter) : 0);
+        } finally {
+            sent.cancel(true);
+        }
+    }
+
+    /** Omits null fields. */
+    private static byte[] json(Map<String, @Nullable Object> body) {
+        try {
+            return JSON.std.asBytes(body);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** A response, which may be a proxy's. Only a body of the service counts as an answer. */
+    private record Reply(int status, String body, long retryAfterSeconds) {
+
+        boolean confirms(String field, String name) {
+            return (status == 200 || status == 201) && field(field).equals(name);
+        }
+
+        // The JDK may itself send a request again, whose nonce the service has then seen.
+        boolean asksForARepeat() {
+            return status >= 500 || status == 429 || code().equals("replayed_request");
+        }
+
+        /** Empty unless it is one of the service's refusals. */
+        String code() {
+            return status >= 400 ? field("code") : "";
+        }
+
+        String refusal() {
+            if (code().isEmpty() || code().equals("not_found")) {
+                throw unexpected();
+            }
+            return code();
+        }
+
+        String detail() {
+            return field("detail");
+        }
+
+        NoAnswerException unexpected() {
+            return new NoAnswerException(
+                    "HTTP " + status
+                            + (code().isEmpty() ? ", not from the refund service" : " " + code() + ": " + detail()),
+                    null);
+        }
+
+        private String field(String name) {
+            try {
+                return Objects.requireNonNullElse(Fields.parse(body).optional(name), "");
+            } catch (IllegalArgumentException noJson) {
+                return "";
+            }
+        }
+    }
+}

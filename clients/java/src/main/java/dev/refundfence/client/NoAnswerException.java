@@ -1,0 +1,14 @@
+package dev.refundfence.client;
+
+import org.jspecify.annotations.Nullable;
+
+/** The service gave no usable answer in time. The call may have taken effect, or still may. Repeat it with the same arguments. */
+public final class NoAnswerException extends RuntimeException {
+
+    private static final long serialVersionUID = 1L;
+
+    /** {@code what} says what happened instead of an answer. */
+    public NoAnswerException(String what, @Nullable Throwable cause) {
+        super(what + "; the call may have taken effect, so repeat it with the same key", cause);
+    }
+}

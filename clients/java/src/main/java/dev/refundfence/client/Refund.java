@@ -1,0 +1,102 @@
+package dev.refundfence.client;
+
+import dev.refundfence.core.Money;
+import java.util.Arrays;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A refund at one moment. Immutable.
+ *
+ * @param order what was requested, with the reason and metadata of the first request
+ * @param moved what the customer got, if it has succeeded; else null. It differs from the order if the provider paid another amount
+ *     and operators booked that
+ * @param providerRefundId the provider's id of the refund; null while none is known
+ * @param failureCode why it has failed or was cancelled, such as {@code exceeds_refundable}; null if there is no code
+ * @param waitsFor for people: why it is still open; null if there is nothing to say
+ */
+public record Refund(
+        NewRefund order,
+        State state,
+        @Nullable Money moved,
+        @Nullable String providerRefundId,
+        @Nullable String failureCode,
+        @Nullable String waitsFor) {
+
+    /** Where a refund stands. A closed state can still be followed by another closed one (docs/events.md). */
+    public enum State {
+        /** It waits for its next send or look-up. */
+        READY,
+        /** A worker is calling the provider. */
+        RUNNING,
+        /** An operator must decide. The money may have moved. */
+        MANUAL_REVIEW,
+        /** The provider has paid it. */
+        SUCCEEDED,
+        /** No money moved. If it is still owed, that is a new decision with a new key. */
+        FAILED,
+        /** The provider paid it, and the money came back. */
+        RETURNED,
+        /** It was withdrawn before it was sent. */
+        CANCELLED,
+        /** The provider did not pay it, but the customer has the money, for example by a bank transfer. Do not ask again. */
+        PAID_ANOTHER_WAY,
+        /** A state that is newer than this client. It counts as open. */
+        UNKNOWN;
+
+        /** The state that the service calls {@code word}; {@link #UNKNOWN} for any other word. */
+        public static State of(String word) {
+            return Arrays.stream(values())
+                    .filter(state -> state.name().equalsIgnoreCase(word))
+                    .findAny()
+                    .orElse(UNKNOWN);
+        }
+
+        /** Whether the refund has an outcome. */
+        public boolean isClosed() {
+            return switch (this) {
+                case SUCCEEDED, FAILED, RETURNED, CANCELLED, PAID_ANOTHER_WAY -> true;
+                case READY, RUNNING, MANUAL_REVIEW, UNKNOWN -> false;
+            };
+        }
+    }
+
+    /** The refund's key. */
+    public String key() {
+        return order.key();
+    }
+
+    /**
+     * Reads the service's document of a refund, which is the body of {@code GET /v1/refunds/{key}}. Unknown fields are ignored.
+     *
+     * @throws IllegalArgumentException if it is no such document
+     */
+    public static Refund fromJson(String json) {
+        Fields fields = Fields.parse(json);
+        String currency = fields.text("currency");
+        String failureCode = fields.optional("failure_code");
+        State state = State.of(fields.text("state"));
+        // The service calls these failed or returned, which a caller could take for a debt that is still owed.
+        if ((state == State.FAILED || state == State.RETURNED) && "paid_another_way".equals(failureCode)) {
+            state = State.PAID_ANOTHER_WAY;
+        }
+        return new Refund(
+                new NewRefund(
+                        fields.text("operation_key"),
+                        fields.text("payment_id"),
+                        new Money(fields.whole("amount_minor"), currency),
+                        fields.optional("reason"),
+                        fields.labels("metadata")),
+                state,
+                state == State.SUCCEEDED
+                        ? new Money(
+                                fields.whole("moved_minor"),
+                                Objects.requireNonNullElse(fields.optional("moved_currency"), currency))
+                        : null,
+                fields.optional("provider_refund_id"),
+                failureCode,
+                state.isClosed()
+                        ? null
+                        : fields.optional(state == State.MANUAL_REVIEW ? "review_reason" : "pending_reason"));
+    }
+}

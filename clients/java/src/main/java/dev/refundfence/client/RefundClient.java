@@ -1,0 +1,64 @@
+package dev.refundfence.client;
+
+import java.time.Duration;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * Requests the refunds of one caller (docs/java-client.md).
+ *
+ * <p><b>The key</b> names one decision to refund. Create it when the refund is decided, commit it with that decision, and only then
+ * call this client. A retry after a crash then requests the same refund, where a new key would request another.
+ *
+ * <p><b>Every method may be repeated.</b> Each throws {@link NoAnswerException} if it cannot learn the result, and
+ * {@link CredentialsRefusedException} if the caller's name or secret is wrong. After either, call it again with the same arguments. A
+ * malformed key throws {@link IllegalArgumentException}. Implementations are thread-safe.
+ */
+public interface RefundClient {
+
+    /** Registers a captured payment, so that it can be refunded. */
+    Registration register(NewPayment payment);
+
+    /** Requests a refund, and waits until it is stored or refused, not until it is paid. */
+    Acceptance request(NewRefund refund);
+
+    /** The refund as the service's database has it now; empty if this caller has none with that key. */
+    Optional<Refund> status(String key);
+
+    /** Cancels a refund. That succeeds only before its first send has begun. */
+    Cancellation cancel(String key);
+
+    /**
+     * Waits until the refund is closed. It can still change afterwards, for example when the bank returns the money.
+     *
+     * @param atMost how long to wait; a request that is under way by then is finished first
+     * @throws TimeoutException if it is still open. It goes on, so do not ask for the same money under another key
+     * @throws NoSuchElementException if this caller has no refund with that key
+     */
+    default Refund await(String key, Duration atMost) throws TimeoutException, InterruptedException {
+        long start = System.nanoTime();
+        while (true) {
+            Refund refund = status(key).orElseThrow(() -> new NoSuchElementException("there is no refund " + key));
+            if (refund.state().isClosed()) {
+                return refund;
+            }
+            Duration waited = Duration.ofNanos(System.nanoTime() - start);
+            if (waited.compareTo(atMost) >= 0) {
+                throw new TimeoutException("refund " + key + " is still open, and goes on: " + refund.state());
+            }
+            Duration left = atMost.minus(waited);
+            Duration aMinute = Duration.ofMinutes(1);
+            awaitChange(key, waited, left.compareTo(aMinute) < 0 ? left : aMinute);
+        }
+    }
+
+    /**
+     * For implementations: returns when {@link #await} should read the refund again. By default that is after a quarter of the time
+     * that it has {@code waited}, but after at least 50 ms and at most {@code atMost}.
+     */
+    default void awaitChange(String key, Duration waited, Duration atMost) throws InterruptedException {
+        TimeUnit.MILLISECONDS.sleep(Math.min(Math.max(50, waited.toMillis() / 4), atMost.toMillis()));
+    }
+}

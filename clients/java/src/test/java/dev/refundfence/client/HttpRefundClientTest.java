@@ -1,0 +1,131 @@
+package dev.refundfence.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpServer;
+import dev.refundfence.client.Refund.State;
+import dev.refundfence.core.Money;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Replies that the real service does not give on request. {@code RefundClientsIT} tests the client against that service. */
+class HttpRefundClientTest {
+
+    private static final String SECRET = "s".repeat(32);
+    private static final NewRefund ORDER = new NewRefund("key", "pay", new Money(3_000, "EUR"));
+    private static final String DOCUMENT = """
+            {"operation_key":"key","payment_id":"pay","amount_minor":3000,"currency":"EUR","new_field":[1],%s}""";
+
+    private final List<Headers> requests = new CopyOnWriteArrayList<>();
+    private HttpServer server;
+
+    /** Each reply is a status, a blank and a body; {@code cut} closes the connection instead. */
+    private RefundClient answeredWith(String... replies) throws IOException {
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            try (exchange) {
+                exchange.getRequestBody().readAllBytes();
+                requests.add(exchange.getRequestHeaders());
+                String reply = replies[requests.size() - 1];
+                if (!reply.equals("cut")) {
+                    exchange.getResponseHeaders().add("Retry-After", reply.startsWith("429") ? "3600" : "0");
+                    exchange.sendResponseHeaders(Integer.parseInt(reply.substring(0, 3)), 0);
+                    exchange.getResponseBody().write(reply.substring(4).getBytes(StandardCharsets.UTF_8));
+                }
+            }
+        });
+        server.start();
+        return new HttpRefundClient(
+                URI.create("http://127.0.0.1:" + server.getAddress().getPort()), "shop", SECRET);
+    }
+
+    @AfterEach
+    void stop() {
+        if (server != null) {
+            server.stop(0);
+        }
+    }
+
+    @Test
+    void each_retry_has_the_same_key_and_a_new_signature() throws IOException {
+        RefundClient client = answeredWith(
+                "cut", "502 <html>", "401 {\"code\":\"replayed_request\"}", "200 {\"operation_key\":\"key\"}");
+
+        assertThat(client.request(ORDER)).isEqualTo(new Acceptance.AlreadyAccepted());
+        assertThat(requests)
+                .hasSize(4)
+                .map(sent -> sent.getFirst("Idempotency-Key"))
+                .containsOnly("key");
+        assertThat(requests).map(sent -> sent.getFirst("Signature")).doesNotHaveDuplicates();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "200 <html>Log in</html>",
+                "201 {\"operation_key\":\"another\"}",
+                "200 null",
+                "302 moved",
+                "403 <html>",
+                "404 <html>",
+                "429 {\"code\":\"rate_limited\"}"
+            })
+    void a_reply_that_is_no_answer_of_the_service_decides_nothing(String reply) throws IOException {
+        RefundClient client = answeredWith(reply, reply, reply);
+
+        assertThatThrownBy(() -> client.request(ORDER)).isInstanceOf(NoAnswerException.class);
+        assertThatThrownBy(() -> client.status("key")).isInstanceOf(NoAnswerException.class);
+        assertThatThrownBy(() -> client.cancel("key")).isInstanceOf(NoAnswerException.class);
+    }
+
+    @Test
+    void a_refusal_that_is_newer_than_this_client_is_not_final() throws IOException {
+        assertThat(answeredWith("422 {\"code\":\"new_rule\",\"detail\":\"why\"}")
+                        .request(ORDER))
+                .isEqualTo(new Acceptance.Deferred("new_rule", "why"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "failed, declined, FAILED",
+        "failed, paid_another_way, PAID_ANOTHER_WAY",
+        "returned, paid_another_way, PAID_ANOTHER_WAY",
+        "new_state, declined, UNKNOWN"
+    })
+    void a_refund_is_failed_only_if_the_customer_has_nothing(String state, String code, State expected) {
+        String json = DOCUMENT.formatted("\"state\":\"" + state + "\",\"failure_code\":\"" + code + "\"");
+
+        assertThat(Refund.fromJson(json).state()).isEqualTo(expected);
+    }
+
+    @Test
+    void what_moved_may_differ_from_the_order() {
+        String json = DOCUMENT.formatted("\"state\":\"succeeded\",\"moved_minor\":3300,\"moved_currency\":\"USD\"");
+
+        assertThat(Refund.fromJson(json).moved()).isEqualTo(new Money(3_300, "USD"));
+    }
+
+    @Test
+    void bad_input_is_refused_by_its_field_and_personal_data_is_not_printed() {
+        assertThatThrownBy(() -> new NewRefund("a key", "pay", ORDER.amount())).hasMessageStartingWith("key must be");
+        assertThatThrownBy(() -> new NewRefund("key", "pay", new Money(0, "EUR")))
+                .hasMessageStartingWith("amount must be");
+        assertThatThrownBy(() -> new HttpRefundClient(URI.create("https://refunds.example/v1"), "shop", SECRET))
+                .hasMessageContaining("without a user or a path");
+        assertThat(new NewRefund("key", "pay", ORDER.amount(), "Miller", Map.of("name", "Miller")))
+                .hasToString("refund key: 30.00 EUR of pay");
+    }
+}

@@ -1,0 +1,187 @@
+package dev.refundfence.spring;
+
+import dev.refundfence.client.Acceptance;
+import dev.refundfence.client.CredentialsRefusedException;
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.client.NoAnswerException;
+import dev.refundfence.client.Refund;
+import dev.refundfence.client.RefundClient;
+import dev.refundfence.client.Registration;
+import dev.refundfence.spring.Outbox.Claim;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.transaction.support.TransactionOperations;
+
+/** Takes one claimed row a step further: delivers its order, reads its refund, and tells the listeners. No lock is held during a call. Thread-safe. */
+final class Delivery {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Delivery.class);
+
+    private final Outbox outbox;
+    private final RefundClient client;
+    private final TransactionOperations shops;
+    private final Consumer<Refund> listeners;
+    private final Duration watchFor;
+    private volatile @Nullable String credentialsRefused;
+
+    /** {@code shops}: the transactions in which listeners run. {@code watchFor}: up to which age a closed refund is read again. */
+    Delivery(
+            Outbox outbox,
+            RefundClient client,
+            TransactionOperations shops,
+            Consumer<Refund> listeners,
+            Duration watchFor) {
+        this.outbox = outbox;
+        this.client = client;
+        this.shops = shops;
+        this.listeners = listeners;
+        this.watchFor = watchFor;
+    }
+
+    /** Why the service refused our signature when it was last checked; null if it did not. */
+    @Nullable
+    String credentialsRefused() {
+        return credentialsRefused;
+    }
+
+    /** Asks for a refund that need not exist, so that a wrong secret shows before the first order. Returns whether the secret is right. */
+    boolean checkCredentials() {
+        try {
+            var unused = status("refund-fence-credentials-check");
+            return true;
+        } catch (CredentialsRefusedException refused) {
+            credentialsRefused = refused.getMessage();
+            LOG.error("No refund can be requested: {}", refused.getMessage());
+        } catch (NoAnswerException away) {
+            LOG.warn("The refund service cannot be reached: {}", away.getMessage());
+        }
+        return false;
+    }
+
+    void advance(Claim claim) {
+        try {
+            if (claim.kind().equals(Outbox.PAYMENT)) {
+                register(claim);
+            } else {
+                follow(claim, Orders.refund(claim.body()));
+            }
+        } catch (CredentialsRefusedException refused) {
+            credentialsRefused = refused.getMessage();
+            LOG.error("{} {} waits: {}", claim.kind(), claim.name(), refused.getMessage());
+            outbox.retry(claim, "the signature is refused", false, pause(claim));
+        } catch (NoAnswerException away) {
+            retry(claim, String.valueOf(away.getMessage()));
+        } catch (RuntimeException | Error e) {
+            LOG.error("{} {} failed, and is tried again", claim.kind(), claim.name(), e);
+            // Only the type, because a listener's message may hold personal data.
+            outbox.retry(claim, e.getClass().getName() + "; see the log", false, pause(claim));
+        }
+    }
+
+    private void register(Claim claim) {
+        Registration answer = client.register(Orders.payment(claim.body()));
+        credentialsRefused = null;
+        if (answer instanceof Registration.Refused refused) {
+            refuse(claim, refused.code() + ": " + refused.message());
+        } else {
+            outbox.inOwn(() -> outbox.settle(claim, null, null));
+        }
+    }
+
+    private void follow(Claim claim, NewRefund order) {
+        Optional<Refund> stored = claim.delivered() ? status(order.key()) : Optional.empty();
+        if (stored.isPresent()) {
+            tell(claim, stored.get());
+        } else if (claim.heard() == null) {
+            // It is new, or a failover has lost it.
+            request(claim, order);
+        } else {
+            // It is not requested again, because the shop has acted on that outcome and may have replaced the refund.
+            retry(claim, "the refund service no longer knows it, although it had reported " + claim.heard());
+        }
+    }
+
+    // Listeners hear only what a status shows. Through Temporal no other result is signed, and a false "failed" pays
+    // twice.
+    private void request(Claim claim, NewRefund order) {
+        Acceptance answer = client.request(order);
+        Optional<Refund> stored = status(order.key());
+        if (stored.isPresent() && stored.get().order().hasTermsOf(order)) {
+            tell(claim, stored.get());
+        } else if (answer instanceof Acceptance.Conflict conflict) {
+            refuse(claim, "operation_key_conflict: " + conflict.message());
+        } else if (answer instanceof Acceptance.Refused refused) {
+            refuse(claim, refused.code() + ": " + refused.message());
+        } else if (answer instanceof Acceptance.Deferred deferred) {
+            if (deferred.code().equals("payment_unknown")) {
+                outbox.registerAgain(order.paymentId());
+            }
+            retry(claim, deferred.code() + ": " + deferred.message());
+        } else {
+            retry(claim, "the refund service has accepted it, and does not know it");
+        }
+    }
+
+    private Optional<Refund> status(String key) {
+        Optional<Refund> refund = client.status(key);
+        credentialsRefused = null;
+        return refund;
+    }
+
+    private void tell(Claim claim, Refund refund) {
+        String outcome = outcome(refund);
+        Duration next = nextRead(claim, outcome != null);
+        if (outcome == null || outcome.equals(claim.heard())) {
+            outbox.inOwn(() -> outbox.settle(claim, claim.heard(), next));
+            return;
+        }
+        shops.executeWithoutResult(transaction -> {
+            outbox.requireTransaction();
+            if (outbox.settle(claim, outcome, next)) {
+                listeners.accept(refund);
+            }
+        });
+    }
+
+    /** What the listeners must hear again if it changes; null while the refund is open. */
+    private static @Nullable String outcome(Refund refund) {
+        if (!refund.state().isClosed()) {
+            return null;
+        }
+        return refund.state() + (refund.moved() == null ? "" : " " + refund.moved());
+    }
+
+    /** The older a refund, the less often it is read. Null once it is no longer watched. */
+    private @Nullable Duration nextRead(Claim claim, boolean closed) {
+        if (!closed) {
+            return between(Duration.ofMillis(250), claim.age().dividedBy(4), Duration.ofMinutes(5));
+        }
+        return claim.age().compareTo(watchFor) >= 0
+                ? null
+                : between(Duration.ofSeconds(30), claim.age(), Duration.ofDays(1));
+    }
+
+    private void retry(Claim claim, String problem) {
+        LOG.warn("{} {} waits: {}", claim.kind(), claim.name(), problem);
+        outbox.retry(claim, problem, false, pause(claim));
+    }
+
+    private void refuse(Claim claim, String problem) {
+        LOG.error("{} {} is refused; correct it under the same key or id: {}", claim.kind(), claim.name(), problem);
+        outbox.retry(claim, problem, true, pause(claim));
+    }
+
+    private static Duration pause(Claim claim) {
+        return between(Duration.ofSeconds(1), claim.waited().dividedBy(4), Duration.ofMinutes(5));
+    }
+
+    private static Duration between(Duration least, Duration wanted, Duration most) {
+        return Collections.min(List.of(most, Collections.max(List.of(least, wanted))));
+    }
+}

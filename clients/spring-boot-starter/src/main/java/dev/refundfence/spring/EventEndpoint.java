@@ -1,0 +1,56 @@
+package dev.refundfence.spring;
+
+import com.standardwebhooks.Webhook;
+import com.standardwebhooks.exceptions.EmptyWebhookSecretException;
+import com.standardwebhooks.exceptions.WebhookVerificationException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.servlet.function.ServerRequest;
+import org.springframework.web.servlet.function.ServerResponse;
+
+/** Receives the service's events. An event only causes a read of its refund, so repeats and their order do not matter. Thread-safe. */
+final class EventEndpoint {
+
+    static final String PATH = "/refund-fence/events";
+
+    private static final Logger LOG = LoggerFactory.getLogger(EventEndpoint.class);
+    private static final int LARGEST_BODY = 64 * 1024;
+
+    private final Webhook signature;
+    private final OutboxRelay relay;
+
+    EventEndpoint(String secret, OutboxRelay relay) {
+        try {
+            this.signature = new Webhook(secret);
+        } catch (EmptyWebhookSecretException | IllegalArgumentException malformed) {
+            // Without the cause, which may quote the secret.
+            throw new IllegalStateException("refund-fence.events-secret must be whsec_ followed by base64");
+        }
+        this.relay = relay;
+    }
+
+    ServerResponse receive(ServerRequest request) throws IOException {
+        String body =
+                new String(request.servletRequest().getInputStream().readNBytes(LARGEST_BODY), StandardCharsets.UTF_8);
+        Map<String, List<String>> headers = new HashMap<>();
+        List.of("webhook-id", "webhook-timestamp", "webhook-signature")
+                .forEach(name -> headers.put(name, request.headers().header(name)));
+        try {
+            signature.verify(body, headers);
+        } catch (WebhookVerificationException forged) {
+            LOG.warn("An event is refused: check refund-fence.events-secret and the clock ({})", forged.getMessage());
+            return ServerResponse.status(HttpStatus.UNAUTHORIZED).build();
+        }
+        if (Orders.read(body).get("data") instanceof Map<?, ?> data
+                && data.get("operation_key") instanceof String key) {
+            relay.recheck(key);
+        }
+        return ServerResponse.noContent().build();
+    }
+}

@@ -1,0 +1,84 @@
+package dev.refundfence.spring;
+
+import com.fasterxml.jackson.jr.ob.JSON;
+import dev.refundfence.client.NewPayment;
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.core.Money;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Converts orders to and from the column {@code body}. Equal orders give equal text. */
+final class Orders {
+
+    private Orders() {}
+
+    static String json(NewPayment payment) {
+        Map<String, @Nullable Object> body = body(payment.paymentId(), payment.captured());
+        body.put("provider", payment.provider());
+        body.put("provider_account", payment.providerAccount());
+        body.put("provider_payment_id", payment.providerPaymentId());
+        return write(body);
+    }
+
+    static String json(NewRefund refund) {
+        Map<String, @Nullable Object> body = body(refund.paymentId(), refund.amount());
+        body.put("key", refund.key());
+        body.put("reason", refund.reason());
+        body.put("metadata", new TreeMap<>(refund.metadata()));
+        return write(body);
+    }
+
+    static NewPayment payment(String json) {
+        Map<String, Object> body = read(json);
+        return new NewPayment(
+                text(body, "payment_id"),
+                text(body, "provider"),
+                (String) body.get("provider_account"),
+                text(body, "provider_payment_id"),
+                amount(body));
+    }
+
+    static NewRefund refund(String json) {
+        Map<String, Object> body = read(json);
+        Map<String, String> metadata = new HashMap<>();
+        if (body.get("metadata") instanceof Map<?, ?> labels) {
+            labels.forEach((label, value) -> metadata.put((String) label, (String) value));
+        }
+        return new NewRefund(
+                text(body, "key"), text(body, "payment_id"), amount(body), (String) body.get("reason"), metadata);
+    }
+
+    private static Map<String, @Nullable Object> body(String paymentId, Money amount) {
+        return new TreeMap<>(Map.of("payment_id", paymentId, "minor", amount.minor(), "currency", amount.currency()));
+    }
+
+    private static Money amount(Map<String, Object> body) {
+        return new Money(Long.parseLong(text(body, "minor")), text(body, "currency"));
+    }
+
+    private static String text(Map<String, Object> body, String field) {
+        return Objects.requireNonNull(body.get(field), field).toString();
+    }
+
+    private static String write(Map<String, @Nullable Object> body) {
+        try {
+            return JSON.std.asString(body);
+        } catch (IOException e) {
+            throw new IllegalArgumentException("the order cannot be written as JSON", e);
+        }
+    }
+
+    /** Throws without the parser's message, which quotes the text. */
+    static Map<String, Object> read(String json) {
+        try {
+            return JSON.std.mapFrom(json);
+        } catch (IOException e) {
+            throw new IllegalArgumentException(
+                    "it is no JSON object (" + e.getClass().getSimpleName() + ")");
+        }
+    }
+}

@@ -1,0 +1,242 @@
+package dev.refundfence.spring;
+
+import java.sql.Connection;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.jdbc.BadSqlGrammarException;
+import org.springframework.jdbc.core.ConnectionCallback;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
+import org.springframework.transaction.IllegalTransactionStateException;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** The table {@code refund_outbox} in the shop's database. Times are by the shop's clock, and decide only when work is done. Thread-safe. */
+final class Outbox {
+
+    static final String PAYMENT = "payment";
+    static final String REFUND = "refund";
+
+    private static final int LONGEST_PROBLEM = 500;
+    private static final String FENCE = " WHERE kind = ? AND name = ? AND attempt = ?";
+
+    // A refund waits for its payment's registration: if that is refused, the id may name another payment.
+    private static final String NEXT_DUE = """
+            SELECT kind, name, body, delivered, heard, attempt, waiting_since, created_at FROM refund_outbox o
+            WHERE due_at <= ? AND (kind = 'payment' OR delivered OR NOT EXISTS (SELECT 1 FROM refund_outbox p
+                WHERE p.kind = 'payment' AND p.name = o.payment_id AND NOT p.delivered))
+            ORDER BY due_at LIMIT 1 FOR UPDATE SKIP LOCKED""";
+
+    private final DataSource database;
+    private final JdbcTemplate jdbc;
+    private final TransactionTemplate own;
+    private final Clock clock;
+    private final boolean isPostgres;
+
+    /**
+     * A claimed row.
+     *
+     * @param attempt the fencing token
+     * @param waited how long it has been undelivered or has had a problem; zero if neither
+     */
+    record Claim(
+            String kind,
+            String name,
+            String body,
+            boolean delivered,
+            @Nullable String heard,
+            long attempt,
+            Duration waited,
+            Duration age) {}
+
+    /** The rows that are undelivered or have a problem. {@code problems}: those of the oldest few, each with its row's name. */
+    record Backlog(long rows, Duration longestWait, List<String> problems) {}
+
+    Outbox(DataSource database, Clock clock) {
+        this.database = database;
+        this.clock = clock;
+        jdbc = new JdbcTemplate(database);
+        own = new TransactionTemplate(new DataSourceTransactionManager(database));
+        // At MySQL's default level a claim would lock the gap into which the shop inserts.
+        own.setIsolationLevel(TransactionDefinition.ISOLATION_READ_COMMITTED);
+        String product =
+                jdbc.execute((ConnectionCallback<String>) c -> c.getMetaData().getDatabaseProductName());
+        if (!List.of("MySQL", "MariaDB", "PostgreSQL").contains(String.valueOf(product))) {
+            throw new IllegalStateException("the refund outbox needs MySQL, MariaDB or PostgreSQL, not " + product);
+        }
+        isPostgres = "PostgreSQL".equals(product);
+    }
+
+    /** Creates the table if it is missing and that is allowed, and otherwise says where its definition is. */
+    void requireTable(boolean mayCreate) {
+        var script = new ClassPathResource(isPostgres ? "outbox-postgresql.sql" : "outbox-mysql.sql", Outbox.class);
+        try {
+            inOwn(() -> jdbc.queryForList("SELECT name FROM refund_outbox WHERE FALSE"));
+        } catch (BadSqlGrammarException missing) {
+            if (!mayCreate) {
+                throw new IllegalStateException(
+                        "the table refund_outbox is missing: create it with " + script.getPath()
+                                + " from the starter's jar, or set refund-fence.outbox.create-table=true",
+                        missing);
+            }
+            own.executeWithoutResult(status -> new ResourceDatabasePopulator(script).execute(database));
+        }
+    }
+
+    /** Throws unless the current transaction can write to the outbox. Otherwise a write would be committed by itself, or never. */
+    void requireTransaction() {
+        if (!TransactionSynchronizationManager.isActualTransactionActive()
+                || TransactionSynchronizationManager.isCurrentTransactionReadOnly()
+                || !TransactionSynchronizationManager.hasResource(database)
+                || Boolean.TRUE.equals(jdbc.execute((ConnectionCallback<Boolean>) Connection::getAutoCommit))) {
+            throw new IllegalTransactionStateException(
+                    "call Refunds in the @Transactional method that makes the decision,"
+                            + " so that both are committed or neither. The primary transaction manager must write to the primary DataSource");
+        }
+    }
+
+    /** Adds the row in the caller's transaction, or corrects one that was refused. Returns the body that is stored. */
+    String add(String kind, String name, String paymentId, String body) {
+        requireTransaction();
+        String read = "SELECT body FROM refund_outbox WHERE kind = ? AND name = ?";
+        // A repeat takes no lock: a listener may hold this row while it waits for one that the caller holds.
+        if (jdbc.queryForList(read, String.class, kind, name).contains(body)) {
+            return body;
+        }
+        long now = clock.millis();
+        // A duplicate must not fail: PostgreSQL would abort the caller's transaction.
+        jdbc.update(
+                "INSERT INTO refund_outbox (kind, name, payment_id, body, waiting_since, created_at, due_at)"
+                        + " VALUES (?, ?, ?, ?, ?, ?, ?) "
+                        + (isPostgres ? "ON CONFLICT DO NOTHING" : "ON DUPLICATE KEY UPDATE name = name"),
+                kind,
+                name,
+                paymentId,
+                body,
+                now,
+                now,
+                now);
+        // The key stays the same, so at most one of the two orders is ever paid.
+        jdbc.update(
+                "UPDATE refund_outbox SET payment_id = ?, body = ?, refused = FALSE, attempt = attempt + 1, due_at = ?"
+                        + " WHERE kind = ? AND name = ? AND refused",
+                paymentId,
+                body,
+                now,
+                kind,
+                name);
+        // Locked, so that it shows a row that is newer than the transaction's snapshot.
+        return Objects.requireNonNull(jdbc.queryForObject(read + " FOR UPDATE", String.class, kind, name));
+    }
+
+    /** Takes the row that has been due longest at {@code dueBy}, and hides it from other relays for {@code lease}; null if none is due. */
+    @Nullable
+    Claim claim(long dueBy, Duration lease) {
+        long now = clock.millis();
+        List<Claim> due = inOwn(() -> {
+            List<Claim> rows = jdbc.query(
+                    NEXT_DUE,
+                    (row, number) -> new Claim(
+                            row.getString("kind"),
+                            row.getString("name"),
+                            row.getString("body"),
+                            row.getBoolean("delivered"),
+                            row.getString("heard"),
+                            row.getLong("attempt") + 1,
+                            Duration.ofMillis(
+                                    row.getObject("waiting_since") == null ? 0 : now - row.getLong("waiting_since")),
+                            Duration.ofMillis(now - row.getLong("created_at"))),
+                    dueBy);
+            rows.forEach(claim -> jdbc.update(
+                    "UPDATE refund_outbox SET attempt = ?, due_at = ? WHERE kind = ? AND name = ?",
+                    claim.attempt(),
+                    now + lease.toMillis(),
+                    claim.kind(),
+                    claim.name()));
+            return rows;
+        });
+        return due.isEmpty() ? null : due.get(0);
+    }
+
+    /**
+     * Records in the current transaction that the service has the order, and what the listeners have heard.
+     *
+     * @param dueIn null if nothing is left to do
+     * @return false if the claim was superseded, so that nothing was written
+     */
+    boolean settle(Claim claim, @Nullable String heard, @Nullable Duration dueIn) {
+        return 1
+                == jdbc.update(
+                        "UPDATE refund_outbox SET delivered = TRUE, refused = FALSE, heard = ?, problem = NULL, waiting_since = NULL, due_at = ?"
+                                + FENCE,
+                        heard,
+                        dueIn == null ? null : clock.millis() + dueIn.toMillis(),
+                        claim.kind(),
+                        claim.name(),
+                        claim.attempt());
+    }
+
+    /** Records why the attempt failed, unless the claim was superseded. {@code refused}: whether the order itself is wrong. */
+    void retry(Claim claim, String problem, boolean refused, Duration dueIn) {
+        long now = clock.millis();
+        inOwn(() -> jdbc.update(
+                "UPDATE refund_outbox SET refused = refused OR ?, problem = ?, waiting_since = COALESCE(waiting_since, ?), due_at = ?"
+                        + FENCE,
+                refused,
+                problem.substring(0, Math.min(problem.length(), LONGEST_PROBLEM)),
+                now,
+                now + dueIn.toMillis(),
+                claim.kind(),
+                claim.name(),
+                claim.attempt()));
+    }
+
+    /** Has that payment registered again, if it is in the outbox. */
+    void registerAgain(String paymentId) {
+        long now = clock.millis();
+        inOwn(() -> jdbc.update(
+                "UPDATE refund_outbox SET delivered = FALSE, waiting_since = ?, due_at = ? WHERE kind = 'payment' AND name = ? AND delivered",
+                now,
+                now,
+                paymentId));
+    }
+
+    /** Makes that refund due, and supersedes a claim that may have read it before its change. */
+    void makeDue(String key) {
+        inOwn(() -> jdbc.update(
+                "UPDATE refund_outbox SET attempt = attempt + 1, due_at = ? WHERE kind = 'refund' AND name = ?",
+                clock.millis(),
+                key));
+    }
+
+    /** Makes every row that has work left due at time zero, and supersedes their claims. */
+    void makeAllDue() {
+        inOwn(() -> jdbc.update("UPDATE refund_outbox SET attempt = attempt + 1, due_at = 0 WHERE due_at IS NOT NULL"));
+    }
+
+    Backlog backlog() {
+        String waiting = " FROM refund_outbox WHERE waiting_since IS NOT NULL";
+        List<String> problems = jdbc.query(
+                "SELECT kind, name, problem" + waiting + " AND problem IS NOT NULL ORDER BY waiting_since LIMIT 5",
+                (row, number) -> row.getString(1) + " " + row.getString(2) + ": " + row.getString(3));
+        return Objects.requireNonNull(jdbc.queryForObject(
+                "SELECT COUNT(*), MIN(waiting_since)" + waiting,
+                (row, number) -> new Backlog(
+                        row.getLong(1),
+                        Duration.ofMillis(row.getLong(1) == 0 ? 0 : clock.millis() - row.getLong(2)),
+                        problems)));
+    }
+
+    /** Runs {@code work} in a transaction of the outbox's own. */
+    <T> T inOwn(Supplier<T> work) {
+        return Objects.requireNonNull(own.execute(status -> work.get()));
+    }
+}

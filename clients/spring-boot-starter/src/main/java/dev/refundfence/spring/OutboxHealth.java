@@ -1,0 +1,25 @@
+package dev.refundfence.spring;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * What the health endpoint shows. Only a refused signature is {@code DOWN}. Any other problem is {@code UNDELIVERED}, which Spring
+ * Boot leaves out of the overall status, because the shop must go on while the refund service is away.
+ */
+record OutboxHealth(String status, Map<String, Object> details) {
+
+    static OutboxHealth of(Outbox outbox, Delivery delivery) {
+        Outbox.Backlog backlog = outbox.backlog();
+        Map<String, Object> details = new LinkedHashMap<>();
+        details.put("waiting", backlog.rows());
+        details.put("longestWaitSeconds", backlog.longestWait().toSeconds());
+        details.put("problems", backlog.problems());
+        String refused = delivery.credentialsRefused();
+        if (refused != null) {
+            details.put("error", refused);
+            return new OutboxHealth("DOWN", details);
+        }
+        return new OutboxHealth(backlog.problems().isEmpty() ? "UP" : "UNDELIVERED", details);
+    }
+}

@@ -1,0 +1,135 @@
+package dev.refundfence.spring;
+
+import java.time.Clock;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
+
+/** Works through the outbox in the background. Every instance of the shop runs one, and they share the rows. Thread-safe. */
+public final class OutboxRelay implements SmartLifecycle {
+
+    private static final Logger LOG = LoggerFactory.getLogger(OutboxRelay.class);
+    private static final long IDLE_MILLIS = 1_000;
+    private static final long CHECK_AGAIN_SECONDS = 30;
+    private static final long STOP_SECONDS = 5;
+
+    private final Outbox outbox;
+    private final Delivery delivery;
+    private final RefundFenceProperties.OutboxSettings settings;
+    private final Clock clock;
+    private final Semaphore news = new Semaphore(0);
+    private volatile @Nullable ExecutorService threads;
+
+    OutboxRelay(Outbox outbox, Delivery delivery, RefundFenceProperties.OutboxSettings settings, Clock clock) {
+        this.outbox = outbox;
+        this.delivery = delivery;
+        this.settings = settings;
+        this.clock = clock;
+    }
+
+    /**
+     * For tests: on this thread, and outside any transaction, takes every row one step further, whether it is due or not. It returns
+     * when the listeners have run. Set {@code refund-fence.outbox.threads=0} so that nothing else works on the rows.
+     */
+    public void drain() {
+        outbox.makeAllDue();
+        boolean more = true;
+        while (more) {
+            more = advanceOne(0);
+        }
+    }
+
+    /** Reads that refund again now, because it may have changed. An unknown key does nothing. Call it outside any transaction. */
+    public void recheck(String key) {
+        outbox.makeDue(key);
+        wake();
+    }
+
+    void wake() {
+        if (news.availablePermits() < settings.threads()) {
+            news.release();
+        }
+    }
+
+    private boolean advanceOne(long dueBy) {
+        Outbox.Claim claim = outbox.claim(dueBy, settings.lease());
+        if (claim != null) {
+            delivery.advance(claim);
+        }
+        return claim != null;
+    }
+
+    private void work(ExecutorService pool) {
+        try {
+            while (!pool.isShutdown()) {
+                if (!survives(() -> advanceOne(clock.millis()))) {
+                    var unused = news.tryAcquire(IDLE_MILLIS, TimeUnit.MILLISECONDS);
+                }
+            }
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void checkCredentials() {
+        try {
+            while (!survives(delivery::checkCredentials)) {
+                TimeUnit.SECONDS.sleep(CHECK_AGAIN_SECONDS);
+            }
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    // Errors too: a listener's missing class must not end the thread that delivers all other refunds.
+    private static boolean survives(BooleanSupplier work) {
+        try {
+            return work.getAsBoolean();
+        } catch (RuntimeException | Error e) {
+            LOG.error("The refund outbox could not be worked on, and is tried again", e);
+            return false;
+        }
+    }
+
+    @Override
+    public void start() {
+        var factory = new CustomizableThreadFactory("refund-outbox-");
+        ExecutorService pool = Executors.newCachedThreadPool(factory);
+        for (int i = 0; i < settings.threads(); i++) {
+            pool.execute(() -> work(pool));
+        }
+        if (settings.threads() > 0) {
+            pool.execute(this::checkCredentials);
+        }
+        threads = pool;
+    }
+
+    /** Interrupts the calls that are under way. Their rows are taken up again, here or by another instance. */
+    @Override
+    public void stop() {
+        ExecutorService pool = threads;
+        threads = null;
+        if (pool != null) {
+            pool.shutdownNow();
+            try {
+                if (!pool.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS)) {
+                    LOG.warn("A refund listener still runs after {} s", STOP_SECONDS);
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    @Override
+    public boolean isRunning() {
+        return threads != null;
+    }
+}

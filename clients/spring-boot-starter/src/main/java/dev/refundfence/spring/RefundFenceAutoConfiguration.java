@@ -1,0 +1,191 @@
+package dev.refundfence.spring;
+
+import dev.refundfence.client.HttpRefundClient;
+import dev.refundfence.client.RefundClient;
+import dev.refundfence.workflow.contract.TemporalRefundClient;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import io.temporal.client.WorkflowClient;
+import io.temporal.client.WorkflowClientOptions;
+import io.temporal.serviceclient.WorkflowServiceStubs;
+import io.temporal.serviceclient.WorkflowServiceStubsOptions;
+import java.net.http.HttpClient;
+import java.time.Clock;
+import java.util.Objects;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.web.servlet.function.RouterFunction;
+import org.springframework.web.servlet.function.RouterFunctions;
+import org.springframework.web.servlet.function.ServerResponse;
+
+/** Provides {@link Refunds} and {@link OutboxRelay} over the shop's primary {@code DataSource} and transaction manager. */
+@AutoConfiguration
+@EnableConfigurationProperties(RefundFenceProperties.class)
+public final class RefundFenceAutoConfiguration {
+
+    @Bean
+    @ConditionalOnMissingBean
+    RefundClient refundFenceClient(RefundFenceProperties settings) {
+        if (settings.temporal().target() != null) {
+            throw new IllegalStateException(
+                    "refund-fence.temporal.target needs the dependency dev.refundfence:workflows");
+        }
+        try {
+            return new HttpRefundClient(
+                    required(settings.url(), "url"),
+                    required(settings.scope(), "scope"),
+                    required(settings.secret(), "secret"),
+                    settings.timeout(),
+                    HttpClient.newHttpClient());
+        } catch (IllegalArgumentException wrong) {
+            throw new IllegalStateException("refund-fence.url, .scope or .secret: " + wrong.getMessage(), wrong);
+        }
+    }
+
+    private static <T> T required(@Nullable T value, String name) {
+        if (value == null) {
+            throw new IllegalStateException("set refund-fence." + name + ", or provide a RefundClient bean");
+        }
+        return value;
+    }
+
+    @Bean
+    @DependsOnDatabaseInitialization
+    Outbox refundFenceOutbox(DataSource database, RefundFenceProperties settings) {
+        Outbox outbox = new Outbox(database, Clock.systemUTC());
+        outbox.requireTable(settings.outbox().createTable());
+        return outbox;
+    }
+
+    // The listeners are looked up at each call, because they may depend on Refunds.
+    @Bean
+    Delivery refundFenceDelivery(
+            Outbox outbox,
+            RefundClient client,
+            PlatformTransactionManager transactions,
+            ObjectProvider<RefundListener> listeners,
+            RefundFenceProperties settings) {
+        return new Delivery(
+                outbox,
+                client,
+                new TransactionTemplate(transactions),
+                refund -> listeners.orderedStream().forEach(listener -> listener.onOutcome(refund)),
+                settings.outbox().watchFor());
+    }
+
+    @Bean
+    OutboxRelay refundFenceRelay(Outbox outbox, Delivery delivery, RefundFenceProperties settings) {
+        return new OutboxRelay(outbox, delivery, settings.outbox(), Clock.systemUTC());
+    }
+
+    @Bean
+    Refunds refundFenceRefunds(Outbox outbox, OutboxRelay relay) {
+        return new Refunds(outbox, relay);
+    }
+
+    /** A nested class, so that its client is declared before the one over HTTP. */
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(TemporalRefundClient.class)
+    @ConditionalOnProperty("refund-fence.temporal.target")
+    @ConditionalOnMissingBean(RefundClient.class)
+    static class ThroughTemporal implements DisposableBean {
+        // No bean, because the shop may have its own connection to Temporal.
+        private final WorkflowServiceStubs connection;
+
+        ThroughTemporal(RefundFenceProperties settings) {
+            connection = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
+                    .setTarget(settings.temporal().target())
+                    .build());
+        }
+
+        @Bean
+        RefundClient refundFenceTemporalClient(RefundFenceProperties settings) {
+            var options = WorkflowClientOptions.newBuilder()
+                    .setNamespace(settings.temporal().namespace());
+            return new TemporalRefundClient(
+                    WorkflowClient.newInstance(connection, options.build()),
+                    required(settings.scope(), "scope"),
+                    required(settings.secret(), "secret"),
+                    settings.timeout());
+        }
+
+        @Override
+        public void destroy() {
+            connection.shutdownNow();
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(RouterFunction.class)
+    @ConditionalOnProperty("refund-fence.events-secret")
+    static class Events {
+        @Bean
+        RouterFunction<ServerResponse> refundFenceEvents(RefundFenceProperties settings, OutboxRelay relay) {
+            EventEndpoint endpoint = new EventEndpoint(Objects.requireNonNull(settings.eventsSecret()), relay);
+            return RouterFunctions.route()
+                    .POST(EventEndpoint.PATH, endpoint::receive)
+                    .build();
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(MeterBinder.class)
+    static class Gauges {
+        @Bean
+        MeterBinder refundFenceGauges(Outbox outbox) {
+            return registry -> {
+                Gauge.builder("refund.outbox.waiting", () -> outbox.backlog().rows())
+                        .description("Orders that are undelivered or have a problem")
+                        .register(registry);
+                Gauge.builder(
+                                "refund.outbox.longest.wait",
+                                () -> outbox.backlog().longestWait().toSeconds())
+                        .description("How long the oldest of them has waited")
+                        .baseUnit("seconds")
+                        .register(registry);
+            };
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(HealthIndicator.class)
+    static class HealthOfBoot4 {
+        @Bean
+        HealthIndicator refundFenceHealthIndicator(Outbox outbox, Delivery delivery) {
+            return () -> {
+                OutboxHealth health = OutboxHealth.of(outbox, delivery);
+                return Health.status(health.status())
+                        .withDetails(health.details())
+                        .build();
+            };
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(org.springframework.boot.actuate.health.HealthIndicator.class)
+    static class HealthOfBoot3 {
+        @Bean("refundFence")
+        org.springframework.boot.actuate.health.HealthIndicator health(Outbox outbox, Delivery delivery) {
+            return () -> {
+                OutboxHealth health = OutboxHealth.of(outbox, delivery);
+                return org.springframework.boot.actuate.health.Health.status(health.status())
+                        .withDetails(health.details())
+                        .build();
+            };
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** The Spring Boot starter, with which an order service requests refunds inside its own transactions. */
+@NullMarked
+package dev.refundfence.spring;
+
+import org.jspecify.annotations.NullMarked;

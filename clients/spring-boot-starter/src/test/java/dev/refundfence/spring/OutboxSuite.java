@@ -1,0 +1,388 @@
+package dev.refundfence.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.standardwebhooks.Webhook;
+import dev.refundfence.client.NewPayment;
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.client.Refund;
+import dev.refundfence.client.RefundClient;
+import dev.refundfence.client.testkit.FakeRefundClient;
+import dev.refundfence.core.Money;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.IllegalTransactionStateException;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** A shop with the starter and a real database, in front of the fake refund service. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Timeout(120)
+abstract class OutboxSuite {
+
+    private static final String EVENTS_SECRET = "whsec_" + "A".repeat(32);
+    private static final NewPayment PAYMENT = new NewPayment("pay", "stripe", "pi_1", euros(100));
+
+    private final BlockingQueue<Refund> calls = new LinkedBlockingQueue<>();
+    private volatile FakeRefundClient service;
+    private volatile Consumer<Refund> inListener;
+    private List<String> database;
+    private ConfigurableApplicationContext shop;
+    private Refunds refunds;
+    private OutboxRelay relay;
+    private JdbcTemplate jdbc;
+    private TransactionTemplate transaction;
+
+    @EnableAutoConfiguration
+    static class Shop {}
+
+    /** The URL, user and password of an empty schema. */
+    abstract List<String> database() throws Exception;
+
+    void stopDatabase() throws Exception {}
+
+    private ConfigurableApplicationContext start(List<String> database, String... settings) {
+        RefundClient current = (RefundClient) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {RefundClient.class}, (proxy, method, arguments) -> {
+                    try {
+                        return method.invoke(method.getDeclaringClass() == Object.class ? this : service, arguments);
+                    } catch (InvocationTargetException thrown) {
+                        throw thrown.getCause();
+                    }
+                });
+        RefundListener listener = refund -> {
+            jdbc.update("INSERT INTO heard (what) VALUES (?)", refund.key() + " " + refund.state());
+            inListener.accept(refund);
+            calls.add(refund);
+        };
+        return new SpringApplicationBuilder(Shop.class)
+                .properties(Map.of(
+                        "spring.datasource.url",
+                        database.get(0),
+                        "spring.datasource.username",
+                        database.get(1),
+                        "spring.datasource.password",
+                        database.get(2),
+                        "server.port",
+                        "0",
+                        "server.address",
+                        "127.0.0.1",
+                        "refund-fence.events-secret",
+                        EVENTS_SECRET))
+                .properties(settings)
+                .initializers((GenericApplicationContext context) -> {
+                    context.registerBean(RefundClient.class, () -> current);
+                    context.registerBean(RefundListener.class, () -> listener);
+                })
+                .run();
+    }
+
+    @BeforeAll
+    void open() throws Exception {
+        database = database();
+        shop = start(database, "refund-fence.outbox.threads=0");
+        refunds = shop.getBean(Refunds.class);
+        relay = shop.getBean(OutboxRelay.class);
+        jdbc = shop.getBean(JdbcTemplate.class);
+        transaction = shop.getBean(TransactionTemplate.class);
+        jdbc.execute("CREATE TABLE heard (id SERIAL, what VARCHAR(200))");
+    }
+
+    @BeforeEach
+    void empty() {
+        jdbc.update("DELETE FROM refund_outbox");
+        jdbc.update("DELETE FROM heard");
+        calls.clear();
+        service = new FakeRefundClient();
+        inListener = refund -> {};
+        commit(() -> refunds.register(PAYMENT));
+    }
+
+    @AfterAll
+    void close() throws Exception {
+        if (shop != null) {
+            shop.close();
+        }
+        stopDatabase();
+    }
+
+    @Test
+    void a_committed_refund_is_paid_and_heard_once_and_one_that_is_rolled_back_is_not() {
+        var order = new NewRefund("kept", "pay", euros(30), "for Müller 😀", Map.of("ticket", "7"));
+        commit(() -> refunds.request(order));
+        commit(() -> refunds.request("kept", "pay", euros(30)));
+        transaction.executeWithoutResult(status -> {
+            refunds.request("undone", "pay", euros(20));
+            status.setRollbackOnly();
+        });
+
+        relay.drain();
+        relay.drain();
+
+        assertThat(service.paid()).containsExactly(order);
+        assertThat(heard()).containsExactly("kept SUCCEEDED");
+        assertThat(calls.remove().moved()).isEqualTo(euros(30));
+        assertThat(health().getStatus().getCode()).isEqualTo("UP");
+    }
+
+    @Test
+    void outside_a_transaction_that_writes_nothing_is_decided() {
+        var reading = new TransactionTemplate(transaction.getTransactionManager());
+        reading.setReadOnly(true);
+
+        assertThatThrownBy(() -> refunds.request("loose", "pay", euros(30)))
+                .isInstanceOf(IllegalTransactionStateException.class);
+        assertThatThrownBy(() -> reading.executeWithoutResult(status -> refunds.request("loose", "pay", euros(30))))
+                .isInstanceOf(IllegalTransactionStateException.class);
+    }
+
+    @Test
+    void a_key_that_is_reused_with_other_values_fails_the_transaction_even_if_its_snapshot_is_older() {
+        assertThatThrownBy(() -> commit(() -> {
+                    jdbc.queryForList("SELECT name FROM refund_outbox");
+                    CompletableFuture.runAsync(() -> request("key", 30)).join();
+                    refunds.request("key", "pay", euros(31));
+                }))
+                .isInstanceOf(KeyReusedException.class);
+        assertThatThrownBy(() -> commit(() -> refunds.register(new NewPayment("pay", "stripe", "pi_2", euros(100)))))
+                .isInstanceOf(KeyReusedException.class);
+        request("KEY", 10);
+
+        relay.drain();
+
+        assertThat(service.paid()).map(NewRefund::amount).containsExactlyInAnyOrder(euros(30), euros(10));
+    }
+
+    @Test
+    void refunds_wait_visibly_while_the_service_is_down_and_a_lost_reply_pays_once() {
+        relay.drain();
+        service.goDown(true);
+        request("one", 30);
+        request("two", 20);
+        relay.drain();
+        var meters = new SimpleMeterRegistry();
+        shop.getBean("refundFenceGauges", MeterBinder.class).bindTo(meters);
+        assertThat(meters.get("refund.outbox.waiting").gauge().value()).isEqualTo(2);
+        assertThat(health().getStatus().getCode()).isEqualTo("UNDELIVERED");
+
+        service.goDown(false);
+        service.loseNextReply();
+        relay.drain();
+        relay.drain();
+
+        assertThat(service.paid()).hasSize(2);
+        assertThat(heard()).containsExactlyInAnyOrder("one SUCCEEDED", "two SUCCEEDED");
+        assertThat(meters.get("refund.outbox.waiting").gauge().value()).isZero();
+    }
+
+    @Test
+    void a_wrong_secret_takes_the_health_down_and_loses_nothing() {
+        service.refuseCredentials(true);
+        request("one", 30);
+        relay.drain();
+        assertThat(health().getStatus().getCode()).isEqualTo("DOWN");
+
+        service.refuseCredentials(false);
+        relay.drain();
+
+        assertThat(heard()).containsExactly("one SUCCEEDED");
+        assertThat(health().getStatus().getCode()).isEqualTo("UP");
+    }
+
+    @Test
+    void every_outcome_is_heard_late_ones_too_and_a_review_is_none() {
+        service.review("one");
+        request("one", 30);
+        relay.drain();
+        assertThat(heard()).isEmpty();
+
+        for (Consumer<String> change :
+                List.<Consumer<String>>of(service::succeed, service::comeBack, service::payAnotherWay)) {
+            change.accept("one");
+            relay.drain();
+        }
+
+        assertThat(heard()).containsExactly("one SUCCEEDED", "one RETURNED", "one PAID_ANOTHER_WAY");
+    }
+
+    @Test
+    void a_stored_refusal_is_heard_as_failed_and_any_other_is_a_problem() {
+        request("too-much", 101);
+        commit(() -> refunds.request("dollars", "pay", new Money(100, "USD")));
+        commit(() -> refunds.request("early", "unregistered", euros(1)));
+
+        relay.drain();
+        relay.drain();
+
+        assertThat(calls).map(Refund::failureCode).containsExactly("exceeds_refundable");
+        assertThat(problems()).hasSize(2).asString().contains("dollars: currency_mismatch", "early: payment_unknown");
+    }
+
+    @Test
+    void only_an_order_that_was_refused_as_wrong_can_be_corrected() {
+        commit(() -> refunds.request("dollars", "pay", new Money(100, "USD")));
+        commit(() -> refunds.request("early", "unregistered", euros(1)));
+        relay.drain();
+
+        assertThatThrownBy(() -> request("early", 1)).isInstanceOf(KeyReusedException.class);
+        request("dollars", 1);
+        relay.drain();
+
+        assertThat(heard()).containsExactly("dollars SUCCEEDED");
+        assertThatThrownBy(() -> request("dollars", 2)).isInstanceOf(KeyReusedException.class);
+    }
+
+    @Test
+    void a_key_that_the_service_knows_with_another_amount_is_a_problem_and_no_failure() {
+        service.register(PAYMENT);
+        service.request(new NewRefund("one", "pay", euros(29)));
+        request("one", 30);
+
+        relay.drain();
+
+        assertThat(heard()).isEmpty();
+        assertThat(problems()).singleElement().asString().contains("operation_key_conflict");
+    }
+
+    @Test
+    void no_refund_is_sent_under_an_id_that_names_another_payment_at_the_service() {
+        service.register(new NewPayment("pay", "stripe", "pi_of_another_customer", euros(100)));
+        request("one", 30);
+
+        relay.drain();
+
+        assertThat(service.paid()).isEmpty();
+        assertThat(problems()).singleElement().asString().startsWith("payment pay: payment_conflict");
+    }
+
+    @Test
+    void a_damaged_row_and_a_failing_listener_block_no_other_refund() {
+        List.of("damaged", "unwelcome", "fine").forEach(key -> request(key, 10));
+        jdbc.update("UPDATE refund_outbox SET body = '{' WHERE name = 'damaged'");
+        inListener = refund -> {
+            if (refund.key().equals("unwelcome")) {
+                throw new IllegalStateException("about Miller");
+            }
+        };
+        relay.drain();
+        assertThat(heard()).containsExactly("fine SUCCEEDED");
+        assertThat(problems()).hasSize(2).asString().doesNotContain("Miller");
+
+        inListener = refund -> {};
+        relay.drain();
+
+        assertThat(heard()).containsExactly("fine SUCCEEDED", "unwelcome SUCCEEDED");
+    }
+
+    @Test
+    void a_relay_that_wakes_late_tells_nobody() {
+        relay.drain();
+        request("one", 30);
+        Outbox.Claim stalled = shop.getBean(Outbox.class).claim(Long.MAX_VALUE, Duration.ZERO);
+        relay.drain();
+
+        shop.getBean(Delivery.class).advance(stalled);
+
+        assertThat(heard()).containsExactly("one SUCCEEDED");
+    }
+
+    @Test
+    void a_refund_that_the_service_has_lost_with_its_payment_is_requested_again_unless_its_outcome_was_heard() {
+        service.review("open");
+        service.fail("ended", "declined");
+        request("open", 30);
+        request("ended", 20);
+        relay.drain();
+
+        service = new FakeRefundClient();
+        relay.drain();
+        relay.drain();
+
+        assertThat(service.paid()).map(NewRefund::key).containsExactly("open");
+        assertThat(problems()).singleElement().asString().contains("refund ended", "no longer knows");
+    }
+
+    @Test
+    void another_instance_takes_up_what_is_left_and_hears_of_a_return_by_a_signed_event() throws Exception {
+        request("one", 30);
+        try (var other = start(database)) {
+            assertThat(calls.take().state()).isEqualTo(Refund.State.SUCCEEDED);
+            // So that only the event can cause the next read.
+            jdbc.update("UPDATE refund_outbox SET due_at = NULL");
+            service.comeBack("one");
+
+            assertThat(post(other, "whsec_" + "B".repeat(32))).isEqualTo(401);
+            assertThat(post(other, EVENTS_SECRET)).isEqualTo(204);
+
+            assertThat(calls.take().state()).isEqualTo(Refund.State.RETURNED);
+        }
+    }
+
+    private static int post(ConfigurableApplicationContext shop, String secret) throws Exception {
+        String event = "{\"type\":\"refund.returned\",\"data\":{\"operation_key\":\"one\"}}";
+        long now = Instant.now().getEpochSecond();
+        String port = shop.getEnvironment().getProperty("local.server.port");
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            return http.send(
+                            HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + EventEndpoint.PATH))
+                                    .headers("webhook-id", "e1", "webhook-timestamp", "" + now)
+                                    .header("webhook-signature", new Webhook(secret).sign("e1", now, event))
+                                    .header("Content-Type", "application/json")
+                                    .POST(HttpRequest.BodyPublishers.ofString(event))
+                                    .build(),
+                            HttpResponse.BodyHandlers.discarding())
+                    .statusCode();
+        }
+    }
+
+    private void request(String key, long euros) {
+        commit(() -> refunds.request(key, "pay", euros(euros)));
+    }
+
+    private void commit(Runnable work) {
+        transaction.executeWithoutResult(status -> work.run());
+    }
+
+    private List<String> heard() {
+        return jdbc.queryForList("SELECT what FROM heard ORDER BY id", String.class);
+    }
+
+    private Health health() {
+        return shop.getBean("refundFenceHealthIndicator", HealthIndicator.class).health();
+    }
+
+    private List<Object> problems() {
+        return List.copyOf((List<?>) health().getDetails().get("problems"));
+    }
+
+    private static Money euros(long euros) {
+        return new Money(100 * euros, "EUR");
+    }
+}

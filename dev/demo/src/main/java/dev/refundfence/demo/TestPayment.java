@@ -1,0 +1,103 @@
+package dev.refundfence.demo;
+
+import dev.refundfence.app.cli.ExitStatus;
+import dev.refundfence.app.cli.LocalStack;
+import dev.refundfence.client.HttpRefundClient;
+import dev.refundfence.client.NewPayment;
+import dev.refundfence.client.Registration;
+import dev.refundfence.core.Money;
+import dev.refundfence.demo.ShopFiles.PaidOrder;
+import dev.refundfence.services.LoginFile;
+import dev.refundfence.services.ServiceMissingException;
+import dev.refundfence.services.StackClient;
+import dev.refundfence.services.StackState;
+import dev.refundfence.signature.Signer;
+import dev.refundfence.signature.SigningSecret;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Makes a payment at the ledger of the running stack, registers it, and chooses what happens to its refunds. */
+@Command(
+        name = "test-payment",
+        mixinStandardHelpOptions = true,
+        description = "Makes a refundable payment in the stack that `up` started, and chooses the fate of its refunds.",
+        footer = {
+            "The fates:",
+            "  succeeds     each refund is paid at once",
+            "  reply_lost   it is paid, but the reply and the webhook are lost",
+            "  declined     the provider refuses it",
+            "  comes_back   it is paid, and the bank returns it after ten seconds",
+            "  review       the provider reports another amount, so an operator must decide",
+            "A fate lasts until the stack stops."
+        })
+final class TestPayment implements Callable<Integer> {
+
+    enum Fate {
+        SUCCEEDS,
+        REPLY_LOST,
+        DECLINED,
+        COMES_BACK,
+        REVIEW
+    }
+
+    @Parameters(paramLabel = "ID", description = "The payment's id, such as order-1001.")
+    private String id;
+
+    @Option(names = "--amount", defaultValue = "100", description = "In major units (default: ${DEFAULT-VALUE}).")
+    private String amount;
+
+    @Option(names = "--currency", defaultValue = "EUR", description = "Default: ${DEFAULT-VALUE}.")
+    private String currency;
+
+    @Option(names = "--fate", defaultValue = "succeeds", description = "See below (default: ${DEFAULT-VALUE}).")
+    private Fate fate;
+
+    @Override
+    public Integer call() {
+        // The ledger's own ids are shorter than ours, and the wallet's has a prefix.
+        if (!id.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,39}")) {
+            throw new IllegalArgumentException("ID must be 1 to 40 letters, digits, dots, hyphens or underscores");
+        }
+        var payment = new NewPayment(id, "ledger", "wallet-" + id + "/" + id, Money.typed(amount, currency));
+        Map<String, String> addresses = StackState.running(LocalStack.folder())
+                .orElseThrow(() -> new ServiceMissingException("no stack is running; start it with ./refunds up"))
+                .addresses();
+        URI application = URI.create(Objects.requireNonNull(addresses.get("application")));
+        // First, because it refuses an id that has another amount.
+        if (new HttpRefundClient(application, StackClient.SCOPE, LoginFile.clientSecret(LocalStack.folder()))
+                        .register(payment)
+                instanceof Registration.Refused refused) {
+            throw new IllegalArgumentException(refused.message());
+        }
+        var ledger = new LedgerShop(
+                Objects.requireNonNull(addresses.get("ledger")),
+                new Signer("refunds", SigningSecret.of(LoginFile.ledgerSecret(LocalStack.folder()))));
+        ledger.take(new PaidOrder(
+                id, "ledger", payment.providerPaymentId(), payment.captured().minor(), currency));
+        ledger.setFaults(id, faults());
+        if (fate == Fate.DECLINED) {
+            ledger.settle(id);
+        }
+        System.out.printf(
+                "payment %s of %s is registered for caller %s, with provider ledger as %s%n",
+                id, payment.captured(), StackClient.SCOPE, payment.providerPaymentId());
+        return ExitStatus.DONE;
+    }
+
+    private List<Map<String, Object>> faults() {
+        Map<String, Object> noWebhook = Map.of("do", "webhook_never");
+        return switch (fate) {
+            case SUCCEEDS, DECLINED -> List.of();
+            case REPLY_LOST -> List.of(Map.of("do", "cut_reply"), noWebhook);
+            case COMES_BACK -> List.of(Map.of("do", "return", "ms", 10_000));
+            case REVIEW ->
+                List.of(Map.of("do", "wrong_amount"), Map.of("do", "wrong_amount", "on", "look_up"), noWebhook);
+        };
+    }
+}

@@ -1,0 +1,39 @@
+// Requests a refund and waits for its outcome. It may be run again with the same key, and pays once.
+// usage: node refund.mjs KEY PAYMENT_ID CENTS      after: npm ci
+// It reads REFUND_FENCE_URL, REFUND_FENCE_SCOPE and REFUND_FENCE_SECRET.
+import { createHash, randomUUID } from 'node:crypto';
+import { setTimeout } from 'node:timers/promises';
+import { createSigner, httpbis } from 'http-message-signatures';
+
+const { REFUND_FENCE_URL, REFUND_FENCE_SCOPE, REFUND_FENCE_SECRET } = process.env;
+const signer = createSigner(Buffer.from(REFUND_FENCE_SECRET), 'hmac-sha256', REFUND_FENCE_SCOPE);
+
+// Repeats the request, with the same key and a new signature, until the service answers.
+async function call(method, path, key, json) {
+  const body = json && JSON.stringify(json);
+  const digest = body && `sha-256=:${createHash('sha256').update(body).digest('base64')}:`;
+  const headers = body ? { 'content-type': 'application/json', 'content-digest': digest, 'idempotency-key': key } : {};
+  while (true) {
+    const request = await httpbis.signMessage({
+      key: signer,
+      name: 'sig1',
+      fields: ['@method', '@path', '@query', ...(body ? ['content-digest', 'idempotency-key'] : [])],
+      params: ['created', 'nonce', 'keyid', 'alg'],
+      paramValues: { nonce: randomUUID() },
+    }, { method, url: REFUND_FENCE_URL + path, headers });
+    const reply = await fetch(request.url, { ...request, body, signal: AbortSignal.timeout(10_000) })
+      .catch((error) => ({ status: 503, statusText: error.message }));
+    if (reply.ok) return reply.json();
+    if (reply.status < 500 && reply.status !== 429) throw new Error(await reply.text()); // docs/intake.md says what to do
+    console.error('no answer yet:', reply.status, reply.statusText);
+    await setTimeout(1000);
+  }
+}
+
+const [key, paymentId, cents] = process.argv.slice(2);
+let refund = await call('POST', '/v1/refunds', key, { payment_id: paymentId, amount_minor: Number(cents), currency: 'EUR' });
+while (!refund.closed_at) {
+  await setTimeout(1000);
+  refund = await call('GET', `/v1/refunds/${key}`);
+}
+console.log(key, refund.state, refund.failure_code ?? refund.moved_minor ?? '');

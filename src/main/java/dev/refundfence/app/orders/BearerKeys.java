@@ -1,0 +1,45 @@
+package dev.refundfence.app.orders;
+
+import dev.refundfence.app.reviews.RequestRules;
+import dev.refundfence.core.Sha256;
+import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestAuthenticator;
+import jakarta.servlet.http.HttpServletRequest;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Knows a caller by {@code Authorization: Bearer <key>}. A key is long and random, so a fast hash protects it.
+ *
+ * @param scopes by the SHA-256 of each key, in lower-case hex
+ */
+record BearerKeys(Map<String, String> scopes) implements RequestAuthenticator.Keys {
+
+    private static final Pattern HEADER = Pattern.compile("(?i:Bearer) (\\p{Graph}{32,})");
+
+    @Override
+    public @Nullable String clientOf(HttpServletRequest request) {
+        String header = request.getHeader("Authorization");
+        // A signed request may pass a proxy that has a login of its own.
+        if (header == null || request.getHeader("Signature") != null) {
+            return null;
+        }
+        if (RequestRules.encrypted(request) != null) {
+            throw new ProblemException(
+                    OrderProblem.HTTPS_REQUIRED,
+                    "a bearer key is taken only over https or from this machine, and one that was sent in the clear"
+                            + " should be replaced; behind a TLS proxy set server.forward-headers-strategy=native");
+        }
+        Matcher key = HEADER.matcher(header);
+        String scope = key.matches() ? scopes.get(Sha256.hex(key.group(1))) : null;
+        if (scope == null) {
+            throw new ProblemException(
+                    OrderProblem.BEARER_KEY_INVALID,
+                    "Authorization must be Bearer and a key of at least 32 characters, whose SHA-256 is one of"
+                            + " refunds.clients.<scope>.bearer-key-hashes");
+        }
+        return scope;
+    }
+}

@@ -1,0 +1,120 @@
+package dev.refundfence.app.orders;
+
+import dev.refundfence.refund.RefundState;
+import io.swagger.v3.oas.models.OpenAPI;
+import io.swagger.v3.oas.models.Operation;
+import io.swagger.v3.oas.models.PathItem;
+import io.swagger.v3.oas.models.media.Content;
+import io.swagger.v3.oas.models.media.DateTimeSchema;
+import io.swagger.v3.oas.models.media.IntegerSchema;
+import io.swagger.v3.oas.models.media.MediaType;
+import io.swagger.v3.oas.models.media.ObjectSchema;
+import io.swagger.v3.oas.models.media.Schema;
+import io.swagger.v3.oas.models.media.StringSchema;
+import io.swagger.v3.oas.models.parameters.HeaderParameter;
+import io.swagger.v3.oas.models.parameters.RequestBody;
+import io.swagger.v3.oas.models.responses.ApiResponse;
+import io.swagger.v3.oas.models.responses.ApiResponses;
+import io.swagger.v3.oas.models.security.SecurityRequirement;
+import io.swagger.v3.oas.models.security.SecurityScheme;
+import io.swagger.v3.oas.models.servers.Server;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** Adds to the OpenAPI document what only the refund API has: the states, the bearer key and the events. */
+final class CallersDocument {
+
+    // What an event's data lacks (docs/events.md).
+    private static final List<String> NOT_IN_EVENTS =
+            List.of("reason", "metadata", "bank_reference", "replayed", "workflow_id");
+
+    private CallersDocument() {}
+
+    static void complete(OpenAPI document) {
+        document.servers(List.of(new Server().url("/")));
+        document.getPaths().values().stream()
+                .flatMap(path -> path.readOperations().stream())
+                .forEach(operation -> operation.tags(List.of("refunds")));
+        document.schemaRequirement(
+                        "bearerKey",
+                        new SecurityScheme()
+                                .type(SecurityScheme.Type.HTTP)
+                                .scheme("bearer")
+                                .description("For a caller that has a bearer key; only over TLS or loopback"))
+                .addSecurityItem(new SecurityRequirement().addList("bearerKey"));
+        document.schema("RefundState", oneOf(Stream.of(RefundState.values()).map(RefundState::word)));
+        Schema<?> refund =
+                Objects.requireNonNull(document.getComponents().getSchemas().get("RefundAnswer"));
+        refund.addProperty("state", named("RefundState"));
+        document.schema("RefundEventData", withoutWhatEventsLack(refund));
+        document.schema("OutflowEventData", outflow());
+        addEvent(
+                document,
+                "Refund",
+                Stream.of(
+                                "accepted",
+                                "succeeded",
+                                "failed",
+                                "manual_review",
+                                "returned",
+                                "paid_another_way",
+                                "cancelled")
+                        .map(type -> "refund." + type));
+        addEvent(document, "Outflow", Stream.of("outside.booked", "outside.reversed"));
+    }
+
+    private static Schema<?> withoutWhatEventsLack(Schema<?> refund) {
+        Schema<?> data = new ObjectSchema();
+        refund.getProperties().forEach((name, field) -> {
+            if (!NOT_IN_EVENTS.contains(name)) {
+                data.addProperty(name, field);
+            }
+        });
+        return data.required(refund.getRequired().stream()
+                .filter(name -> !NOT_IN_EVENTS.contains(name))
+                .toList());
+    }
+
+    private static Schema<?> outflow() {
+        Schema<?> data = new ObjectSchema();
+        List<String> texts = List.of("scope", "payment_id", "provider", "kind", "reference", "state", "source");
+        texts.forEach(name -> data.addProperty(name, new StringSchema()));
+        data.addProperty("amount_minor", new IntegerSchema().format("int64"));
+        data.addProperty("currency", new StringSchema());
+        data.addProperty("created_at", new DateTimeSchema());
+        data.addProperty("updated_at", new DateTimeSchema());
+        return data.required(texts);
+    }
+
+    private static void addEvent(OpenAPI document, String about, Stream<String> types) {
+        Schema<?> event = new ObjectSchema();
+        event.addProperty("type", oneOf(types));
+        event.addProperty("timestamp", new DateTimeSchema());
+        event.addProperty("data", named(about + "EventData"));
+        document.schema(about + "Event", event.required(List.of("type", "timestamp", "data")));
+        Operation post = new Operation()
+                .operationId("on" + about + "Event")
+                .summary("Sent to the caller's receiver, signed as in Standard Webhooks")
+                .security(List.of())
+                .requestBody(new RequestBody()
+                        .required(true)
+                        .content(new Content()
+                                .addMediaType("application/json", new MediaType().schema(named(about + "Event")))))
+                .responses(new ApiResponses().addApiResponse("2XX", new ApiResponse().description("Received")));
+        Stream.of("webhook-id", "webhook-timestamp", "webhook-signature")
+                .forEach(name -> post.addParametersItem(
+                        new HeaderParameter().name(name).required(true).schema(new StringSchema())));
+        document.addWebhooks(about + "Event", new PathItem().post(post));
+    }
+
+    private static Schema<?> oneOf(Stream<String> words) {
+        var schema = new StringSchema();
+        words.forEach(schema::addEnumItem);
+        return schema;
+    }
+
+    private static Schema<?> named(String name) {
+        return new Schema<>().$ref(name);
+    }
+}

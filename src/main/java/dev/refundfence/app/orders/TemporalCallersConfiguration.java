@@ -1,0 +1,36 @@
+package dev.refundfence.app.orders;
+
+import dev.refundfence.activity.OrderSteps;
+import dev.refundfence.activity.OrderVerifier;
+import dev.refundfence.activity.PaymentActivityImpl;
+import dev.refundfence.activity.RefundServiceImpl;
+import dev.refundfence.activity.StatusActivityImpl;
+import dev.refundfence.app.temporal.WorkflowWaker;
+import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.store.query.RefundQueries;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Wires the callers that ask through Temporal or Nexus. They get the same document of a refund as over HTTP. */
+@Configuration(proxyBeanMethods = false)
+class TemporalCallersConfiguration {
+
+    @Bean
+    StatusActivityImpl statusActivity(OrderVerifier verifier, RefundQueries refunds, JsonMapper json) {
+        return new StatusActivityImpl(verifier, (key, withText) -> {
+            RefundQueries.Ordered found = refunds.findOrdered(key);
+            if (found == null) {
+                return "";
+            }
+            var shown = withText ? found : new RefundQueries.Ordered(found.refund(), RefundRequest.Extras.NONE);
+            return json.writeValueAsString(RefundAnswer.of(shown, false));
+        });
+    }
+
+    @Bean
+    RefundServiceImpl refundService(
+            OrderSteps orders, PaymentActivityImpl payments, StatusActivityImpl statuses, WorkflowWaker waker) {
+        return new RefundServiceImpl(orders, payments, statuses, waker::wake);
+    }
+}

@@ -1,0 +1,53 @@
+package dev.refundfence.app.run;
+
+import dev.refundfence.client.RefundClient;
+import dev.refundfence.client.testkit.FakeRefundClient;
+import dev.refundfence.core.Money;
+import java.util.List;
+
+/** The test kit's fake passes the suite of the real clients. */
+class FakeRefundClientTest extends RefundClientSuite {
+
+    private final FakeRefundClient fake = new FakeRefundClient();
+
+    @Override
+    RefundClient client() {
+        return fake;
+    }
+
+    @Override
+    RefundClient clientWithAWrongSecret() {
+        fake.refuseCredentials(true);
+        return fake;
+    }
+
+    @Override
+    String capture(Money amount) {
+        return "debit";
+    }
+
+    @Override
+    List<Long> paid() {
+        return fake.paid().stream().map(refund -> refund.amount().minor()).toList();
+    }
+
+    @Override
+    void pauseSends(boolean paused) {
+        fake.pauseSends(paused);
+    }
+
+    @Override
+    void declineAtProvider(String key) {
+        fake.fail(key, "declined");
+    }
+
+    @Override
+    void comeBack(String key) {
+        fake.comeBack(key);
+    }
+
+    @Override
+    void dispute() {
+        fake.dispute(id);
+    }
+}

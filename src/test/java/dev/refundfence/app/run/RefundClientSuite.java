@@ -1,0 +1,176 @@
+package dev.refundfence.app.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.refundfence.client.Acceptance;
+import dev.refundfence.client.Cancellation;
+import dev.refundfence.client.CredentialsRefusedException;
+import dev.refundfence.client.NewPayment;
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.client.Refund;
+import dev.refundfence.client.Refund.State;
+import dev.refundfence.client.RefundClient;
+import dev.refundfence.client.Registration;
+import dev.refundfence.core.Money;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.UUID;
+import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What every {@link RefundClient} does: both transports, and the fake. */
+abstract class RefundClientSuite {
+
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    /** Of a payment of 100.00 EUR. It has a capital and signs that a path or a workflow id might change. */
+    final String id = UUID.randomUUID() + ":A@b";
+
+    private RefundClient refunds;
+    private NewPayment payment;
+
+    abstract RefundClient client();
+
+    abstract RefundClient clientWithAWrongSecret();
+
+    /** Captures the payment {@link #id} at the provider, and returns the provider's id of it. */
+    abstract String capture(Money amount);
+
+    /** What the provider has paid out for that payment, in minor units. */
+    abstract List<Long> paid();
+
+    abstract void pauseSends(boolean paused);
+
+    abstract void declineAtProvider(String key);
+
+    /** Returns when the service knows of it. */
+    abstract void comeBack(String key);
+
+    abstract void dispute();
+
+    @BeforeEach
+    void register() {
+        refunds = client();
+        payment = new NewPayment(id, "ledger", capture(euros(100)), euros(100));
+        assertThat(refunds.register(payment)).isEqualTo(new Registration.Registered());
+    }
+
+    @Test
+    void a_refund_is_paid_once_and_shows_what_moved_and_the_callers_own_words() throws Exception {
+        var order = new NewRefund(id, id, euros(30), "for Müller", Map.of("ticket", "7 \"urgent\""));
+
+        assertThat(refunds.request(order)).isEqualTo(new Acceptance.Accepted());
+        Refund refund = refunds.await(id, PATIENCE);
+        assertThat(refunds.request(new NewRefund(id, id, euros(30)))).isEqualTo(new Acceptance.AlreadyAccepted());
+        assertThat(refunds.request(new NewRefund(id, id, euros(31)))).isInstanceOf(Acceptance.Conflict.class);
+
+        assertThat(refund)
+                .isEqualTo(new Refund(order, State.SUCCEEDED, euros(30), refund.providerRefundId(), null, null));
+        assertThat(refund.providerRefundId()).isNotEmpty();
+        assertThat(refunds.status(id)).contains(refund);
+        assertThat(refunds.cancel(id)).isEqualTo(Cancellation.ALREADY_CLOSED);
+        assertThat(paid()).containsExactly(3_000L);
+    }
+
+    @Test
+    void a_payment_has_one_id_and_an_id_one_payment() {
+        assertThat(refunds.register(payment)).isEqualTo(new Registration.Same());
+        assertThat(List.of(
+                        refunds.register(new NewPayment(id, "ledger", payment.providerPaymentId(), euros(99))),
+                        refunds.register(new NewPayment(id + 2, "ledger", payment.providerPaymentId(), euros(100)))))
+                .extracting("code")
+                .containsOnly("payment_conflict");
+    }
+
+    @Test
+    void a_request_that_is_wrong_stores_nothing_and_leaves_its_key_free() {
+        assertThat(refunds.request(new NewRefund(id, "unknown", euros(30))))
+                .isInstanceOf(Acceptance.Deferred.class)
+                .hasFieldOrPropertyWithValue("code", "payment_unknown");
+        assertThat(refusal(new NewRefund(id, id, new Money(3_000, "USD")))).isEqualTo("currency_mismatch");
+
+        assertThat(refunds.status(id)).isEmpty();
+        assertThat(refunds.cancel(id)).isEqualTo(Cancellation.NOT_FOUND);
+        assertThatThrownBy(() -> refunds.await(id, PATIENCE)).isInstanceOf(NoSuchElementException.class);
+        assertThatThrownBy(() -> refunds.status("../payments")).isInstanceOf(IllegalArgumentException.class);
+        assertThat(refunds.request(new NewRefund(id, id, euros(30)))).isEqualTo(new Acceptance.Accepted());
+    }
+
+    @Test
+    void more_than_is_left_stays_refused_although_money_comes_back() throws Exception {
+        refunds.request(new NewRefund(id, id, euros(70)));
+        refunds.await(id, PATIENCE);
+        var more = new NewRefund(id + 2, id, euros(31));
+        assertThat(refusal(more)).isEqualTo("exceeds_refundable");
+
+        comeBack(id);
+
+        assertThat(refunds.status(id).orElseThrow())
+                .extracting(Refund::state, Refund::moved)
+                .containsExactly(State.RETURNED, null);
+        assertThat(refusal(more)).isEqualTo("exceeds_refundable");
+        assertThat(refunds.await(more.key(), PATIENCE))
+                .isEqualTo(new Refund(more, State.FAILED, null, null, "exceeds_refundable", null));
+        assertThat(refunds.request(new NewRefund(id + 3, id, euros(100)))).isEqualTo(new Acceptance.Accepted());
+    }
+
+    @Test
+    void a_disputed_payment_accepts_no_refund() {
+        dispute();
+
+        assertThat(refusal(new NewRefund(id, id, euros(30)))).isEqualTo("payment_disputed");
+    }
+
+    @Test
+    void a_declined_refund_fails_and_frees_its_amount() throws Exception {
+        declineAtProvider(id);
+        refunds.request(new NewRefund(id, id, euros(100)));
+
+        assertThat(refunds.await(id, PATIENCE).state()).isEqualTo(State.FAILED);
+        assertThat(paid()).isEmpty();
+        assertThat(refunds.request(new NewRefund(id + 2, id, euros(100)))).isEqualTo(new Acceptance.Accepted());
+    }
+
+    @Test
+    void a_refund_that_was_never_sent_can_be_cancelled() throws Exception {
+        pauseSends(true);
+        try {
+            refunds.request(new NewRefund(id, id, euros(30)));
+            assertThatThrownBy(() -> refunds.await(id, Duration.ofMillis(200))).isInstanceOf(TimeoutException.class);
+
+            assertThat(List.of(refunds.cancel(id), refunds.cancel(id))).containsOnly(Cancellation.CANCELLED);
+        } finally {
+            pauseSends(false);
+        }
+
+        assertThat(refunds.await(id, PATIENCE).state()).isEqualTo(State.CANCELLED);
+        assertThat(paid()).isEmpty();
+    }
+
+    @Test
+    void a_wrong_secret_is_an_exception_in_every_method() {
+        RefundClient wrong = clientWithAWrongSecret();
+
+        assertThat(List.<Runnable>of(
+                        () -> wrong.register(payment),
+                        () -> wrong.request(new NewRefund(id, id, euros(30))),
+                        () -> wrong.status(id),
+                        () -> wrong.cancel(id)))
+                .allSatisfy(call -> assertThatThrownBy(call::run).isInstanceOf(CredentialsRefusedException.class));
+        assertThat(paid()).isEmpty();
+    }
+
+    private String refusal(NewRefund order) {
+        Acceptance answer = refunds.request(order);
+        assertThat(answer).isInstanceOf(Acceptance.Refused.class);
+        return ((Acceptance.Refused) answer).code();
+    }
+
+    private static Money euros(long euros) {
+        return new Money(100 * euros, "EUR");
+    }
+}

@@ -1,0 +1,95 @@
+package dev.refundfence.app.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.orders.OrdersCaller;
+import dev.refundfence.client.HttpRefundClient;
+import dev.refundfence.client.RefundClient;
+import dev.refundfence.core.Money;
+import dev.refundfence.workflow.contract.TemporalRefundClient;
+import java.net.URI;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
+
+/** Both transports pass the suite, against the running application and the ledger. */
+@Tag("service")
+@Tag("shared-stack")
+class RefundClientsIT {
+
+    private static final String SCOPE = "clients";
+    private static final String SECRET = SharedStack.SECRET + SCOPE;
+
+    @AutoClose
+    private final Shop shop = Shop.at(SharedStack.STACK, SCOPE);
+
+    @Nested
+    class OverHttp extends AtLedger {
+        @Override
+        RefundClient client(String secret) {
+            return new HttpRefundClient(URI.create(SharedStack.STACK.applicationUrl()), SCOPE, secret);
+        }
+    }
+
+    @Nested
+    class ThroughTemporal extends AtLedger {
+        @Override
+        RefundClient client(String secret) {
+            return new TemporalRefundClient(shop.temporal, SCOPE, secret);
+        }
+    }
+
+    abstract class AtLedger extends RefundClientSuite {
+
+        private final String debit = id.substring(0, id.indexOf(':'));
+
+        abstract RefundClient client(String secret);
+
+        @Override
+        RefundClient client() {
+            return client(SECRET);
+        }
+
+        @Override
+        RefundClient clientWithAWrongSecret() {
+            return client(SECRET + "-wrong");
+        }
+
+        @Override
+        String capture(Money amount) {
+            shop.captureAtLedger(debit, amount.minor(), amount.currency());
+            return "wallet-" + debit + "/" + debit;
+        }
+
+        @Override
+        List<Long> paid() {
+            // The ledger lists a declined refund with zero.
+            return shop.movedAtLedger(debit).stream().filter(minor -> minor > 0).toList();
+        }
+
+        @Override
+        void pauseSends(boolean paused) {
+            shop.allowSends(!paused);
+        }
+
+        @Override
+        void declineAtProvider(String key) {
+            shop.settle(debit);
+        }
+
+        @Override
+        void comeBack(String key) {
+            shop.ledger().changeRefund(key, "return");
+            shop.awaitState(key, "returned");
+        }
+
+        @Override
+        void dispute() {
+            var caller = new OrdersCaller(SharedStack.STACK.applicationUrl(), SCOPE, SECRET);
+            assertThat(caller.post("/v1/payments/" + id + "/dispute", null, "{\"disputed\":true}")
+                            .status())
+                    .isEqualTo(200);
+        }
+    }
+}

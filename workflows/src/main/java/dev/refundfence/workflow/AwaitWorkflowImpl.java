@@ -1,0 +1,38 @@
+package dev.refundfence.workflow;
+
+import dev.refundfence.client.Refund;
+import dev.refundfence.workflow.contract.AwaitWorkflow;
+import dev.refundfence.workflow.contract.StatusWorkflow.StatusActivity;
+import io.temporal.workflow.Workflow;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the refund after a quarter of the time that it has waited, but after at least a second and at most five minutes. */
+public final class AwaitWorkflowImpl implements AwaitWorkflow {
+
+    // Keeps the history below two thousand events.
+    private static final long LONGEST_WAIT = Duration.ofDays(1).toMillis();
+    private static final long SHORTEST_PAUSE = Duration.ofSeconds(1).toMillis();
+    private static final long LONGEST_PAUSE = Duration.ofMinutes(5).toMillis();
+
+    @Override
+    public @Nullable String await(@Nullable AwaitOrder order) {
+        if (order == null || order.refund() == null) {
+            return null;
+        }
+        StatusActivity rows = Workflow.newLocalActivityStub(StatusActivity.class, RefundSteps.stepOptions("status"));
+        long start = Workflow.currentTimeMillis();
+        while (true) {
+            String summary = rows.summary(order.refund());
+            long waited = Workflow.currentTimeMillis() - start;
+            long left = Math.min(Math.max(0, order.atMostMs()), LONGEST_WAIT) - waited;
+            if (summary == null
+                    || summary.isEmpty()
+                    || left <= 0
+                    || Refund.fromJson(summary).state().isClosed()) {
+                return summary;
+            }
+            Workflow.sleep(Math.min(left, Math.min(Math.max(SHORTEST_PAUSE, waited / 4), LONGEST_PAUSE)));
+        }
+    }
+}

@@ -1,0 +1,17 @@
+package dev.refundfence.workflow;
+
+import dev.refundfence.workflow.contract.StatusWorkflow;
+import io.temporal.workflow.Workflow;
+import org.jspecify.annotations.Nullable;
+
+/** Reads a refund in one local activity, which is retried while the database is unavailable. */
+public final class StatusWorkflowImpl implements StatusWorkflow {
+
+    @Override
+    public @Nullable String status(@Nullable StatusOrder order) {
+        return order == null
+                ? null
+                : Workflow.newLocalActivityStub(StatusActivity.class, RefundSteps.stepOptions("status"))
+                        .status(order);
+    }
+}

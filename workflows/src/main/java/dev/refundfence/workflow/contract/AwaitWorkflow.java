@@ -1,0 +1,25 @@
+package dev.refundfence.workflow.contract;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import dev.refundfence.workflow.contract.StatusWorkflow.StatusOrder;
+import io.temporal.workflow.WorkflowInterface;
+import io.temporal.workflow.WorkflowMethod;
+import org.jspecify.annotations.Nullable;
+
+/** Waits for a refund by reading its row. It is not attached to the refund's own run, which may be terminated and replaced at any time. */
+@WorkflowInterface
+public interface AwaitWorkflow {
+
+    /** Returns {@link StatusWorkflow.StatusActivity#summary} once the refund is closed or unknown, or the time is over. */
+    @WorkflowMethod
+    @Nullable
+    String await(AwaitOrder order);
+
+    /**
+     * A caller's question, not yet validated.
+     *
+     * @param atMostMs how long to wait, in milliseconds; more than a day counts as a day
+     */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    record AwaitOrder(@Nullable StatusOrder refund, long atMostMs) {}
+}

@@ -1,0 +1,106 @@
+package dev.refundfence.workflow.contract;
+
+import dev.refundfence.client.Acceptance;
+import dev.refundfence.client.Cancellation;
+import dev.refundfence.client.NewPayment;
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.client.NoAnswerException;
+import dev.refundfence.client.Refund;
+import dev.refundfence.client.RefundClient;
+import dev.refundfence.client.Registration;
+import dev.refundfence.workflow.contract.AwaitWorkflow.AwaitOrder;
+import dev.refundfence.workflow.contract.StatusWorkflow.StatusOrder;
+import io.temporal.failure.CanceledFailure;
+import io.temporal.failure.NexusOperationFailure;
+import io.temporal.workflow.NexusServiceOptions;
+import io.temporal.workflow.Workflow;
+import java.time.Duration;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A {@link RefundClient} for workflow code, through the Nexus service (docs/java-client.md). Create it inside the workflow. Temporal
+ * retries each call until the service answers. Results lack reason and metadata, because they are stored in the caller's history.
+ */
+public final class NexusRefundClient implements RefundClient {
+
+    private final RefundService service;
+    private final SignedOrders orders;
+
+    /**
+     * Creates a client that signs every order.
+     *
+     * @param endpoint the Nexus endpoint whose target is the refund workers' task queue
+     * @param scope the caller's name in the service's settings
+     * @param secret one of {@code refunds.clients.<scope>.secrets}; take it from the worker's settings, never from the workflow's input
+     */
+    public NexusRefundClient(String endpoint, String scope, String secret) {
+        this.service = Workflow.newNexusServiceStub(
+                RefundService.class,
+                NexusServiceOptions.newBuilder().setEndpoint(endpoint).build());
+        this.orders = new SignedOrders(scope, secret);
+    }
+
+    @Override
+    public Registration register(NewPayment payment) {
+        return orders.register(payment, (order, parsed) -> call(() -> service.register(order)));
+    }
+
+    @Override
+    public Acceptance request(NewRefund refund) {
+        return orders.request(refund, (order, parsed) -> call(() -> service.request(order)));
+    }
+
+    @Override
+    public Optional<Refund> status(String key) {
+        StatusOrder order = question(key);
+        return read(call(() -> service.status(order)));
+    }
+
+    @Override
+    public Cancellation cancel(String key) {
+        return orders.cancel(
+                key,
+                (refund, signature) ->
+                        call(() -> service.cancel(RefundRuns.stored(refund).signed(signature))));
+    }
+
+    @Override
+    public Refund await(String key, Duration atMost) throws TimeoutException {
+        long start = Workflow.currentTimeMillis();
+        Duration left = atMost;
+        do {
+            // The service waits for a day at most, and the limit keeps the milliseconds from overflowing.
+            var order = new AwaitOrder(question(key), left.toDays() > 0 ? Long.MAX_VALUE : left.toMillis());
+            Refund refund = read(call(() -> service.await(order)))
+                    .orElseThrow(() -> new NoSuchElementException("there is no refund " + key));
+            if (refund.state().isClosed()) {
+                return refund;
+            }
+            left = atMost.minusMillis(Workflow.currentTimeMillis() - start);
+        } while (left.compareTo(Duration.ZERO) > 0);
+        throw new TimeoutException("refund " + key + " is still open, and goes on");
+    }
+
+    private StatusOrder question(String key) {
+        return orders.question(key, Workflow.randomUUID().toString());
+    }
+
+    private Optional<Refund> read(@Nullable String summary) {
+        return orders.refund(summary, text -> text);
+    }
+
+    private static <T extends @Nullable Object> T call(Supplier<T> operation) {
+        try {
+            return operation.get();
+        } catch (NexusOperationFailure failed) {
+            if (failed.getCause() instanceof CanceledFailure cancelled) {
+                throw cancelled;
+            }
+            throw new NoAnswerException("the Nexus operation " + failed.getOperation() + " failed", failed);
+        }
+    }
+}

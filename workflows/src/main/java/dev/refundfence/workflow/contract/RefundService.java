@@ -1,0 +1,39 @@
+package dev.refundfence.workflow.contract;
+
+import dev.refundfence.workflow.contract.PaymentWorkflow.RegisterResult;
+import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
+import dev.refundfence.workflow.contract.RefundWorkflow.CancelResult;
+import dev.refundfence.workflow.contract.StatusWorkflow.StatusOrder;
+import io.nexusrpc.Operation;
+import io.nexusrpc.Service;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The Nexus service, for callers that are workflows in another namespace. {@link NexusRefundClient} calls it. Every order is signed,
+ * and every operation may be repeated.
+ */
+@Service(name = "refunds")
+public interface RefundService {
+
+    /** Registers a payment. */
+    @Operation
+    RegisterResult register(PaymentOrder order);
+
+    /** Stores a refund, and starts its workflow. */
+    @Operation
+    AcceptResult request(RefundOrder order);
+
+    /** See {@link StatusWorkflow.StatusActivity#summary}. */
+    @Operation
+    @Nullable
+    String status(StatusOrder order);
+
+    /** Cancels a refund. The order only names it, see {@link RefundOrder#stored}. */
+    @Operation
+    CancelResult cancel(RefundOrder stored);
+
+    /** See {@link AwaitWorkflow}. */
+    @Operation
+    @Nullable
+    String await(AwaitWorkflow.AwaitOrder order);
+}

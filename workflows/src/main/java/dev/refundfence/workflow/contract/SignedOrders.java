@@ -1,0 +1,127 @@
+package dev.refundfence.workflow.contract;
+
+import dev.refundfence.client.Acceptance;
+import dev.refundfence.client.Cancellation;
+import dev.refundfence.client.CredentialsRefusedException;
+import dev.refundfence.client.NewPayment;
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.client.NoAnswerException;
+import dev.refundfence.client.Refund;
+import dev.refundfence.client.Registration;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Scope;
+import dev.refundfence.refund.PaymentRequest;
+import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.workflow.contract.PaymentWorkflow.RegisterResult;
+import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
+import dev.refundfence.workflow.contract.RefundWorkflow.CancelResult;
+import dev.refundfence.workflow.contract.StatusWorkflow.StatusOrder;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** Signs one caller's orders and reads their results, whichever way they cross Temporal. Thread-safe. */
+final class SignedOrders {
+
+    private final Scope scope;
+    private final OrderSigner signer;
+
+    SignedOrders(String scope, String secret) {
+        this.scope = new Scope(scope);
+        this.signer = new OrderSigner(secret);
+    }
+
+    Registration register(NewPayment payment, BiFunction<PaymentOrder, PaymentRequest, RegisterResult> send) {
+        PaymentOrder order = new PaymentOrder(
+                scope.value(),
+                payment.paymentId(),
+                payment.provider(),
+                payment.providerAccount(),
+                payment.providerPaymentId(),
+                payment.captured().minor(),
+                payment.captured().currency());
+        PaymentOrders.ParseResult parsed = PaymentOrders.parse(order);
+        if (parsed instanceof PaymentOrders.Refused malformed) {
+            return new Registration.Refused(malformed.code().word(), malformed.message());
+        }
+        PaymentRequest request = ((PaymentOrders.Parsed) parsed).request();
+        RegisterResult result = send.apply(order.signed(signer.payment(request)), request);
+        return switch (result.answer()) {
+            case RegisterResult.REGISTERED -> new Registration.Registered();
+            case RegisterResult.SAME -> new Registration.Same();
+            case RegisterResult.REFUSED ->
+                new Registration.Refused(signed(result.code()), String.valueOf(result.message()));
+            default -> throw unknownResult(result.answer());
+        };
+    }
+
+    Acceptance request(NewRefund refund, BiFunction<RefundOrder, RefundRequest, AcceptResult> send) {
+        var request = new RefundRequest(
+                key(refund.key()),
+                refund.paymentId(),
+                refund.amount(),
+                new RefundRequest.Extras(refund.reason(), refund.metadata()));
+        AcceptResult result = send.apply(signer.protect(RefundOrders.of(request), request), request);
+        return switch (result.answer()) {
+            case AcceptResult.ACCEPTED -> new Acceptance.Accepted();
+            case AcceptResult.ALREADY_ACCEPTED -> new Acceptance.AlreadyAccepted();
+            case AcceptResult.CONFLICT, AcceptResult.REFUSED ->
+                Acceptance.ofRefusal(signed(result.code()), String.valueOf(result.message()));
+            default -> throw unknownResult(result.answer());
+        };
+    }
+
+    /** {@code send} gets the signature. */
+    Cancellation cancel(String key, BiFunction<RefundKey, String, CancelResult> send) {
+        RefundKey refund = key(key);
+        CancelResult result = send.apply(refund, signer.cancel(refund));
+        return switch (result.answer()) {
+            case CancelResult.CANCELLED -> Cancellation.CANCELLED;
+            case CancelResult.ALREADY_BEGUN -> Cancellation.ALREADY_BEGUN;
+            case CancelResult.IN_PROGRESS -> Cancellation.IN_PROGRESS;
+            case CancelResult.CLOSED -> Cancellation.ALREADY_CLOSED;
+            case CancelResult.NOT_FOUND -> Cancellation.NOT_FOUND;
+            case CancelResult.SIGNATURE_INVALID ->
+                throw new CredentialsRefusedException(scope.value(), result.answer());
+            default -> throw unknownResult(result.answer());
+        };
+    }
+
+    StatusOrder question(String key, String nonce) {
+        return new StatusOrder(scope.value(), key, nonce, signer.status(key(key), nonce));
+    }
+
+    String decrypt(String answer, StatusOrder question) {
+        return signer.decrypt(answer, String.valueOf(question.signature()))
+                .orElseThrow(() -> new NoAnswerException("the status was not written by the refund service", null));
+    }
+
+    /** Reads the answer to a question. {@code document} makes the refund's document of it. */
+    Optional<Refund> refund(@Nullable String answer, UnaryOperator<String> document) {
+        if (answer == null) {
+            throw new CredentialsRefusedException(scope.value(), "signature_invalid");
+        }
+        return Optional.of(document.apply(answer))
+                .filter(text -> !text.isEmpty())
+                .map(Refund::fromJson);
+    }
+
+    /** Returns a refusal's code, unless it is about the signature. */
+    private String signed(@Nullable String code) {
+        String word = String.valueOf(code);
+        if (word.startsWith("signature_")) {
+            throw new CredentialsRefusedException(scope.value(), word);
+        }
+        return word;
+    }
+
+    private static NoAnswerException unknownResult(String answer) {
+        return new NoAnswerException("the workers answered " + answer + ", which this client is too old to know", null);
+    }
+
+    RefundKey key(String operationKey) {
+        return new RefundKey(scope, new OperationKey(operationKey));
+    }
+}

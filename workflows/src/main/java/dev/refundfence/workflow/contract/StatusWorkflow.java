@@ -1,0 +1,52 @@
+package dev.refundfence.workflow.contract;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import io.temporal.activity.ActivityInterface;
+import io.temporal.activity.ActivityMethod;
+import io.temporal.workflow.WorkflowInterface;
+import io.temporal.workflow.WorkflowMethod;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads one refund from the database. The result is encrypted for this one question, so that other users of the namespace can
+ * neither read the caller's reason and metadata, nor pass a false or an older status off as the answer.
+ */
+@WorkflowInterface
+public interface StatusWorkflow {
+
+    /**
+     * Returns the body of {@code GET /v1/refunds/{key}}, or an empty text if there is no such refund, after {@link OrderSigner#encrypt}.
+     * Null if the order is malformed or its signature is wrong.
+     */
+    @WorkflowMethod
+    @Nullable
+    String status(StatusOrder order);
+
+    /** Reads refunds. Safe to retry. */
+    @ActivityInterface
+    interface StatusActivity {
+
+        /** As {@link StatusWorkflow#status}. */
+        @ActivityMethod(name = "status")
+        @Nullable
+        String status(StatusOrder order);
+
+        /** The same document, not encrypted, and therefore without reason and metadata. */
+        @ActivityMethod(name = "summary")
+        @Nullable
+        String summary(StatusOrder order);
+    }
+
+    /**
+     * A caller's question, not yet validated.
+     *
+     * @param nonce random, and new for each question
+     * @param signature see {@link OrderSigner#status}
+     */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    record StatusOrder(
+            @Nullable String scope,
+            @Nullable String operationKey,
+            @Nullable String nonce,
+            @Nullable String signature) {}
+}

@@ -1,0 +1,114 @@
+package dev.refundfence.workflow.contract;
+
+import dev.refundfence.client.Acceptance;
+import dev.refundfence.client.Cancellation;
+import dev.refundfence.client.NewPayment;
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.client.NoAnswerException;
+import dev.refundfence.client.Refund;
+import dev.refundfence.client.RefundClient;
+import dev.refundfence.client.Registration;
+import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
+import dev.refundfence.workflow.contract.StatusWorkflow.StatusOrder;
+import io.temporal.client.WorkflowClient;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * A {@link RefundClient} through Temporal: a request starts the refund's workflow. It retries while Temporal is unavailable or busy,
+ * and when a run closes during a request. It throws {@link NoAnswerException} after its time-out, or at once if Temporal refuses
+ * (unknown namespace, no permission).
+ *
+ * <p><b>Results come from MySQL</b>, so they are available after Temporal has deleted a refund's runs. Each {@link #status} is a short
+ * run of its own. Every request reaches the database, or joins an identical one of this client that is under way. So a repeat stores a
+ * refund that a failover has lost.
+ *
+ * <p><b>During a call to the provider</b>, a cancel or a repeated request for that refund may wait until the call ends.
+ *
+ * <p>Thread-safe. Works with Temporal's default data converter.
+ */
+public final class TemporalRefundClient implements RefundClient {
+
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(1);
+
+    private final RefundRuns runs;
+    private final SignedOrders orders;
+    private final Map<List<Object>, CompletableFuture<AcceptResult>> requesting = new ConcurrentHashMap<>();
+
+    /** With a time-out of one minute. */
+    public TemporalRefundClient(WorkflowClient client, String scope, String secret) {
+        this(client, scope, secret, DEFAULT_TIMEOUT);
+    }
+
+    /**
+     * Creates a client that signs every order.
+     *
+     * @param client of the refund workers' namespace
+     * @param scope the caller's name in the service's settings
+     * @param secret one of {@code refunds.clients.<scope>.secrets}; it is never sent
+     * @param timeout for one call, retries included
+     * @throws IllegalArgumentException if the scope is malformed, or the secret has fewer than 32 bytes
+     */
+    public TemporalRefundClient(WorkflowClient client, String scope, String secret, Duration timeout) {
+        this.runs = new RefundRuns(client, timeout);
+        this.orders = new SignedOrders(scope, secret);
+    }
+
+    @Override
+    public Registration register(NewPayment payment) {
+        return orders.register(payment, runs::register);
+    }
+
+    @Override
+    public Acceptance request(NewRefund refund) {
+        return orders.request(refund, this::acceptOnce);
+    }
+
+    @Override
+    public Optional<Refund> status(String key) {
+        StatusOrder question = orders.question(key, UUID.randomUUID().toString());
+        return orders.refund(runs.status(question, orders.key(key)), answer -> orders.decrypt(answer, question));
+    }
+
+    /** Waits for the end of the refund's run, and starts one if it has none. */
+    @Override
+    public void awaitChange(String key, Duration waited, Duration atMost) {
+        runs.awaitEnd(orders.key(key), atMost);
+    }
+
+    @Override
+    public Cancellation cancel(String key) {
+        return orders.cancel(key, runs::cancel);
+    }
+
+    // Temporal admits ten updates at a time for one run, so identical requests that overlap share one.
+    private AcceptResult acceptOnce(RefundOrder order, RefundRequest request) {
+        List<Object> same = List.of(request.key(), request.hash());
+        var own = new CompletableFuture<AcceptResult>();
+        CompletableFuture<AcceptResult> first = requesting.putIfAbsent(same, own);
+        if (first != null) {
+            try {
+                return first.join().asRepeat();
+            } catch (CompletionException failed) {
+                throw failed.getCause() instanceof RuntimeException cause ? cause : failed;
+            }
+        }
+        try {
+            AcceptResult result = runs.accept(order, RefundStarts.options(request));
+            requesting.remove(same);
+            own.complete(result);
+            return result;
+        } catch (RuntimeException | Error e) {
+            requesting.remove(same);
+            own.completeExceptionally(e);
+            throw e;
+        }
+    }
+}
