@@ -113,8 +113,13 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
             return null;
         }
         List<Outflow> paid = confirmedFor(refund);
-        if (paid.size() != 1) {
-            return !paid.isEmpty() ? CaseReason.PAID_TWICE : refund.isToldPaid() ? CaseReason.NOT_PAID_AFTER_ALL : null;
+        if (paid.isEmpty()) {
+            return refund.isToldPaid() ? CaseReason.NOT_PAID_AFTER_ALL : null;
+        }
+        if (paid.size() > 1) {
+            return refund.paidAnotherWay() && leftFor(refund, paid) < refund.amountMinor()
+                    ? CaseReason.NOT_PAID_AFTER_ALL
+                    : CaseReason.PAID_TWICE;
         }
         Outflow only = paid.getFirst();
         Booking booking = refund.booking();
@@ -163,6 +168,15 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
     /** Whether it is known to be enough for all the refunds that it is said to have paid. */
     private boolean covers(Outflow outflow) {
         return books.hasKnownAmount(outflow) && books.counted(outflow) >= debtsClosedBy(outflow);
+    }
+
+    /** What these outflows of the refund leave for it, after the other debts that they are said to have paid. */
+    private long leftFor(Refund refund, List<Outflow> paid) {
+        return paid.stream()
+                .mapToLong(
+                        outflow -> books.counted(outflow) - Math.max(0, debtsClosedBy(outflow) - refund.amountMinor()))
+                .map(left -> Math.max(0, left))
+                .sum();
     }
 
     private long debtsClosedBy(Outflow outflow) {

@@ -183,6 +183,26 @@ class HiddenChangesTest extends ReadablePayment {
     }
 
     @Test
+    void a_further_cent_does_not_close_the_case_of_money_that_is_said_to_have_paid_two_debts() {
+        long first = failed();
+        long second = failed();
+        refundInDashboard();
+        books.tell(provider.event(provider.make(null, 1), DashboardProvider.Form.FULL));
+        books.lookUp();
+        var outside = store.standing(first).suspects();
+        books.resolve(
+                first,
+                Resolution.ALREADY_PAID,
+                Details.ofOutflow(outside.getFirst().id()));
+
+        outside.forEach(paid -> books.resolve(second, Resolution.ALREADY_PAID, Details.ofOutflow(paid.id())));
+
+        assertThat(store.standing(second).cases())
+                .map(open -> open.reason().word())
+                .contains("not_paid_after_all");
+    }
+
+    @Test
     void and_one_whose_other_money_grows() {
         turn(books.accept(3_000));
         store.payments.loseDispute(StoreFixture.SHOP, provider.name, "cb-1", 100L, true);

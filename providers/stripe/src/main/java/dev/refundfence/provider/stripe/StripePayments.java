@@ -219,7 +219,8 @@ final class StripePayments {
         }
         long refunded = required(charge.number("amount_refunded"));
         isListShort = shown < refunded;
-        if (!complete || mayBeThisDebt || isListShort || lacksOneOfOurs(entries, query)) {
+        // The released rest is no longer among the listed ones.
+        if (!complete || mayBeThisDebt || isListShort || lacksOneOfOurs(entries.subList(0, listed.size()), query)) {
             return Refunds.UNEXPLAINED;
         }
         // A refund that is newer than the total could make up for one that the list lacks. A later total has both.

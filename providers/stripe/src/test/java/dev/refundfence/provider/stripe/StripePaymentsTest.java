@@ -62,6 +62,9 @@ class StripePaymentsTest extends ScriptedPayment {
     void a_list_that_lacks_a_refund_of_our_books_explains_no_lower_total() {
         assertThat(shown(read(500, intent(9000, 0, false), page(false))).refunds())
                 .isEqualTo(Refunds.UNEXPLAINED);
+        assertThat(shown(read(500, intent(25000, 16000, false), page(false, byHand("16000"))))
+                        .refunds())
+                .isEqualTo(Refunds.UNEXPLAINED);
     }
 
     @Test
