@@ -9,6 +9,7 @@ import dev.refundfence.store.intake.Cancellations;
 import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.workflow.contract.RefundOrder;
 import dev.refundfence.workflow.contract.RefundOrders;
+import java.util.function.BiFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,16 +18,30 @@ public record OrderSteps(OrderVerifier verifier, RefundIntake acceptances, Cance
 
     private static final Logger LOG = LoggerFactory.getLogger(OrderSteps.class);
 
+    /** A repeat of what is stored changes nothing, and a user of the namespace can read it anyway, so it needs no signature. */
     AcceptAnswer accept(RefundOrder order) {
+        return accept(order, acceptances::refuseUnlessStored);
+    }
+
+    /** For callers outside the namespace, who learn nothing without a signature. */
+    AcceptAnswer acceptIfSigned(RefundOrder order) {
+        return accept(order, (request, refusal) -> refusal);
+    }
+
+    private AcceptAnswer accept(
+            RefundOrder order, BiFunction<RefundRequest, AcceptAnswer.Refused, AcceptAnswer> unsigned) {
         RefundOrder plain =
                 order.encryptedText() == null ? order : verifier.decrypt(order).orElse(order);
         return switch (RefundOrders.parse(plain)) {
-            case RefundOrders.Parsed parsed -> accept(parsed.request(), plain);
+            case RefundOrders.Parsed parsed -> accept(parsed.request(), plain, unsigned);
             case RefundOrders.Refused refused -> new AcceptAnswer.Refused(refused.code(), refused.message());
         };
     }
 
-    private AcceptAnswer accept(RefundRequest request, RefundOrder order) {
+    private AcceptAnswer accept(
+            RefundRequest request,
+            RefundOrder order,
+            BiFunction<RefundRequest, AcceptAnswer.Refused, AcceptAnswer> unsigned) {
         AcceptAnswer.Refused refusal =
                 verifier.refusal(request.key().scope(), order.signature(), signer -> signer.refund(request));
         if (refusal == null && order.encryptedText() != null) {
@@ -34,8 +49,7 @@ public record OrderSteps(OrderVerifier verifier, RefundIntake acceptances, Cance
                     RefusalCode.SIGNATURE_INVALID,
                     "encryptedText: it was not made for this order; let RefundClient set it");
         }
-        // A repeat of what is stored changes nothing, so it needs no signature.
-        return refusal == null ? acceptances.accept(request) : acceptances.refuseUnlessStored(request, refusal);
+        return refusal == null ? acceptances.accept(request) : unsigned.apply(request, refusal);
     }
 
     CancelAnswer cancel(RefundOrder stored) {

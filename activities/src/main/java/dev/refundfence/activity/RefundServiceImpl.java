@@ -54,7 +54,7 @@ public final class RefundServiceImpl {
     @OperationImpl
     public OperationHandler<RefundOrder, AcceptResult> request() {
         return sync(order -> {
-            AcceptAnswer answer = orders.accept(order);
+            AcceptAnswer answer = orders.acceptIfSigned(order);
             if (answer instanceof AcceptAnswer.Accepted) {
                 wake.accept(keyOf(order));
             }

@@ -50,7 +50,9 @@ public final class StatusActivityImpl implements StatusActivity {
     @Nullable
     String readSummary(StatusOrder order) {
         Asker asker = asker(order);
-        return asker == null ? null : documents.of(asker.key(), false);
+        return asker == null
+                ? null
+                : asker.signer().summary(documents.of(asker.key(), false), String.valueOf(order.signature()));
     }
 
     /** Null if the question is malformed, or its signature is wrong. */

@@ -60,7 +60,8 @@ public class NexusIT {
             heard.add(refunds.request(new NewRefund("undone", "far", new Money(100, "EUR"))));
             heard.add(refunds.status("never").isEmpty());
             try {
-                heard.add(new NexusRefundClient(endpoint, SCOPE, SharedStack.SECRET + "thief").status("undone"));
+                heard.add(new NexusRefundClient(endpoint, SCOPE, SharedStack.SECRET + "thief")
+                        .request(new NewRefund("undone", "far", new Money(100, "EUR"))));
             } catch (CredentialsRefusedException refused) {
                 heard.add("refused");
             }

@@ -124,6 +124,10 @@ class RealCasesIT {
         resolve("button", "confirm_nothing_moved", "", "release 15.00 EUR");
         assertThat(SHOP.refunds().await("button", Duration.ofMinutes(1)).state())
                 .isEqualTo(State.FAILED);
+        SHOP.await(
+                "the next run",
+                "button",
+                () -> !run("button").describe().getExecution().equals(cancelled));
         assertThat(SHOP.temporal
                         .fetchHistory(cancelled.getWorkflowId(), cancelled.getRunId())
                         .getLastEvent()

@@ -2,6 +2,7 @@ package dev.refundfence.workflow;
 
 import dev.refundfence.client.Refund;
 import dev.refundfence.workflow.contract.AwaitWorkflow;
+import dev.refundfence.workflow.contract.OrderSigner;
 import dev.refundfence.workflow.contract.StatusWorkflow.StatusActivity;
 import io.temporal.workflow.Workflow;
 import java.time.Duration;
@@ -26,10 +27,10 @@ public final class AwaitWorkflowImpl implements AwaitWorkflow {
             String summary = rows.summary(order.refund());
             long waited = Workflow.currentTimeMillis() - start;
             long left = Math.min(Math.max(0, order.atMostMs()), LONGEST_WAIT) - waited;
-            if (summary == null
-                    || summary.isEmpty()
+            String document = summary == null ? "" : OrderSigner.documentOf(summary);
+            if (document.isEmpty()
                     || left <= 0
-                    || Refund.fromJson(summary).state().isClosed()) {
+                    || Refund.fromJson(document).state().isClosed()) {
                 return summary;
             }
             Workflow.sleep(Math.min(left, Math.min(Math.max(SHORTEST_PAUSE, waited / 4), LONGEST_PAUSE)));

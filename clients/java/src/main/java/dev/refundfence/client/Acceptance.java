@@ -21,7 +21,7 @@ public sealed interface Acceptance {
     record Deferred(String code, String message) implements Acceptance {}
 
     /**
-     * Refused for good: no money moves for this request.
+     * It cannot be accepted as it is. It has failed only if its status says so; otherwise nothing was stored, so correct it under the same key.
      *
      * @param code a stable word, such as {@code exceeds_refundable} (docs/intake.md)
      * @param message names the field and the fix

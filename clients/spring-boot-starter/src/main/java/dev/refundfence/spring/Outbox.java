@@ -103,7 +103,7 @@ final class Outbox {
         }
     }
 
-    /** Adds the row in the caller's transaction, or corrects one that was refused. Returns the body that is stored. */
+    /** Adds the row in the caller's transaction, or corrects one that was refused or waits for a refused payment. Returns the body that is stored. */
     String add(String kind, String name, String paymentId, String body) {
         requireTransaction();
         String read = "SELECT body FROM refund_outbox WHERE kind = ? AND name = ?";
@@ -124,15 +124,22 @@ final class Outbox {
                 now,
                 now,
                 now);
+        boolean waitsInVain = !jdbc.queryForList(
+                        "SELECT 1 FROM refund_outbox o JOIN refund_outbox p ON p.kind = 'payment' AND p.name = o.payment_id"
+                                + " WHERE o.kind = ? AND o.name = ? AND p.refused",
+                        kind,
+                        name)
+                .isEmpty();
         // The key stays the same, so at most one of the two orders is ever paid.
         jdbc.update(
                 "UPDATE refund_outbox SET payment_id = ?, body = ?, refused = FALSE, attempt = attempt + 1, due_at = ?"
-                        + " WHERE kind = ? AND name = ? AND refused",
+                        + " WHERE kind = ? AND name = ? AND (refused OR (? AND NOT delivered))",
                 paymentId,
                 body,
                 now,
                 kind,
-                name);
+                name,
+                waitsInVain);
         // Locked, so that it shows a row that is newer than the transaction's snapshot.
         return Objects.requireNonNull(jdbc.queryForObject(read + " FOR UPDATE", String.class, kind, name));
     }

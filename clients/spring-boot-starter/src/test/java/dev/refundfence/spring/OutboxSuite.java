@@ -280,6 +280,14 @@ abstract class OutboxSuite {
 
         assertThat(service.paid()).isEmpty();
         assertThat(problems()).singleElement().asString().startsWith("payment pay: payment_conflict");
+
+        commit(() -> {
+            refunds.register(new NewPayment("pay-2", "stripe", "pi_1", euros(100)));
+            refunds.request("one", "pay-2", euros(30));
+        });
+        relay.drain();
+
+        assertThat(service.paid()).map(NewRefund::paymentId).containsExactly("pay-2");
     }
 
     @Test

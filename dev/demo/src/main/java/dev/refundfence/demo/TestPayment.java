@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
             "  declined     the provider refuses it",
             "  comes_back   it is paid, and the bank returns it after ten seconds",
             "  review       the provider reports another amount, so an operator must decide",
-            "A fate lasts until the stack stops."
+            "A fate lasts until the stack stops; declined lasts for ever."
         })
 final class TestPayment implements Callable<Integer> {
 

@@ -54,6 +54,9 @@ record StackSettings(
         StackOperators operators = StackOperators.fresh();
         Map<String, String> environment = new HashMap<>(applicationVariables(plan, refunds, peers));
         environment.putAll(operators.variables());
+        environment.put(
+                "REFUNDS_CLIENTS_" + StackClient.SCOPE.toUpperCase(Locale.ROOT) + "_BEARERKEYHASHES_0",
+                peers.client().bearerKeyHash());
         temporal.uiUrl().ifPresent(url -> environment.put("REFUNDS_DESK_TEMPORAL_UI", url));
         // The application runs from a copy of its jar, which has no such folder beside it.
         Path plugins = Folders.home().resolve("src/target/plugins");
@@ -125,9 +128,6 @@ record StackSettings(
                 Map.entry(
                         "REFUNDS_CLIENTS_" + peers.client().scope().toUpperCase(Locale.ROOT) + "_SECRETS_0",
                         peers.client().secret()),
-                Map.entry(
-                        "REFUNDS_CLIENTS_" + peers.client().scope().toUpperCase(Locale.ROOT) + "_BEARERKEYHASHES_0",
-                        peers.client().bearerKeyHash()),
                 Map.entry("SERVER_PORT", "" + plan.port(StackPort.APPLICATION)),
                 Map.entry("MANAGEMENT_SERVER_PORT", "" + plan.port(StackPort.APPLICATION_MANAGEMENT)));
     }

@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NexusRefundClient implements RefundClient {
 
+    private static final int TRIES = 2;
+
     private final RefundService service;
     private final SignedOrders orders;
 
@@ -57,7 +59,7 @@ public final class NexusRefundClient implements RefundClient {
     @Override
     public Optional<Refund> status(String key) {
         StatusOrder order = question(key);
-        return read(call(() -> service.status(order)));
+        return read(order, () -> service.status(order));
     }
 
     @Override
@@ -74,8 +76,9 @@ public final class NexusRefundClient implements RefundClient {
         Duration left = atMost;
         do {
             // The service waits for a day at most, and the limit keeps the milliseconds from overflowing.
-            var order = new AwaitOrder(question(key), left.toDays() > 0 ? Long.MAX_VALUE : left.toMillis());
-            Refund refund = read(call(() -> service.await(order)))
+            StatusOrder question = question(key);
+            var order = new AwaitOrder(question, left.toDays() > 0 ? Long.MAX_VALUE : left.toMillis());
+            Refund refund = read(question, () -> service.await(order))
                     .orElseThrow(() -> new NoSuchElementException("there is no refund " + key));
             if (refund.state().isClosed()) {
                 return refund;
@@ -89,8 +92,16 @@ public final class NexusRefundClient implements RefundClient {
         return orders.question(key, Workflow.randomUUID().toString());
     }
 
-    private Optional<Refund> read(@Nullable String summary) {
-        return orders.refund(summary, text -> text);
+    /** Asks again if the answer is not genuine. That also happens when the worker's secret is replaced during a wait. */
+    private Optional<Refund> read(StatusOrder question, Supplier<@Nullable String> operation) {
+        for (int tries = 0; tries < TRIES; tries++) {
+            String summary = call(operation);
+            // Recorded, so that a replay with a newer secret takes the same way.
+            if (summary == null || Workflow.sideEffect(Boolean.class, () -> orders.isGenuine(summary, question))) {
+                return orders.refund(summary, OrderSigner::documentOf);
+            }
+        }
+        throw new NoAnswerException("the status was not written by the refund service", null);
     }
 
     private static <T extends @Nullable Object> T call(Supplier<T> operation) {

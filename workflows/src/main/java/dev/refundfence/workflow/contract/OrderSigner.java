@@ -81,6 +81,16 @@ public final class OrderSigner {
         return sign("status", refund.scope().value(), refund.operationKey().value(), nonce);
     }
 
+    /** The answer to the question with that signature: its MAC, a colon, and the refund's document. */
+    public String summary(String document, String signature) {
+        return sign("summary", signature, document) + ":" + document;
+    }
+
+    /** The document in a {@link #summary}, which is not verified. */
+    public static String documentOf(String summary) {
+        return summary.substring(summary.indexOf(':') + 1);
+    }
+
     /** The order as it may cross Temporal: signed, with reason and metadata encrypted. */
     RefundOrder protect(RefundOrder order, RefundRequest request) {
         String signature = refund(request);

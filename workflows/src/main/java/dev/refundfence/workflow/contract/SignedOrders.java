@@ -17,6 +17,8 @@ import dev.refundfence.workflow.contract.PaymentWorkflow.RegisterResult;
 import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
 import dev.refundfence.workflow.contract.RefundWorkflow.CancelResult;
 import dev.refundfence.workflow.contract.StatusWorkflow.StatusOrder;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
@@ -96,6 +98,12 @@ final class SignedOrders {
     String decrypt(String answer, StatusOrder question) {
         return signer.decrypt(answer, String.valueOf(question.signature()))
                 .orElseThrow(() -> new NoAnswerException("the status was not written by the refund service", null));
+    }
+
+    boolean isGenuine(String summary, StatusOrder question) {
+        String expected = signer.summary(OrderSigner.documentOf(summary), String.valueOf(question.signature()));
+        return MessageDigest.isEqual(
+                expected.getBytes(StandardCharsets.UTF_8), summary.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Reads the answer to a question. {@code document} makes the refund's document of it. */

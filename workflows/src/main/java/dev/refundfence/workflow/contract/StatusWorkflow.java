@@ -31,7 +31,7 @@ public interface StatusWorkflow {
         @Nullable
         String status(StatusOrder order);
 
-        /** The same document, not encrypted, and therefore without reason and metadata. */
+        /** The same document after {@link OrderSigner#summary}: signed but not encrypted, and therefore without reason and metadata. */
         @ActivityMethod(name = "summary")
         @Nullable
         String summary(StatusOrder order);

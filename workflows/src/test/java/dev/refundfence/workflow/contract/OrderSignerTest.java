@@ -16,6 +16,18 @@ class OrderSignerTest {
 
     /** The expected values were made with Python's hmac, from the lines that docs/signed-requests.md names. */
     @Test
+    void a_summary_is_genuine_only_for_its_question_and_its_document() {
+        var orders = new SignedOrders("shop", "s".repeat(32));
+        var question = orders.question("key", "one");
+        String summary = new OrderSigner("s".repeat(32)).summary("{\"state\":\"ready\"}", question.signature());
+
+        assertThat(orders.isGenuine(summary, question)).isTrue();
+        assertThat(orders.isGenuine(summary.replace("ready", "failed"), question))
+                .isFalse();
+        assertThat(orders.isGenuine(summary, orders.question("key", "two"))).isFalse();
+    }
+
+    @Test
     void signatures_cover_the_documented_fields() {
         OrderSigner signer = new OrderSigner("s".repeat(32));
         RefundKey key = new RefundKey(new Scope("shop"), new OperationKey("r-1"));
