@@ -7,8 +7,16 @@ public final class NoAnswerException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
+    private final String what;
+
     /** {@code what} says what happened instead of an answer. */
     public NoAnswerException(String what, @Nullable Throwable cause) {
         super(what + "; the call may have taken effect, so repeat it with the same key", cause);
+        this.what = what;
+    }
+
+    /** What happened, without the advice. */
+    public String what() {
+        return what;
     }
 }

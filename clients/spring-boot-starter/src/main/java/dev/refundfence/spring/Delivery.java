@@ -59,7 +59,7 @@ final class Delivery {
             credentialsRefused = refused.getMessage();
             LOG.error("No refund can be requested: {}", refused.getMessage());
         } catch (NoAnswerException away) {
-            LOG.warn("The refund service cannot be reached: {}", away.getMessage());
+            LOG.warn("The refund service cannot be reached: {}", away.what());
         }
         return false;
     }
@@ -72,11 +72,13 @@ final class Delivery {
                 follow(claim, Orders.refund(claim.body()));
             }
         } catch (CredentialsRefusedException refused) {
+            if (credentialsRefused == null) {
+                LOG.error("No refund can be requested: {}", refused.getMessage());
+            }
             credentialsRefused = refused.getMessage();
-            LOG.error("{} {} waits: {}", claim.kind(), claim.name(), refused.getMessage());
-            outbox.retry(claim, "the signature is refused", false, pause(claim));
+            unanswered(claim, "the signature is refused");
         } catch (NoAnswerException away) {
-            retry(claim, String.valueOf(away.getMessage()));
+            unanswered(claim, away.what());
         } catch (RuntimeException | Error e) {
             LOG.error("{} {} failed, and is tried again", claim.kind(), claim.name(), e);
             // Only the type, because a listener's message may hold personal data.
@@ -165,6 +167,15 @@ final class Delivery {
         return claim.age().compareTo(watchFor) >= 0
                 ? null
                 : between(Duration.ofSeconds(30), claim.age(), Duration.ofDays(1));
+    }
+
+    /** A refund that has an outcome does not wait for anything, so it must not look like money that is still owed. */
+    private void unanswered(Claim claim, String problem) {
+        if (claim.heard() == null) {
+            retry(claim, problem);
+        } else {
+            outbox.inOwn(() -> outbox.settle(claim, claim.heard(), Duration.ofMinutes(1)));
+        }
     }
 
     private void retry(Claim claim, String problem) {

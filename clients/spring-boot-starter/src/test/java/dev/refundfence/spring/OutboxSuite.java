@@ -199,7 +199,11 @@ abstract class OutboxSuite {
 
         assertThat(service.paid()).hasSize(2);
         assertThat(heard()).containsExactlyInAnyOrder("one SUCCEEDED", "two SUCCEEDED");
-        assertThat(meters.get("refund.outbox.waiting").gauge().value()).isZero();
+        service.goDown(true);
+        relay.drain();
+        assertThat(meters.get("refund.outbox.waiting").gauge().value())
+                .as("paid refunds do not wait")
+                .isZero();
     }
 
     @Test
