@@ -146,6 +146,12 @@ public record Outflow(
         return isConfirmed() && doubt != null && doubt.says() != ReportedRefund.Status.SUCCEEDED;
     }
 
+    /** Whether it is a confirmed loss, and a file has a further chargeback that no read has answered. */
+    boolean mayHaveGrown() {
+        OutflowStatus.Doubt doubt = status.doubt();
+        return kind == Kind.DISPUTE && isConfirmed() && doubt != null && doubt.says() == ReportedRefund.Status.UNKNOWN;
+    }
+
     /** Whether it has succeeded, and {@code before} was pending, or was a refund that was unproven or that the provider had put in doubt. */
     public boolean hasArrivedSince(Outflow before) {
         OutflowStatus.Doubt doubt = before.status.doubt();

@@ -334,14 +334,14 @@ public final class PaymentBooks {
     }
 
     /**
-     * The outflows that must be confirmed or refuted before more money leaves. That includes a total that counts as nothing,
-     * because the sends that seem to explain it may not have been carried out. It also includes a succeeded refund that may
-     * have come back, because a new refund may be meant to replace it.
+     * The outflows that must be confirmed or refuted before more money leaves. They include a total that counts as nothing (the sends
+     * that seem to explain it may not have been carried out), a succeeded refund that may have come back, and a loss that may have grown.
      */
     public List<Outflow> awaited() {
         return Stream.concat(
                         outflows.stream()
                                 .filter(outflow -> outflow.isDismissedButInDoubt()
+                                        || outflow.mayHaveGrown()
                                         || (isBooked(outflow) && outflow.mayHaveComeBack())),
                         irregular().filter(outflow -> !outflow.isConfirmed()))
                 .toList();

@@ -3,6 +3,7 @@ package dev.refundfence.activity;
 import static dev.refundfence.store.StoreFixture.SHOP;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.core.Money;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.rules.Outflow;
@@ -55,6 +56,47 @@ class OvertakenTest extends ReadablePayment {
         books.inbox.storeShown(StoreFixture.LEDGER, provider.name, dispute(Dispute.Status.WON), Duration.ofHours(1));
 
         assertThat(books.balance().disputed()).isTrue();
+    }
+
+    @Test
+    void nor_does_a_read_of_a_smaller_loss_lower_one_that_was_reported_meanwhile() {
+        tell(Dispute.Status.LOST, 0);
+        var smaller = new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, new Money(1_000, "EUR"), null);
+
+        books.inbox.storeShown(StoreFixture.LEDGER, provider.name, smaller, Duration.ofHours(1));
+
+        assertThat(books.balance().outsideMinor()).isEqualTo(3_000);
+    }
+
+    @Test
+    void nor_does_a_read_of_a_win_overturn_what_operators_have_confirmed_meanwhile() {
+        tell(Dispute.Status.LOST, 60);
+        tell(Dispute.Status.WON, 30);
+        disputes = List.of(dispute(Dispute.Status.WON));
+        readsAfter(0);
+        readsAfter(2);
+        confirm(Outflow.Kind.DISPUTE);
+
+        books.inbox.storeShown(StoreFixture.LEDGER, provider.name, dispute(Dispute.Status.WON), Duration.ofHours(1));
+
+        assertThat(books.balance().outsideMinor()).isEqualTo(3_000);
+    }
+
+    @Test
+    void a_further_chargeback_in_a_file_stops_a_send_that_operators_have_allowed_beside_the_first() {
+        tell(Dispute.Status.LOST, 60);
+        long job = books.accept(2_000);
+        assertThat(turn(job)).isEqualTo("manual_review");
+        books.resolve(job, Resolution.BOTH_OWED, Details.NONE);
+        lastQuery = null;
+        duringRead = () -> books.inbox.storeChargeback(
+                books.source(),
+                new ReportedRefund("dp", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
+
+        turn(job);
+
+        assertThat(lastQuery).isNotNull();
+        assertThat(provider.refunds).isEmpty();
     }
 
     @Test

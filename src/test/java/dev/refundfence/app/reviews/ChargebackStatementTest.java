@@ -237,6 +237,18 @@ class ChargebackStatementTest {
     }
 
     @Test
+    void so_does_a_whole_loss_after_a_part_had_come_back() throws SQLException {
+        register(false);
+        report(Dispute.Status.LOST, WHOLE);
+
+        long file = bring(chargeback(1)
+                + row("txn_back", "dispute_reversal", "du_", "15.00")
+                + row("txn_rest", "dispute", "du_", "-15.00"));
+
+        assertThat(differences(file)).isEmpty();
+    }
+
+    @Test
     void second_chargeback_that_is_only_partly_reversed_stays_open_after_a_win() throws SQLException {
         register(false);
         report(Dispute.Status.WON, WHOLE);

@@ -33,8 +33,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
+import org.jooq.Field;
 import org.jooq.Result;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
@@ -127,17 +129,26 @@ public final class Disputes {
         }
     }
 
-    /** If another status was reported while the read was under way, only a new read can tell which is newer. */
+    /** If something else was reported or decided while the read was under way, only a new read can tell which is newer. */
     private static boolean readAgainIfOvertaken(DSLContext sql, Payment.At at, Dispute shown, Duration took) {
         PaymentsRecord payment = lock(sql, at);
         Instant now = DatabaseClock.read(sql);
-        Condition otherStatus = DISPUTE_REPORTS
-                .DISPUTE_ID
-                .eq(shown.id())
-                .and(DISPUTE_REPORTS.STATUS.ne(shown.status().word()))
-                .and(DISPUTE_REPORTS.RECEIVED_AT.gt(now.minus(took)))
-                .and(DISPUTE_REPORTS.RECEIVED_AT.lt(now));
-        if (payment == null || !sql.fetchExists(DISPUTE_REPORTS, ofPayment(at), otherStatus)) {
+        Function<Field<Instant>, Condition> meanwhile =
+                time -> time.gt(now.minus(took)).and(time.lt(now));
+        Money amount = shown.amount();
+        Condition otherReport = ofPayment(at)
+                .and(DISPUTE_REPORTS.DISPUTE_ID.eq(shown.id()))
+                .and(DISPUTE_REPORTS
+                        .STATUS
+                        .ne(shown.status().word())
+                        .or(amount == null ? DSL.falseCondition() : DISPUTE_REPORTS.AMOUNT_MINOR.ne(amount.minor())))
+                .and(meanwhile.apply(DISPUTE_REPORTS.RECEIVED_AT));
+        Condition confirmedAgainstAWin = Outflows.is(at.provider(), at.account(), Outflow.Kind.DISPUTE, shown.id())
+                .and(OUTFLOWS.OVERRULED.isTrue())
+                .and(meanwhile.apply(OUTFLOWS.CONFIRMED_AT));
+        if (payment == null
+                || !(sql.fetchExists(DISPUTE_REPORTS, otherReport)
+                        || (shown.status() == Status.WON && sql.fetchExists(OUTFLOWS, confirmedAgainstAWin)))) {
             return false;
         }
         Outflows.readAgain(sql, payment);

@@ -125,10 +125,11 @@ record ComparedDispute(
                 && (isTaken() || sum(Status.CHARGEBACK) > sum(Status.CHARGEBACK_REVERSED));
     }
 
-    /** Whether the files show a reversal for each chargeback, and that just the booked amount is still gone. */
+    /** Whether the files show a reversal for each chargeback but perhaps a later one, and that just the booked amount is still gone. */
     private boolean isPartlyBack(Money booked) {
         long back = sum(Status.CHARGEBACK_REVERSED);
-        return entries(Status.CHARGEBACK) == entries(Status.CHARGEBACK_REVERSED)
+        long unreversed = entries(Status.CHARGEBACK) - entries(Status.CHARGEBACK_REVERSED);
+        return (unreversed == 0 || (unreversed == 1 && back > 0))
                 && sum(Status.CHARGEBACK) - back == booked.minor()
                 && everywhere.stream().allMatch(line -> line.amount().currency().equals(booked.currency()));
     }
