@@ -42,14 +42,37 @@ public final class SendRules {
      * Its payment.
      *
      * @param exceeded whether its open refunds and its outflows add up to more than was captured
-     * @param unplaced whether a refund that may have paid its debt was reported without a payment, and only its look-up can name that
+     * @param unseen what may pay its debt although neither its books nor a read show it; null if nothing
      * @param books may be null if all its outflows are plain, because no rule reads those
      */
     public record Payment(
             boolean disputed,
             boolean exceeded,
-            boolean unplaced,
+            @Nullable Unseen unseen,
             @Nullable PaymentBooks books) {}
+
+    /** Money that is in no payment's books yet. Sends and transfers wait until it would be. */
+    public enum Unseen {
+        /** Only its look-up can name the payment of a refund that may have paid the debt. */
+        UNPLACED_REFUND(StopReason.OUTSIDE_REPORTED, "a refund was reported whose payment is not known yet"),
+        /** A request that is still on its way may pay the debt. */
+        UNANSWERED_SEND(
+                StopReason.EARLIER_SEND_IN_FLIGHT,
+                "a send of another refund of this payment got no answer, and may still be carried out");
+
+        private final StopReason reason;
+        private final String text;
+
+        Unseen(StopReason reason, String text) {
+            this.reason = reason;
+            this.text = text;
+        }
+
+        /** The cause, for people. */
+        public String text() {
+            return text;
+        }
+    }
 
     /**
      * The provider's word on the payment, where the send {@linkplain #needsRead needs it}.
@@ -171,8 +194,8 @@ public final class SendRules {
                     StopReason.OUTSIDE_REPORTED,
                     awaited.getLast().describe() + " was reported for this payment, and is not confirmed yet");
         }
-        if (payment.unplaced()) {
-            return new Refused(StopReason.OUTSIDE_REPORTED, "a refund was reported whose payment is not known yet");
+        if (payment.unseen() != null) {
+            return new Refused(payment.unseen().reason, payment.unseen().text);
         }
         // Which of the payment's refunds is the one that was already given back is for a person to say.
         if (payment.exceeded()) {

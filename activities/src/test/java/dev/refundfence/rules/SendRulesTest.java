@@ -60,8 +60,7 @@ class SendRulesTest {
                 facts.contains("new server"),
                 facts.contains("old key"));
         var refund = new SendRules.Refund(REFUND, 30, facts.contains("unapproved"));
-        var payment =
-                new SendRules.Payment(facts.contains("disputed"), facts.contains("exceeded"), false, books(facts));
+        var payment = new SendRules.Payment(facts.contains("disputed"), facts.contains("exceeded"), null, books(facts));
 
         Refused refusal = SendRules.refusal(route, refund, payment);
 
@@ -109,7 +108,7 @@ class SendRulesTest {
         Refused refusal = SendRules.refusal(
                 new SendRules.Route(facts.contains("paused") ? "why" : null, facts.contains("new server"), false),
                 new SendRules.Refund(REFUND, 30, false),
-                new SendRules.Payment(facts.contains("disputed"), false, false, null),
+                new SendRules.Payment(facts.contains("disputed"), false, null, null),
                 new SendRules.Read(answer, new Money(100, "EUR"), overruled == null ? Set.of() : Set.of(overruled)));
 
         assertThat(refusal == null ? null : refusal.reason()).isEqualTo(reason);

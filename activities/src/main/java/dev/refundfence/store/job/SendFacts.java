@@ -30,7 +30,7 @@ final class SendFacts {
         return new SendRules.Payment(
                 history.disputed(),
                 history.exceeded(),
-                false,
+                null,
                 history.irregular() ? Balances.books(refund.sql, refund.payment()) : null);
     }
 
@@ -42,17 +42,22 @@ final class SendFacts {
                 || refund.now().isAfter(refund.row.getCreatedAt().plus(SendRules.LONG_WAIT));
     }
 
-    /** The same, with the wait for {@link UnplacedRefunds}. */
+    /** The same, with the wait for {@link UnplacedRefunds} and {@link UnansweredSends}. */
     static SendRules.Payment payment(LockedRefund refund, ProviderContract contract) {
         RefundHistory history = refund.history();
         if (!refund.doubts().any()) {
             return payment(refund);
         }
-        boolean waits = UnplacedRefunds.ofSend(refund)
-                .areAwaited(contract, history.claims().getLast().call().claimedAt());
+        Instant claimedAt = history.claims().getLast().call().claimedAt();
+        SendRules.Unseen unseen = null;
+        if (UnplacedRefunds.ofSend(refund).areAwaited(contract, claimedAt)) {
+            unseen = SendRules.Unseen.UNPLACED_REFUND;
+        } else if (UnansweredSends.mayArrive(refund.sql, refund.row, contract, claimedAt)) {
+            unseen = SendRules.Unseen.UNANSWERED_SEND;
+        }
         // The books are read last, whatever the history says, because a look-up may have placed the refund meanwhile.
         return new SendRules.Payment(
-                history.disputed(), history.exceeded(), waits, Balances.books(refund.sql, refund.payment()));
+                history.disputed(), history.exceeded(), unseen, Balances.books(refund.sql, refund.payment()));
     }
 
     static SendRules.Read read(LockedRefund refund, PaymentRead answer) {

@@ -7,7 +7,9 @@ import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.rules.Outflow.Kind;
+import dev.refundfence.rules.SendRules.Unseen;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
+import dev.refundfence.store.job.UnansweredSends;
 import dev.refundfence.store.job.UnplacedRefunds;
 import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
 import dev.refundfence.store.review.ResolutionAnswer.Refused;
@@ -67,12 +69,14 @@ record ReadRules(Situation situation, ProviderContract contract) {
         if (refused != null || resolution != Resolution.PAID_ANOTHER_WAY || !restsOnOtherMoney(resolution)) {
             return refused;
         }
+        Instant askedAt = read == null ? situation.history().now() : read.askedAt();
         // The payment is locked, so no look-up can place a refund on it between its books and this statement.
-        return UnplacedRefunds.ofAnyAmount(situation.sql(), situation.row())
-                        .areAwaited(contract, read == null ? situation.history().now() : read.askedAt())
-                ? new Refused(
-                        Obstacle.MAY_BE_PAID,
-                        "a refund was reported whose payment is not known yet: try again when it has been looked up")
+        if (UnplacedRefunds.ofAnyAmount(situation.sql(), situation.row()).areAwaited(contract, askedAt)) {
+            return new Refused(
+                    Obstacle.MAY_BE_PAID, Unseen.UNPLACED_REFUND.text() + ": try again when it has been looked up");
+        }
+        return UnansweredSends.mayArrive(situation.sql(), situation.row(), contract, askedAt)
+                ? new Refused(Obstacle.MAY_BE_PAID, Unseen.UNANSWERED_SEND.text() + ": try again later")
                 : null;
     }
 

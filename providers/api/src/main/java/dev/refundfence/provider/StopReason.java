@@ -30,6 +30,8 @@ public enum StopReason {
     TRANSFER_UNAPPROVED(Effect.REVIEW, ReviewReason.TRANSFER_UNAPPROVED),
     /** Another outflow of the payment was reported, and is not confirmed or refuted yet. */
     OUTSIDE_REPORTED(Effect.WAIT, ReviewReason.REFUNDED_OUTSIDE),
+    /** Another refund of the payment has ended unpaid, but a send of it has no answer and may still be carried out. */
+    EARLIER_SEND_IN_FLIGHT(Effect.WAIT, ReviewReason.REFUNDED_OUTSIDE),
     /** Money was given back in another way, and the payment no longer covers its open refunds. */
     EXCEEDS_REFUNDABLE(Effect.REVIEW_UNLESS_IN_DOUBT, ReviewReason.EXCEEDS_REFUNDABLE),
     /** Another outflow may have paid the same debt. The note names it. */
