@@ -68,7 +68,7 @@ final class StripePayments {
 
     /**
      * Reads the payment intent with its charge. That is one request. The disputes are listed only if the charge has had one, and
-     * the refunds unless both the charge and our books have none. If the list has more than our books, the intent is read again.
+     * the refunds unless both the charge and our books have none. If the list differs from our books, both are read again.
      * {@code get} requests a path. {@code maxPages} limits the list of refunds.
      */
     static PaymentResult read(PaymentQuery query, int maxPages, Function<String, HttpResult> get) {
@@ -232,8 +232,25 @@ final class StripePayments {
             if (required(later.flag("disputed")) && !required(charge.flag("disputed"))) {
                 listDisputes();
             }
+            // That total may have a new refund in the place of one that has failed since the list.
+            return isListShort || hasListChanged(entries) ? Refunds.UNEXPLAINED : Refunds.EXPLAINED;
         }
-        return isListShort ? Refunds.UNEXPLAINED : Refunds.EXPLAINED;
+        return Refunds.EXPLAINED;
+    }
+
+    /** Lists the newest refunds again. Those that are new, or have failed since {@code before}, go into {@link #listed}. */
+    private boolean hasListChanged(List<StripeEntry> before) throws NoAnswerException {
+        List<StripeBody> news = new ArrayList<>();
+        for (StripeBody item :
+                required(fetch(refundsAfter(Optional.empty()), "Refunds").items())) {
+            StripeEntry now = required(item.entry());
+            if (before.stream().noneMatch(then -> then.id().equals(now.id()) && hasFailed(then) == hasFailed(now))) {
+                news.add(item);
+                listed.removeIf(old -> now.id().equals(old.string("id")));
+            }
+        }
+        listed.addAll(0, news);
+        return !news.isEmpty();
     }
 
     /** Even with its failed refunds, the list has less than our books. */

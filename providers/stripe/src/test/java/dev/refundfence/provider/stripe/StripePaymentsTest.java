@@ -48,6 +48,20 @@ class StripePaymentsTest extends ScriptedPayment {
         assertThat(shown.hint().refunded()).isEqualTo(new Money(1000, "EUR"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, 2", "false, 1"})
+    void a_refund_that_fails_after_the_list_does_not_explain_the_later_total(boolean newOneIsListed, int reported) {
+        String intent = intent(9000, 500, false);
+        String cameBack = byHand("500").replace("succeeded", "failed");
+        String later = newOneIsListed ? page(false, byHand("300"), cameBack) : page(false, cameBack);
+
+        PaymentResult result = read(-1, intent, page(false, byHand("500")), intent(9000, 300, false), later);
+
+        assertThat(shown(result).refunds()).isEqualTo(Refunds.UNEXPLAINED);
+        assertThat(result.refunds()).hasSize(reported);
+        assertThat(result.refunds().getLast().refund().status()).isEqualTo(Status.FAILED);
+    }
+
     @Test
     void a_dispute_that_only_the_later_total_shows_is_listed() {
         String dispute = "{\"id\":\"dp_1\",\"payment_intent\":\"pi_1\",\"status\":\"needs_response\"}";
