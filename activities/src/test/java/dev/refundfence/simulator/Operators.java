@@ -237,6 +237,10 @@ final class Operators {
                                 request.heard == Heard.ACCEPTED ? alreadyPaid(page) : null,
                                 new Command(Verb.NOTHING_MOVED));
         Answer answer = submit(page, command, true);
+        if (answer.equals(REFUSED) && command.verb() == Verb.NOTHING_MOVED && request.heard == Heard.PAID_ANOTHER_WAY) {
+            // The money that closed it is missing, so it is owed beside any later refund.
+            answer = submit(page, new Command(Verb.BOTH_OWED), true);
+        }
         return answer instanceof Answer.TooEarly
                 || isTaken(
                         answer instanceof Answer.LookUpFirst

@@ -212,7 +212,7 @@ public final class EvidenceInbox {
             ReportedRefund told = event.refund();
             if (answer instanceof InboxAnswer.SeenBefore
                     && told != null
-                    && transactions.read(sql -> Outflows.isNewsAgain(sql, origin, told))) {
+                    && transactions.read(sql -> EvidenceRule.isNewsAgain(sql, origin, told))) {
                 countAgain(origin, event.about(), told);
             }
         }

@@ -18,6 +18,7 @@ import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Cause;
 import dev.refundfence.rules.Outflow;
+import dev.refundfence.schema.tables.records.OutflowsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
@@ -186,6 +187,27 @@ public final class EvidenceRule {
                 .filter(Observation::verified)
                 .map(Observation::outcome)
                 .anyMatch(outcome -> outcome instanceof Succeeded || outcome instanceof Failed);
+    }
+
+    /**
+     * Whether a repeated report is news: nobody doubts the refund, and the provider has proven nothing, or an end that may change and that
+     * the report denies. Or operators have given it another amount since. Reads without a lock.
+     */
+    public static boolean isNewsAgain(DSLContext sql, Origin origin, ReportedRefund told) {
+        OutflowsRecord row = Outflows.findRefund(sql, origin.provider(), origin.account(), told.providerRefundId());
+        if (row == null) {
+            return false;
+        }
+        if (row.getHint() != null) {
+            return row.getProven() == null
+                    && row.getOverruled()
+                    && told.amount() != null
+                    && !told.amount().equals(Outflows.of(row).amount());
+        }
+        ReportedRefund.Status proven = Outflows.of(row).status().proven();
+        boolean mayChange = proven == ReportedRefund.Status.SUCCEEDED
+                || (proven == ReportedRefund.Status.FAILED && !origin.failureIsFinal());
+        return proven == null || (mayChange && told.status() != proven);
     }
 
     private static void makeDue(LockedRefund refund) {

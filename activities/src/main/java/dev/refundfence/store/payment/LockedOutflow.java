@@ -100,14 +100,17 @@ public final class LockedOutflow {
                 status.proven() == null && (refutable || outflow().source().isRefutable());
         List<String> namedBefore = mayBeMisplaced ? Outflows.paymentIds(row) : List.of();
         if (origin.grade() == Origin.Grade.HINT || told.status() == Status.UNKNOWN) {
+            Money stored = outflow().amount();
             if (status.proven() == null) {
                 add(told, origin, job);
                 Outflows.readIfPassedOver(sql, row, namedBefore);
                 Outflows.readIfPassedOver(sql, row, refutable ? told.providerPaymentIds() : List.of());
             }
-            // What operators have confirmed was about another payment, so the hint does not agree with it.
-            boolean movedAway = status.overruled() && !paymentOf(before).equals(paymentOf(row));
-            Status says = movedAway && told.status() == Status.SUCCEEDED ? Status.UNKNOWN : told.status();
+            // What operators have confirmed was about another payment or amount, so the hint does not agree with it.
+            boolean differs = !paymentOf(before).equals(paymentOf(row))
+                    || !Objects.equals(stored, outflow().amount());
+            Status says =
+                    status.overruled() && differs && told.status() == Status.SUCCEEDED ? Status.UNKNOWN : told.status();
             hint(status.hinted(says, refutable, origin.failureIsFinal(), now));
             return true;
         }
@@ -142,7 +145,7 @@ public final class LockedOutflow {
         hint(outflow().status().hinted(Status.PENDING, false, origin.failureIsFinal(), now));
     }
 
-    /** A hint fills in what is unknown and raises the amount. The provider's own hint also corrects a file. A file changes nothing that
+    /** A hint fills in what is unknown and raises the amount. The provider's own also corrects people. A file changes nothing that
      * two operators have decided, and no amount that the provider has left open. */
     private void add(ReportedRefund told, Origin origin, @Nullable RefundJobsRecord job) {
         boolean fromProvider = !origin.source().isRefutable();
@@ -161,8 +164,8 @@ public final class LockedOutflow {
                     && Outflows.namesAnotherPayment(sql, row, told, job.getScope(), job.getPaymentId());
             place(told.providerPaymentIds(), job, idsDecide);
         }
-        // Operators who took it for another payment's refund did not know its amount either.
-        corrects |= fromProvider && row.getOverruled() && !paymentOf(before).equals(paymentOf(row));
+        boolean correctsOperators = fromProvider && row.getOverruled();
+        corrects |= correctsOperators && !paymentOf(before).equals(paymentOf(row));
         Money stored = outflow().amount();
         Money amount = told.amount();
         boolean mayChange = fromProvider || onlyPeople || (stored != null && !row.getOverruled());
@@ -170,6 +173,7 @@ public final class LockedOutflow {
                 && mayChange
                 && (stored == null
                         || corrects
+                        || (correctsOperators && outflow().counts())
                         || (stored.currency().equals(amount.currency()) && stored.minor() < amount.minor()))) {
             setAmount(amount);
         }

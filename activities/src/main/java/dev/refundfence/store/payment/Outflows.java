@@ -63,17 +63,6 @@ public final class Outflows {
         return sql.fetchOne(OUTFLOWS, is(provider, account, Outflow.Kind.REFUND, id));
     }
 
-    /** Whether a repeated report is news: nobody doubts the refund, and the provider has proven nothing, or an end that may change and that the report denies. Reads without a lock. */
-    public static boolean isNewsAgain(DSLContext sql, Origin origin, ReportedRefund told) {
-        OutflowsRecord row = findRefund(sql, origin.provider(), origin.account(), told.providerRefundId());
-        if (row == null || row.getHint() != null) {
-            return false;
-        }
-        Status proven = of(row).status().proven();
-        boolean mayChange = proven == Status.SUCCEEDED || (proven == Status.FAILED && !origin.failureIsFinal());
-        return proven == null || (mayChange && told.status() != proven);
-    }
-
     /** Whether more than a file says which refund it pays. */
     public static boolean isLinkTrusted(OutflowsRecord row) {
         return row.getProven() != null

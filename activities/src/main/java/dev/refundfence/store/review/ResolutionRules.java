@@ -116,7 +116,7 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
                         () -> unpaid(situation.books().paying(situation.refund())),
                         () -> resolution == Resolution.ALREADY_PAID
                                 ? inDoubt(situation.outflow(details.outflow()))
-                                : null,
+                                : secondFailure(),
                         () -> sends().beforeEnd());
             case SEND_AGAIN ->
                 first(
@@ -202,6 +202,13 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
                 ? suspects(
                         situation.suspects().ofTransfer(), situation.suspects().laterRefunds())
                 : awaited(awaited.getLast());
+    }
+
+    /** A caller that hears "unpaid" after "paid another way" asks again, although it may have done so already. */
+    private @Nullable Refused secondFailure() {
+        return situation.refund().paidAnotherWay()
+                ? suspects(List.of(), situation.suspects().laterRefunds())
+                : null;
     }
 
     /** Money that may have come back pays no debt. While no suspect is named, one without a doubt is enough. */

@@ -4,6 +4,7 @@ import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
+import static dev.refundfence.schema.Tables.SETTLEMENT_LINES;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.Sha256;
@@ -231,7 +232,7 @@ record Situation(
                     row.getAttempt(),
                     job.history().observations().size());
         } else {
-            facts.add(eventsAboutOutflows());
+            Collections.addAll(facts, eventsAboutOutflows(), linesAboutDisputes());
         }
         return Sha256.hex(facts.toString()).substring(0, VERSION_LENGTH);
     }
@@ -247,6 +248,14 @@ record Situation(
                 .where(Outflows.ofPayment(payment.getScope(), payment.getPaymentId()))
                 .and(PROVIDER_OBSERVATIONS.KIND.eq(Outflow.Source.EVENT.word()))
                 .fetchSingle(Record1::value1);
+    }
+
+    /** The same holds for a file's line about a dispute, whose money can come back and leave again. */
+    private int linesAboutDisputes() {
+        return sql.fetchCount(
+                OUTFLOWS.join(SETTLEMENT_LINES).on(SETTLEMENT_LINES.PROVIDER_REFUND_ID.eq(OUTFLOWS.REFERENCE)),
+                Outflows.ofPayment(payment.getScope(), payment.getPaymentId()),
+                OUTFLOWS.KIND.eq(Outflow.Kind.DISPUTE.word()));
     }
 
     Standing standing(List<Standing.Choice> choices) {
