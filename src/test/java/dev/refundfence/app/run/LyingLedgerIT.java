@@ -225,6 +225,8 @@ class LyingLedgerIT {
         assertThat(shop.evidence("bounces")).contains("lookup failed");
         assertThat(shop.differences()).isEmpty();
 
+        // A retry waits while the send that lost its reply may still arrive.
+        shop.backdateCalls("bounces", "1 HOUR");
         assertThat(shop.refunds().request(new NewRefund("again", "misled-bounces", new Money(AMOUNT, "TWD"))))
                 .isEqualTo(new Acceptance.Accepted());
 

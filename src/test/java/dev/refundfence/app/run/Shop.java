@@ -194,6 +194,14 @@ final class Shop implements AutoCloseable {
                 .update();
     }
 
+    /** Moves the calls of a refund that has ended into the past; {@code ago} is an SQL interval. */
+    void backdateCalls(String operationKey, String ago) {
+        updates.sql("UPDATE refund_attempts SET called_at = called_at - INTERVAL " + ago
+                        + " WHERE job_id = (SELECT id FROM refund_jobs WHERE scope = ? AND operation_key = ?)")
+                .params(scope, operationKey)
+                .update();
+    }
+
     /** Moves the retry times of all undelivered events into the past; {@code time} is an SQL interval. */
     void backdateEvents(String time) {
         // By id: an UPDATE through the index of due times can deadlock with the relay.
