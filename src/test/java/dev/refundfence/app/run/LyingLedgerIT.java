@@ -226,7 +226,11 @@ class LyingLedgerIT {
         assertThat(shop.differences()).isEmpty();
 
         // A retry waits while the send that lost its reply may still arrive.
-        shop.backdateCalls("bounces", "1 HOUR");
+        shop.updates
+                .sql("UPDATE refund_attempts SET called_at = called_at - INTERVAL 1 HOUR"
+                        + " WHERE job_id = (SELECT id FROM refund_jobs WHERE scope = ? AND operation_key = 'bounces')")
+                .param(SCOPE)
+                .update();
         assertThat(shop.refunds().request(new NewRefund("again", "misled-bounces", new Money(AMOUNT, "TWD"))))
                 .isEqualTo(new Acceptance.Accepted());
 

@@ -45,7 +45,7 @@ final class Shop implements AutoCloseable {
     private final String scope;
     private final HikariDataSource pool;
     private final JdbcClient ours;
-    private final JdbcClient updates;
+    final JdbcClient updates;
     private final RestClient ledger;
     private final RestClient application;
     private final WorkflowServiceStubs stubs;
@@ -190,14 +190,6 @@ final class Shop implements AutoCloseable {
     void backdateFirstSend(String operationKey, String ago) {
         updates.sql("UPDATE refund_jobs SET first_sent_at = first_sent_at - INTERVAL " + ago
                         + " WHERE scope = ? AND operation_key = ?")
-                .params(scope, operationKey)
-                .update();
-    }
-
-    /** Moves the calls of a refund that has ended into the past; {@code ago} is an SQL interval. */
-    void backdateCalls(String operationKey, String ago) {
-        updates.sql("UPDATE refund_attempts SET called_at = called_at - INTERVAL " + ago
-                        + " WHERE job_id = (SELECT id FROM refund_jobs WHERE scope = ? AND operation_key = ?)")
                 .params(scope, operationKey)
                 .update();
     }
