@@ -145,10 +145,10 @@ public final class Suspects {
         return shown != null && shown < other.id() && (mayBePaid || !yields);
     }
 
-    /** Whether it is still open, or succeeded only after this refund was accepted. */
+    /** Whether it is still open, or succeeded only after this refund's debt may first have been asked for. */
     private boolean wasUnderWay(Refund other) {
         PaymentBooks.Booking booking = other.booking();
-        return !other.state().isClosed() || (booking != null && booking.at().isAfter(refund.acceptedAt()));
+        return !other.state().isClosed() || (booking != null && booking.at().isAfter(firstAsked()));
     }
 
     private boolean isAlsoOwed(Refund other) {

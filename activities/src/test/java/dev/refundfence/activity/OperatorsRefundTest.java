@@ -89,6 +89,20 @@ class OperatorsRefundTest extends ReadablePayment {
     }
 
     @Test
+    void so_does_the_repeat_of_a_request_that_was_refused_while_it_was_under_way() {
+        pends = true;
+        long operators = books.askAsOperator(2_900);
+        turn(operators);
+        assertThat(books.accept(1_000_000)).as("refused").isZero();
+        provider.refunds.getLast().status = ReportedRefund.Status.SUCCEEDED;
+        pends = false;
+        assertThat(turn(operators)).isEqualTo("succeeded");
+        books.lookUp();
+
+        assertThat(turn(books.accept(3_000))).isEqualTo("manual_review");
+    }
+
+    @Test
     void an_operators_refund_after_a_refusal_at_acceptance_is_a_suspect_of_the_shops_second_request() {
         books.inbox.store(books.source(), dispute(Dispute.Status.OPEN));
         assertThat(books.accept(3_000)).as("refused").isZero();
