@@ -33,10 +33,12 @@
     <module>libs/http</module>
     <module>providers/api</module>
     <module>providers/testkit</module>
+    <module>providers/stand-ins</module>
     <module>providers/stripe</module>
     <module>providers/ledger</module>
     <module>providers/adyen</module>
     <module>providers/paypal</module>
+    <module>providers/mollie</module>
     <module>clients/java</module>
     <module>clients/testkit</module>
     <module>workflows</module>
@@ -105,10 +107,11 @@
       <dependency><groupId>dev.refundfence</groupId><artifactId>provider-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.refundfence</groupId><artifactId>provider-testkit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.refundfence</groupId><artifactId>provider-stripe</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.refundfence</groupId><artifactId>provider-stripe</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>dev.refundfence</groupId><artifactId>stand-ins</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.refundfence</groupId><artifactId>provider-ledger</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.refundfence</groupId><artifactId>provider-adyen</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.refundfence</groupId><artifactId>provider-paypal</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.refundfence</groupId><artifactId>provider-mollie</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.greenbytes.http</groupId><artifactId>structured-fields</artifactId><version>${structured-fields.version}</version></dependency>
       <dependency><groupId>com.standardwebhooks</groupId><artifactId>standardwebhooks</artifactId><version>${standardwebhooks.version}</version></dependency>
       <dependency><groupId>com.stripe</groupId><artifactId>stripe-java</artifactId><version>${stripe.version}</version></dependency>
@@ -124,7 +127,6 @@
       <dependency><groupId>dev.refundfence</groupId><artifactId>ledger</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.refundfence</groupId><artifactId>ledger</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.refundfence</groupId><artifactId>app</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.refundfence</groupId><artifactId>app</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.temporal</groupId><artifactId>temporal-sdk</artifactId><version>${temporal.version}</version></dependency>
       <dependency><groupId>io.temporal</groupId><artifactId>temporal-serviceclient</artifactId><version>${temporal.version}</version></dependency>
       <dependency><groupId>io.temporal</groupId><artifactId>temporal-testing</artifactId><version>${temporal.version}</version></dependency>
@@ -368,7 +370,7 @@
                   <outputDirectory>${project.build.directory}</outputDirectory>
                   <outputName>bom</outputName>
                   <outputReactorProjects>false</outputReactorProjects>
-                  <excludeArtifactId>test-runner,provider-testkit,refund-fence-testkit,refund-fence-spring-boot-starter,benchmark,services,ledger-faults,demo</excludeArtifactId>
+                  <excludeArtifactId>test-runner,provider-testkit,stand-ins,refund-fence-testkit,refund-fence-spring-boot-starter,benchmark,services,ledger-faults,demo</excludeArtifactId>
                 </configuration>
               </execution>
             </executions>

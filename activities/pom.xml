@@ -38,6 +38,9 @@
     <!-- The simulator plays against the real adapters and their contracts. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>provider-stripe</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>provider-ledger</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-adyen</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-paypal</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-mollie</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.stripe</groupId><artifactId>stripe-java</artifactId><scope>test</scope></dependency>
     <!-- A real database server for the tests. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>services</artifactId><scope>test</scope></dependency>

@@ -20,6 +20,7 @@
     <dependency><groupId>dev.refundfence</groupId><artifactId>provider-ledger</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>provider-adyen</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>provider-paypal</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-mollie</artifactId><scope>runtime</scope></dependency>
     <!-- The workflow and its activities. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>workflows</artifactId></dependency>
     <!-- Comes with workflows; only the tests name it. -->
@@ -102,7 +103,10 @@
     <!-- The store's fixture, for the tests of the desk. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>activities</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <!-- Stripe's stand-in. -->
-    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-stripe</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>stand-ins</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-testkit</artifactId><scope>test</scope></dependency>
+    <!-- Validates against the providers' own API descriptions. -->
+    <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>3.0.9</version><scope>test</scope></dependency>
     <!-- SQL queries in tests. -->
     <dependency><groupId>org.springframework</groupId><artifactId>spring-jdbc</artifactId><scope>test</scope></dependency>
     <!-- The fake passes the same suite as the real clients. -->
@@ -152,17 +156,6 @@
         </executions>
       </plugin>
       <plugin><artifactId>maven-failsafe-plugin</artifactId></plugin>
-      <plugin>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- A stack's settings for Stripe's stand-in, for the demo's tests. -->
-            <id>fixtures</id>
-            <goals><goal>test-jar</goal></goals>
-            <configuration><includes><include>dev/refundfence/app/stripe/**</include></includes></configuration>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
 

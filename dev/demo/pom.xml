@@ -18,6 +18,7 @@
     <dependency><groupId>dev.refundfence</groupId><artifactId>csv</artifactId></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>app</artifactId></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>services</artifactId></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>stand-ins</artifactId></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>workflows</artifactId></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>signature</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
@@ -53,9 +54,6 @@
       <dependencies>
         <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
         <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
-        <!-- Stripe's stand-in, and a stack's settings for it. -->
-        <dependency><groupId>dev.refundfence</groupId><artifactId>provider-stripe</artifactId><type>test-jar</type><scope>test</scope></dependency>
-        <dependency><groupId>dev.refundfence</groupId><artifactId>app</artifactId><type>test-jar</type><scope>test</scope></dependency>
       </dependencies>
       <build>
         <plugins>

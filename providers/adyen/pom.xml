@@ -9,12 +9,16 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>provider-adyen</artifactId>
-  <description>Adyen: so far only the reader of its settlement details report.</description>
+  <description>Adyen: refunds, webhooks and the settlement details report.</description>
 
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>core</artifactId></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>csv</artifactId></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>provider-api</artifactId></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-testkit</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>stand-ins</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

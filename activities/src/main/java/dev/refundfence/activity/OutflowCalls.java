@@ -5,7 +5,9 @@ import static dev.refundfence.provider.ProviderOutcome.Unknown.NO_WAY;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.Listing;
+import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
@@ -154,7 +156,9 @@ public final class OutflowCalls {
         Payment payment = claim.payment();
         CallOrder order = claim.order();
         if (ways.contains(Way.PROVIDER_ID)) {
-            return gateway.find(id);
+            return payment == null
+                    ? gateway.find(id)
+                    : gateway.find(id, payment.at().providerPaymentId());
         }
         if (ways.contains(Way.LIST_BY_PAYMENT) && payment != null) {
             return Listing.upTo(gateway, query(payment), id);
@@ -182,11 +186,7 @@ public final class OutflowCalls {
             return unshown(claim, ((PaymentRead.NoAnswer) result.read()).notSent(), contract);
         }
         Outflow outflow = claim.outflow();
-        // A provider that says "the customer has it" and then shows nothing has not explained itself.
-        boolean explained = shown.refunds() == PaymentRead.Refunds.EXPLAINED
-                && (outflow.amount() != null
-                        || result.refunds().stream().anyMatch(OutflowCalls::mayHavePaid)
-                        || !result.disputes().isEmpty());
+        boolean explained = shown.refunds() == PaymentRead.Refunds.EXPLAINED && namesItsMoney(result, outflow);
         Optional<ReportedRefund.Status> status = outflow.kind() == Outflow.Kind.UNEXPLAINED
                 ? Optional.of(ReportedRefund.Status.FAILED).filter(noMoreMoney -> explained)
                 : result.disputes().stream()
@@ -197,6 +197,20 @@ public final class OutflowCalls {
                 found -> lookUps.writeStatus(claim, found, contract),
                 () -> lookUps.writeUnshown(claim, new ProviderOutcome.NotFound("in the payment"), contract));
         return Ending.DONE;
+    }
+
+    /** A provider that says "the customer has it", and then shows nothing or only something else, has not explained itself. */
+    private static boolean namesItsMoney(PaymentResult read, Outflow unexplained) {
+        String awaited = unexplained.awaitedDispute();
+        if (awaited == null) {
+            return unexplained.amount() != null
+                    || read.refunds().stream().anyMatch(OutflowCalls::mayHavePaid)
+                    || !read.disputes().isEmpty();
+        }
+        return read.disputes().stream()
+                .anyMatch(dispute -> awaited.equals(PaymentHint.ANY_DISPUTE)
+                        ? dispute.status() != Dispute.Status.WON
+                        : awaited.equals(dispute.id()));
     }
 
     private static boolean shows(ProviderEvent event, Outflow outflow) {

@@ -34,6 +34,20 @@ public record Outflow(
         @Nullable Instant countedAt,
         @Nullable Instant confirmedAt) {
 
+    // No payment's id has a blank.
+    private static final String AWAITS = " awaits dispute ";
+
+    /** The reference of a payment's unexplained money. {@code disputeId}: as in {@link dev.refundfence.provider.PaymentHint}. */
+    public static String unexplainedReference(String providerPaymentId, @Nullable String disputeId) {
+        return disputeId == null ? providerPaymentId : providerPaymentId + AWAITS + disputeId;
+    }
+
+    /** Of unexplained money: the {@code disputeId} in its reference; null if it has none. */
+    public @Nullable String awaitedDispute() {
+        int at = reference.indexOf(AWAITS);
+        return at < 0 ? null : reference.substring(at + AWAITS.length());
+    }
+
     /** How the money left. */
     public enum Kind {
         /** A refund at the provider, ours or not. */

@@ -211,7 +211,10 @@ public final class RefundPolicy {
         if (isUnknownForTooLong()) {
             return review(ReviewReason.OUTCOME_UNKNOWN, text);
         }
-        return reconcile(lookUpBackoff(), text);
+        // Where nothing else can ask, the resend does: it gets the first reply, or makes the one refund.
+        return !contract.lookup().findsWithoutId() && isResendAllowedNow()
+                ? resend(text)
+                : reconcile(lookUpBackoff(), text);
     }
 
     private Decision onNotFound(NotFound notFound) {
@@ -247,7 +250,7 @@ public final class RefundPolicy {
         return new Reschedule(NextAction.SEND, wait, Why.because(text));
     }
 
-    /** For a refund that was sent and then confirmed absent. */
+    /** For a refund that was sent, and is confirmed absent or cannot be looked up. */
     private Decision resend(String text) {
         // Each resend restarts the look-ups, so this cycle needs its own end: the first resend after unknownFor is the
         // last.

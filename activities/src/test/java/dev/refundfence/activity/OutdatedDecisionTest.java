@@ -75,6 +75,18 @@ class OutdatedDecisionTest extends ReadablePayment {
     }
 
     @Test
+    void a_refund_gives_up_a_mistaken_id_when_operators_dismiss_it() {
+        long job = books.accept(3_000);
+        putInReview(job);
+        books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.booking("re_mistake_" + provider.name, 3_000L));
+
+        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.REFUND);
+
+        assertThat(store.rows.job(job).getState()).isEqualTo("returned");
+        assertThat(store.rows.job(job).getProviderRefundId()).startsWith("local:");
+    }
+
+    @Test
     void a_further_chargeback_in_a_file_outdates_what_operators_saw_of_a_lost_dispute() {
         String dispute = "dp-" + provider.name;
         books.show(new Dispute(dispute, List.of(provider.name), Dispute.Status.LOST, THIRTY, null));

@@ -125,9 +125,11 @@ class ArchetypePropertyTest {
             ProviderOutcome current = exchange(action);
             List<Observation> evidence = new ArrayList<>(heard);
             evidence.addAll(provider.events(now));
-            ProviderOutcome all = EvidenceFold.fold(evidence, current);
+            ProviderOutcome all = EvidenceFold.fold(evidence, current, contract.isFailureFinal());
             Collections.shuffle(evidence, random);
-            assertThat(EvidenceFold.fold(evidence, current)).as("in any order").isEqualTo(all);
+            assertThat(EvidenceFold.fold(evidence, current, contract.isFailureFinal()))
+                    .as("in any order")
+                    .isEqualTo(all);
             if (evidence.stream().anyMatch(Walk::isProofOfSuccess)) {
                 assertThat(all).as("a proof stays one").isInstanceOfAny(Succeeded.class, Ambiguous.class);
             }

@@ -1,7 +1,10 @@
 package dev.refundfence.contracts;
 
 import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.adyen.AdyenProvider;
 import dev.refundfence.provider.ledger.LedgerContract;
+import dev.refundfence.provider.mollie.MollieProvider;
+import dev.refundfence.provider.paypal.PayPalProvider;
 import dev.refundfence.provider.stripe.StripeContract;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,19 +17,22 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The text of {@code docs/provider-contracts.md}: the shipped contracts, and what each kind of provider does after a lost reply. */
-final class ContractsPage {
+public final class ContractsPage {
 
     static final String REWRITE = "./refunds test ContractsPageTest -Drefunds.rewrite-docs=true";
 
     private ContractsPage() {}
 
     /** The contracts that ship, by the provider's type. */
-    static final Map<String, ProviderContract> SHIPPED = shipped();
+    public static final Map<String, ProviderContract> SHIPPED = shipped();
 
     private static Map<String, ProviderContract> shipped() {
         Map<String, ProviderContract> all = new LinkedHashMap<>();
         all.put("ledger", LedgerContract.USUAL);
         all.put("stripe", StripeContract.USUAL);
+        all.put("adyen", new AdyenProvider().contract());
+        all.put("paypal", new PayPalProvider().contract());
+        all.put("mollie", new MollieProvider().contract());
         return all;
     }
 

@@ -64,8 +64,7 @@ class ContractsPageTest {
     void nothing_that_is_not_promised_is_sent_again_after_a_lost_reply() {
         assertThat(Stream.of(Archetype.values())
                         .filter(kind -> LostReply.line(kind.contract()).contains("never sent again")))
-                .containsExactly(
-                        Archetype.LISTS_ONLY_AND_LATE, Archetype.WEBHOOK_ONLY, Archetype.NEITHER_KEY_NOR_LOOK_UP);
+                .containsExactly(Archetype.LISTS_ONLY_AND_LATE, Archetype.NEITHER_KEY_NOR_LOOK_UP);
     }
 
     private static int leaves(Class<?> type) {

@@ -85,6 +85,9 @@ final class LostReply {
             return "never sent again";
         }
         Duration last = Duration.between(START, sends.getLast().claimedAt());
+        if (way.isEmpty()) {
+            return "sent again with the same key until an answer comes, the last time after " + Durations.time(last);
+        }
         return "once absence is confirmed (not-founds: " + contract.lookup().notFoundTimes() + " over "
                 + Durations.time(contract.lookup().notFoundSpan())
                 + "), sent again with the same key, the last time after "

@@ -134,7 +134,7 @@ final class CallSteps {
     /** Makes at most one exchange. The lease may have ended meanwhile, which does not stop the request. */
     private void call(World world, int i, Choices<World> choices) {
         Worker worker = world.workers[i];
-        if (worker.kind != ClaimKind.SEND && setting.contract() == Contract.NO_LOOK_UP) {
+        if (worker.kind != ClaimKind.SEND && !setting.contract().hasLookUp()) {
             choices.step(
                     () -> choices.name(i) + " cannot look the refund up: the provider has no look-up",
                     next -> next.workers[i].receives(CallOutcome.UNKNOWN));

@@ -10,7 +10,9 @@ public enum Contract {
     /** Treats every request as new. */
     NO_PROMISE("The provider ignores idempotency keys", false, false, false),
     /** Has no look-up: replies and events are the only evidence. */
-    NO_LOOK_UP("The provider has no look-up and ignores idempotency keys", false, false, false);
+    NO_LOOK_UP("The provider has no look-up and ignores idempotency keys", false, false, false),
+    /** Has no look-up, but replays the reply to an accepted request, so a resend is the only question. */
+    ONLY_RESEND("The provider has no look-up, and replays the reply to an accepted request", true, false, false);
 
     final String description;
     /** Resending the same request under an unexpired key creates no second refund. */
@@ -25,5 +27,10 @@ public enum Contract {
         this.mayResend = mayResend;
         this.storesRefusals = storesRefusals;
         this.executesFailedAgain = executesFailedAgain;
+    }
+
+    /** Whether a refund can be looked up. */
+    public boolean hasLookUp() {
+        return this != NO_LOOK_UP && this != ONLY_RESEND;
     }
 }

@@ -22,7 +22,9 @@ final class DecisionTable {
         boolean failed = all.failed() || last == CallOutcome.FAILED;
         boolean anew = all.succeededAnew() || last == CallOutcome.SUCCEEDED_ANEW;
         boolean first = all.succeededFirst() || last == CallOutcome.SUCCEEDED || trustsHint(all);
-        if (first || anew) {
+        // Where a failed refund stays failed, its success was the earlier of the two.
+        boolean cameBack = failed && !anew && !setting.contract().executesFailedAgain;
+        if ((first || anew) && !cameBack) {
             // A failure refers to the provider's first refund only. Contradictory proofs go to review.
             return EnumSet.of(first && (failed || anew) ? WriteDecision.REVIEW : WriteDecision.COMPLETE);
         }
@@ -108,9 +110,17 @@ final class DecisionTable {
         if (send) {
             return EnumSet.of(WriteDecision.LOOK_UP_NEXT);
         }
-        boolean maySendWithoutLookUp = setting.contract() == Contract.NO_LOOK_UP
+        boolean maySendWithoutLookUp = !setting.contract().hasLookUp()
                 && (world.openSends() == 0 || !setting.keeps(Guard.SILENCE_IS_NO_ANSWER));
-        return maySendWithoutLookUp ? EnumSet.of(WriteDecision.SEND_NEXT, WriteDecision.REVIEW) : lookUpOrReview();
+        if (maySendWithoutLookUp) {
+            return EnumSet.of(WriteDecision.SEND_NEXT, WriteDecision.REVIEW);
+        }
+        Set<WriteDecision> possible = lookUpOrReview();
+        // The resend is the only question that such a provider answers.
+        if (!setting.contract().hasLookUp() && setting.contract().mayResend && world.job.keyAge == 0) {
+            possible.add(WriteDecision.SEND_NEXT);
+        }
+        return possible;
     }
 
     /** Not-found is no proof. With an open send, it allows a resend only if the contract does. */

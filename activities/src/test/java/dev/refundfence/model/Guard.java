@@ -242,7 +242,7 @@ enum Guard {
             "A proof is evaluated at once, without a call."),
     RETRY_AFTER_IS_KEPT(
             Violation.RETRY_AFTER_FORGOTTEN,
-            one(REPLAYS, Fault.THROTTLE, Fault.RETURN, Fault.WEBHOOK),
+            one(EXECUTES_FAILED_AGAIN, Fault.THROTTLE, Fault.RETURN, Fault.WEBHOOK),
             "A claim that ran early because of a proof keeps the existing `not_before`.",
             "A proof that does not close the refund does not cancel the Retry-After."),
     CALL_SOON_AFTER_CLAIM(

@@ -75,7 +75,7 @@ record ResolutionRules(Setting setting, World world) {
         }
         boolean unasked = ends
                 && isInReview()
-                && setting.contract() != Contract.NO_LOOK_UP
+                && setting.contract().hasLookUp()
                 && Arrays.stream(world.rows).anyMatch(row -> row.isUnanswered() && !row.lookedUpSince);
         return unasked ? Obstacle.LOOK_UP_FIRST : null;
     }

@@ -197,14 +197,22 @@ enum PolicyRow {
             a hint, and the provider is down      | send 0 unknown, look-up 60 not_found, look-up 61 not_sent            | unknown | usual | 62           | reschedule reconcile 2.0s
             just within the limit                 | send 0 unknown, look-up 60 unknown                                   | unknown | usual | 7199.999999  | reschedule reconcile 1.0s
             limit from the first send, not claim  | claim-send 0, send 5000 unknown, look-up 5060 unknown                | unknown | usual | 12199.999999 | reschedule reconcile 1.0s
-            no look-up and a send open            | send 0 unknown, look-up 60 unknown                                   | unknown | blind | 61           | reschedule reconcile 1.0s
-            only an id could find it              | send 0 unknown, look-up 60 unknown                                   | unknown | by-id | 61           | reschedule reconcile 1.0s
+            no look-up and a send open            | send 0 unknown, look-up 60 unknown                                   | unknown | mute  | 61           | reschedule reconcile 1.0s
             """),
     UNKNOWN_TOO_LONG("Unknown", "after a look-up: `unknown-for` has passed", "review outcome_unknown", """
             limit reached                      | send 0 unknown, look-up 60 unknown | unknown | usual | 7200 | review outcome_unknown
             nothing sent: from the first claim | claim-send 0, look-up 60 unknown   | unknown | usual | 7200 | review outcome_unknown
             no look-up, open for too long      | send 0 unknown, look-up 60 unknown | unknown | blind | 7200 | review outcome_unknown
             not found without a usable look-up, for too long | send 0 unknown, look-up 60 not_found | not_found | blind | 7200 | review outcome_unknown
+            """),
+    RESEND_IS_THE_QUESTION(
+            "Unknown or NotFound",
+            "a send is open, no look-up can find it without the provider's id, and the key allows a resend",
+            "reschedule send",
+            """
+            no look-up, so the resend asks | send 0 unknown, look-up 60 unknown                                      | unknown   | blind | 61  | reschedule send 1.0s
+            each resend waits longer       | send 0 unknown, look-up 1 unknown, send 400 unknown, look-up 401 unknown | unknown   | blind | 402 | reschedule send 402.0s
+            only an id could find it       | send 0 unknown, look-up 60 not_found                                    | not_found | by-id | 61  | reschedule send 1.0s
             """),
     NOTHING_SENT(
             "NotFound, or no look-up exists", "no send is open: at once, then with backoff", "reschedule send", """
@@ -240,11 +248,10 @@ enum PolicyRow {
             """),
     NOT_FOUND_BLIND(
             "NotFound",
-            "a send is open, and no look-up can find it without the provider's id",
+            "a send is open, no look-up can find it without the provider's id, and no resend is allowed",
             "reschedule reconcile",
             """
-            without a usable look-up | send 0 unknown, look-up 60 not_found                           | not_found | blind | 61   | reschedule reconcile 1.0s
-            only an id could find it | send 0 unknown, look-up 4000 not_found, look-up 9000 not_found | not_found | by-id | 7199 | reschedule reconcile 2.0s
+            without a usable look-up | send 0 unknown, look-up 60 not_found                           | not_found | mute  | 61   | reschedule reconcile 1.0s
             """),
     NOT_FOUND_RESEND(
             "NotFound",

@@ -59,14 +59,14 @@ class RefundPolicyPropertyTest {
     @Test
     void every_decision_keeps_every_invariant() {
         forEachHistory(tried -> {
-            a_resend_needs_a_confirmed_not_found_a_promise_and_a_young_key(tried);
+            a_resend_needs_a_promise_a_young_key_and_any_possible_look_up(tried);
             a_failure_is_booked_only_when_no_other_send_can_still_move_money(tried);
             only_a_success_completes_and_every_success_does(tried);
             a_wait_is_never_negative_and_every_decision_says_what_it_rests_on(tried);
         });
     }
 
-    private static void a_resend_needs_a_confirmed_not_found_a_promise_and_a_young_key(Case tried) {
+    private static void a_resend_needs_a_promise_a_young_key_and_any_possible_look_up(Case tried) {
         if (tried.decision() instanceof Reschedule next
                 && next.next() == SEND
                 && !tried.openSends().isEmpty()) {
@@ -76,7 +76,13 @@ class RefundPolicyPropertyTest {
             boolean didNotLeave =
                     tried.outcome() instanceof NotSent && tried.facts().action() == SEND;
             boolean notThere = tried.outcome() instanceof NotFound && confirmed(tried);
-            assertThat(didNotLeave || notThere).isTrue();
+            boolean nothingElseCanAsk = List.of(Way.PROVIDER_ID)
+                            .containsAll(tried.contract().lookup().ways())
+                    && (tried.outcome() instanceof NotFound
+                            || tried.outcome() instanceof NotSent
+                            || tried.outcome() instanceof ProviderOutcome.Unknown)
+                    && tried.openSends().stream().noneMatch(call -> "declined".equals(call.outcome()));
+            assertThat(didNotLeave || notThere || nothingElseCanAsk).isTrue();
         }
     }
 

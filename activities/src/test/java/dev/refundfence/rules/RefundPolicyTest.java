@@ -85,6 +85,8 @@ class RefundPolicyTest {
                 Contracts.USUAL.with(new KeyPromise(Alphabet.LETTERS_AND_DIGITS, 52, Duration.ZERO, NO_KEY));
             case "thrice" -> Contracts.THRICE;
             case "by-id" -> Contracts.BY_ID_ONLY;
+            case "mute" ->
+                Contracts.resending(ProviderContract.Resend.NO_PROMISE).with(ProviderContract.LookupPromise.NONE);
             case "blind" -> Contracts.WITHOUT_LOOK_UP;
             default -> throw new IllegalArgumentException("no such contract: " + name);
         };

@@ -245,6 +245,7 @@ class Product {
         tick();
         var source = new EvidenceInbox.EvidenceSource(PROVIDER, Stage.ACCOUNT, gateway.contract());
         switch (WEBHOOKS.read(headers, body.getBytes(UTF_8))) {
+            case WebhookMessage.Unverifiable unverifiable -> throw new IllegalStateException(unverifiable.why());
             case WebhookMessage.Batch batch -> throw new AssertionError("Stripe sends one event at a time");
             case WebhookMessage.Authentic authentic -> inbox.store(source, authentic.event());
             case WebhookMessage.Disputed disputed -> inbox.store(source, disputed.dispute());

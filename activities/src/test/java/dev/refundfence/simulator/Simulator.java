@@ -37,8 +37,8 @@ final class Simulator implements AutoCloseable {
         // The first numbers of neighbouring seeds are alike unless the seed is spread.
         Random random = new Random(seed * 0x9E3779B97F4A7C15L);
         Archetype other = Archetype.values()[random.nextInt(Archetype.values().length)];
-        Story story =
-                new Story(random.nextInt(3) > 0 ? Story.STRIPE : other.name().toLowerCase(Locale.ROOT), List.of());
+        String drawn = random.nextInt(3) > 0 ? Story.STRIPE : other.name().toLowerCase(Locale.ROOT);
+        Story story = new Story(System.getProperty("simulator.provider", drawn), List.of());
         // M7 speaks only of stories without a fault, and chance alone makes few of those.
         boolean everyday = random.nextInt(8) == 0;
         List<Kind> kinds = Stream.of(Kind.values())

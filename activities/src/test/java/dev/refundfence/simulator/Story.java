@@ -1,9 +1,9 @@
 package dev.refundfence.simulator;
 
 import dev.refundfence.contracts.Archetype;
+import dev.refundfence.contracts.ContractsPage;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.Terms;
-import dev.refundfence.provider.stripe.StripeContract;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /**
  * A kind of provider and a list of moves. As text: {@code stripe,next_send:reply_lost,ask:30}.
  *
- * @param provider {@link #STRIPE}, or an {@link Archetype} in lower case
+ * @param provider a shipped provider, or an {@link Archetype} in lower case
  */
 record Story(String provider, List<Move> moves) {
 
@@ -26,8 +26,8 @@ record Story(String provider, List<Move> moves) {
 
     /** Every provider here takes partial refunds. */
     ProviderContract contract() {
-        if (provider.equals(STRIPE)) {
-            return StripeContract.USUAL;
+        if (ContractsPage.SHIPPED.containsKey(provider)) {
+            return ContractsPage.SHIPPED.get(provider);
         }
         ProviderContract contract =
                 Archetype.valueOf(provider.toUpperCase(Locale.ROOT)).contract();

@@ -40,6 +40,26 @@ public final class SettingsCheck implements BindHandler {
         return check.faults;
     }
 
+    /** One provider's settings, without the others. Throws an {@link IllegalArgumentException} that lists its faults. */
+    public static ProviderProperties provider(Binder settings, String name) {
+        SettingsCheck check = new SettingsCheck();
+        ProviderProperties bound = settings.bind(
+                        "refunds.providers", Bindable.mapOf(String.class, ProviderProperties.class), check)
+                .orElseGet(Map::of)
+                .get(name);
+        if (bound == null && check.faults.isEmpty()) {
+            check.faults.add(
+                    "no provider has that name: set the variables REFUNDS_PROVIDERS_<NAME>_…, which its page in the"
+                            + " folder providers lists");
+        } else if (bound != null) {
+            bound.named(name).faults().forEach(fault -> check.faults.add("refunds.providers." + name + "." + fault));
+        }
+        if (bound == null || !check.faults.isEmpty()) {
+            throw new IllegalArgumentException(String.join("\n", check.faults));
+        }
+        return bound.named(name);
+    }
+
     /** Records the error. The setting keeps its default, so that the others can still be checked. */
     @Override
     public @Nullable Object onFailure(

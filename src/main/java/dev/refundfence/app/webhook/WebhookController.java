@@ -4,6 +4,7 @@ import dev.refundfence.activity.Providers;
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.temporal.WorkflowWaker;
+import dev.refundfence.http.ProblemCode;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.RequestReader;
@@ -50,6 +51,21 @@ class WebhookController {
     /** {@code source}: the provider and account that its evidence is stored under. */
     private record Endpoint(EvidenceSource source, WebhookReader reader) {}
 
+    /** What only a webhook can be answered. */
+    private enum WebhookProblem implements ProblemCode {
+        SIGNATURE_UNVERIFIABLE;
+
+        @Override
+        public int status() {
+            return 503;
+        }
+
+        @Override
+        public String title() {
+            return "Signature cannot be verified now";
+        }
+    }
+
     WebhookController(
             RefundsProperties properties,
             Providers providers,
@@ -78,7 +94,7 @@ class WebhookController {
         }
         byte[] body = RequestReader.body(request, MAX_BODY_BYTES);
         WebhookMessage message = endpoint.reader().read(headers(request), body);
-        if (!(message instanceof WebhookMessage.Forged)) {
+        if (!(message instanceof WebhookMessage.Forged || message instanceof WebhookMessage.Unverifiable)) {
             bulkhead.admit(Bulkhead.Principal.provider(provider), request);
         }
         store(endpoint, message);
@@ -96,6 +112,10 @@ class WebhookController {
                 LOG.warn("A webhook for {} was refused: {}", provider, forged.why());
                 throw new ProblemException(
                         RequestProblem.SIGNATURE_INVALID, "the signature is not valid for " + provider);
+            }
+            case WebhookMessage.Unverifiable unverifiable -> {
+                LOG.warn("A webhook for {} could not be verified: {}", provider, unverifiable.why());
+                throw new ProblemException(WebhookProblem.SIGNATURE_UNVERIFIABLE, "repeat the webhook later");
             }
             case WebhookMessage.Authentic authentic -> store(endpoint, authentic.event());
             case WebhookMessage.Disputed(Dispute dispute) -> {

@@ -51,6 +51,7 @@ class ArchitectureTest {
             "payment.LockedOutflow",
             "payment.Origin",
             "payment.Outflows",
+            "payment.UnplacedDisputes",
             "outbox.RefundEvent",
             "job.EvidenceRule",
             "job.Jobs",

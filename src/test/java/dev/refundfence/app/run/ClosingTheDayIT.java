@@ -7,7 +7,8 @@ import dev.refundfence.app.cli.CommandFixture;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.stripe.StandInStripe;
+import dev.refundfence.standin.StandIn;
+import dev.refundfence.standin.StandInStripe;
 import dev.refundfence.store.payment.Payment;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,7 +39,7 @@ class ClosingTheDayIT {
     @Test
     void line_closes_a_refund_whose_reply_was_lost_and_nothing_is_sent_again() throws IOException {
         capture("unheard");
-        STRIPE.injectFaults("pi_unheard", StandInStripe.Fault.REPLY_IS_LOST);
+        STRIPE.injectFaults("pi_unheard", StandIn.Fault.REPLY_IS_LOST);
         STRIPE.hideRefunds("pi_unheard", 1);
         STRIPE.beforeAnswering(
                 "pi_unheard",

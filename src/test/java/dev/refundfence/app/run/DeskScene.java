@@ -7,9 +7,10 @@ import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.client.Acceptance;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.stripe.StandInStripe;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.Stack;
+import dev.refundfence.standin.StandIn;
+import dev.refundfence.standin.StandInStripe;
 import dev.refundfence.store.payment.Payment;
 import java.util.List;
 import java.util.Locale;
@@ -108,7 +109,7 @@ final class DeskScene implements AutoCloseable {
 
     /** Succeeded after a lost answer, with {@link #ARN}. */
     void refunded(String key, Money amount, String reason) {
-        stripe.injectFaults(atStripe(key), StandInStripe.Fault.REPLY_IS_LOST);
+        stripe.injectFaults(atStripe(key), StandIn.Fault.REPLY_IS_LOST);
         ask(key, amount, reason);
         shop.awaitState(key, "succeeded");
         tell(key, "\"destination_details\":{\"type\":\"card\",\"card\":{\"reference\":\"" + ARN + "\"}},");

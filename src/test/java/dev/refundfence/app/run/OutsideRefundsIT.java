@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.app.orders.OrdersCaller;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.stripe.StandInStripe;
 import dev.refundfence.services.Stack;
+import dev.refundfence.standin.StandIn;
+import dev.refundfence.standin.StandInStripe;
 import dev.refundfence.store.payment.Payment;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
@@ -62,7 +63,7 @@ class OutsideRefundsIT {
     void a_refund_that_only_a_listing_shows_stops_the_resend() {
         takes("listed");
         STRIPE.beforeAnswering("pi_listed", () -> STRIPE.refundByHand("pi_listed", 2_000));
-        STRIPE.injectFaults("pi_listed", StandInStripe.Fault.REQUEST_IS_LOST);
+        STRIPE.injectFaults("pi_listed", StandIn.Fault.REQUEST_IS_LOST);
 
         refund("listed", "listed", 3_000);
 

@@ -4,17 +4,21 @@ import dev.refundfence.app.startup.DatabaseStart;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.core.Money;
 import dev.refundfence.http.webhook.Receiver;
-import dev.refundfence.provider.stripe.StandInStripe;
 import dev.refundfence.services.Folders;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackOperators.Operator;
 import dev.refundfence.services.StackPlan;
+import dev.refundfence.standin.StandIn;
+import dev.refundfence.standin.StandInStripe;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,6 +35,9 @@ final class SharedStack {
     /** The provider {@code stripe}. */
     static final StandInStripe STRIPE;
 
+    /** The other providers that have a stand-in, by name. */
+    static final Map<String, StandIn> OTHERS = new HashMap<>();
+
     /** The provider {@code paper}. */
     static final PaperPlugin PAPER = new PaperPlugin();
 
@@ -46,7 +53,12 @@ final class SharedStack {
     static final Stack STACK;
 
     static {
+        Map<String, String> others = new HashMap<>();
         try {
+            for (String name : List.of("adyen", "paypal", "mollie")) {
+                OTHERS.put(name, StandIn.start(name));
+                others.putAll(OTHERS.get(name).environment(name));
+            }
             STRIPE = new StandInStripe();
             RECEIVER = Receiver.open();
         } catch (IOException e) {
@@ -55,6 +67,7 @@ final class SharedStack {
         STACK = Stack.start(
                 Progress.to(System.out),
                 StripeAccount.at(STRIPE, PAPER.install(HOME, StackPlan.passing(FOLDER)))
+                        .with(others)
                         .with(
                                 "SPRING_APPLICATION_JSON",
                                 clients(
@@ -76,6 +89,7 @@ final class SharedStack {
                                         "clients",
                                         "nexus",
                                         "desk-shop",
+                                        "others",
                                         "thief"))
                         .with("REFUNDS_OPERATORS_2_NAME", VIEWER.name())
                         .with("REFUNDS_OPERATORS_2_PASSWORD", "{noop}" + VIEWER.secret())

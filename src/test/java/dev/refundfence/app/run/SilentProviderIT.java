@@ -7,10 +7,10 @@ import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.client.Acceptance;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.stripe.StandInStripe;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackPlan;
+import dev.refundfence.standin.StandInStripe;
 import dev.refundfence.store.database.ObservedApplication;
 import dev.refundfence.store.payment.Payment;
 import java.io.IOException;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** One application process with two providers, one of which never replies. */
 @Tag("service")
 @Tag("long")
-@Tag("stripe")
+@Tag("providers")
 class SilentProviderIT {
 
     /** The default limit of concurrent workflow tasks per worker in Temporal's SDK. */

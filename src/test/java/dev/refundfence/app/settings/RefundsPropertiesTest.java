@@ -66,7 +66,7 @@ class RefundsPropertiesTest {
                 "refunds.db.migration-password|any",
                 "refunds.sweep-every|0s",
                 "refunds.sweep-after|-1s",
-                "refunds.providers.ledger.type|paypal",
+                "refunds.providers.ledger.type|square",
                 "refunds.providers.ledger.base-url|ledger:8090",
                 "refunds.providers.ledger.settlement-format|excel",
                 "refunds.providers.ledger.client|Not A Scope",

@@ -1,7 +1,7 @@
 package dev.refundfence.app.stripe;
 
-import dev.refundfence.provider.stripe.StandInStripe;
 import dev.refundfence.services.StackPlan;
+import dev.refundfence.standin.StandInStripe;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
@@ -22,18 +22,7 @@ public final class StripeAccount {
 
     /** Adds this provider to the plan, with the contract's waits shortened from minutes and its guarantees unchanged. */
     public static StackPlan at(StandInStripe stripe, StackPlan plan) {
-        String settings = "REFUNDS_PROVIDERS_STRIPE_";
-        return plan.with(settings + "TYPE", "stripe")
-                .with(settings + "BASE_URL", stripe.address().toString())
-                .with(settings + "ACCOUNT", NAME)
-                .with(settings + "API_KEY", "sk_test_standin")
-                .with(settings + "WEBHOOK_SECRETS_0", WEBHOOK_SECRET)
-                .with(settings + "CALLS_PER_SECOND", "100")
-                .with(settings + "READ_TIMEOUT", "3s")
-                .with(settings + "CONTRACT_VISIBILITY_DELAY", "100ms")
-                .with(settings + "CONTRACT_NOT_FOUND_TIMES", "1")
-                .with(settings + "CONTRACT_NOT_FOUND_SPAN", "0s")
-                .with(settings + "CONTRACT_POLLING", "500ms");
+        return plan.with(stripe.environment("stripe"));
     }
 
     /** Sends a Stripe event and returns the HTTP status. It is signed by hand, independently of Stripe's library. */

@@ -22,9 +22,9 @@ import java.util.stream.Stream;
  * order, so observations are ranked by what they prove and not by when they were stored:
  *
  * <ol>
- *   <li>a success and a failure of the same provider refund, or successes of two different ones: {@code Ambiguous},
- *       for an operator to review
- *   <li>a success: money moved as ordered
+ *   <li>successes of two different refunds, or a success and a failure of one that may have been executed again:
+ *       {@code Ambiguous}, for an operator to review
+ *   <li>a success that no final failure has undone: money moved as ordered
  *   <li>a mismatch: money moved, or will move, other than ordered
  *   <li>an ambiguous reply to the current call; an earlier one proves nothing
  *   <li>a pending refund that is not known to have failed: it may still move money
@@ -42,9 +42,11 @@ public final class EvidenceFold {
     private final List<ProviderOutcome> proofs;
     private final List<ProviderOutcome> hints;
     private final ProviderOutcome current;
+    private final boolean failureIsFinal;
 
-    private EvidenceFold(List<Observation> observations, ProviderOutcome current) {
+    private EvidenceFold(List<Observation> observations, ProviderOutcome current, boolean failureIsFinal) {
         this.current = current;
+        this.failureIsFinal = failureIsFinal;
         // This claim's own call needs no confirmation.
         this.proofs = Stream.concat(
                         Stream.of(current),
@@ -61,9 +63,11 @@ public final class EvidenceFold {
      *
      * @param observations all that is stored about this refund
      * @param current the outcome of the deciding claim's own call; may also be among the observations
+     * @param failureIsFinal whether a refund that has failed can never pay under the same id, so that its success was the earlier
      */
-    public static ProviderOutcome fold(List<Observation> observations, ProviderOutcome current) {
-        return new EvidenceFold(observations, current).strongest();
+    public static ProviderOutcome fold(
+            List<Observation> observations, ProviderOutcome current, boolean failureIsFinal) {
+        return new EvidenceFold(observations, current, failureIsFinal).strongest();
     }
 
     private ProviderOutcome strongest() {
@@ -77,7 +81,9 @@ public final class EvidenceFold {
 
     private Optional<ProviderOutcome> success() {
         SortedSet<String> succeeded = idsOf(Succeeded.class);
-        if (succeeded.isEmpty()) {
+        boolean cameBack =
+                failureIsFinal && succeeded.size() == 1 && idsOf(Failed.class).containsAll(succeeded);
+        if (succeeded.isEmpty() || cameBack) {
             return Optional.empty();
         }
         boolean contradicted = succeeded.size() > 1 || idsOf(Failed.class).contains(succeeded.first());

@@ -28,14 +28,11 @@ import dev.refundfence.store.evidence.Observation;
 import dev.refundfence.store.evidence.ObservationLog;
 import dev.refundfence.store.evidence.OutcomeColumns;
 import dev.refundfence.store.job.EvidenceRule;
-import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.LockedRefund;
-import dev.refundfence.store.payment.Disputes;
 import dev.refundfence.store.payment.LockedOutflow;
 import dev.refundfence.store.payment.Origin;
 import dev.refundfence.store.payment.Outflows;
-import dev.refundfence.store.payment.Payment;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -43,7 +40,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Predicate;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
@@ -246,6 +242,11 @@ public final class EvidenceInbox {
                 PAYMENTS.PROVIDER_ACCOUNT.eq(origin.account()),
                 PAYMENTS.PROVIDER_PAYMENT_ID.in(hint.providerPaymentIds()));
         payments.forEach(payment -> Outflows.hint(sql, origin, payment, hint));
+        // A provider whose webhooks are proof may have no such read.
+        if (payments.isEmpty() && origin.grade() == Origin.Grade.PROOF) {
+            hint.providerPaymentIds()
+                    .forEach(id -> Outflows.readOnceRegistered(sql, origin.provider(), origin.account(), id));
+        }
         return payments.size();
     }
 
@@ -268,27 +269,13 @@ public final class EvidenceInbox {
 
     /** Stores a report of a dispute, and applies it to its payment and that payment's waiting refunds. Idempotent. */
     public DisputeAnswer store(EvidenceSource source, Dispute dispute) {
-        return store(
-                source.provider(),
-                source.account(),
-                dispute,
-                payment -> Disputes.store(transactions, payment, dispute));
+        return new DisputeInbox(transactions, source.provider(), source.account())
+                .store(dispute, unplaced -> store(source, unplaced));
     }
 
     /** The same for a dispute that a read of its payment has just shown after {@code took}. It is newer than all reports from before that read. */
     public DisputeAnswer storeShown(String provider, String account, Dispute dispute, Duration took) {
-        return store(provider, account, dispute, payment -> Disputes.storeShown(transactions, payment, dispute, took));
-    }
-
-    private DisputeAnswer store(String provider, String account, Dispute dispute, Predicate<Payment.At> apply) {
-        boolean applied = false;
-        List<Long> wake = new ArrayList<>();
-        for (String id : dispute.providerPaymentIds()) {
-            Payment.At payment = new Payment.At(provider, account, id);
-            applied |= apply.test(payment);
-            wake.addAll(new Holds(transactions).recheck(payment));
-        }
-        return new DisputeAnswer(applied, wake);
+        return new DisputeInbox(transactions, provider, account).storeShown(dispute, took);
     }
 
     private InboxAnswer store(Origin origin, String dedupKey, ProviderEvent event) {

@@ -15,6 +15,7 @@ import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.ShownRefund;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Cause;
 import dev.refundfence.rules.Outflow;
@@ -88,7 +89,21 @@ public final class EvidenceRule {
         if (refund != null && origin.source().isRefutable() && told.status() == ReportedRefund.Status.FAILED) {
             doubtBooking(refund, told.providerRefundId(), origin);
         }
+        if (isPaidAfterItsFailure(outflow.row(), told, origin)) {
+            Outflows.lockPayments(sql, origin.provider(), origin.account(), told.providerPaymentIds())
+                    .forEach(payment -> Outflows.readAgain(sql, payment));
+        }
         return outflow;
+    }
+
+    /** A final failure beats a late success. But an event of one that is not known to be the older says that it may not have been final. */
+    private static boolean isPaidAfterItsFailure(OutflowsRecord row, ReportedRefund told, Origin origin) {
+        return origin.grade() == Origin.Grade.PROOF
+                && origin.source() == Outflow.Source.EVENT
+                && told.status() == ReportedRefund.Status.SUCCEEDED
+                && Outflows.of(row).status().proven() == ReportedRefund.Status.FAILED
+                && told.madeBy() != null
+                && (row.getReversedAt() == null || told.madeBy().isAfter(row.getReversedAt()));
     }
 
     /** A file may give a return an id of its own. The refund's key then says which money came back. */
@@ -161,12 +176,25 @@ public final class EvidenceRule {
                         OUTFLOWS.JOB_ID.eq(row.getId()),
                         OUTFLOWS.STATE.eq(Outflow.State.CONFIRMED.word()))) {
             row.setFailureCode(FencedWrites.failureCode(code));
+            releaseUnprovenId(refund);
             Transitions.apply(refund, Cause.RETURNED, Transitions.SYSTEM_ACTOR, code);
             // The runbook finds this line by its first word.
             Transactions.afterCommit(
                     refund.sql,
                     () -> LOG.warn(
                             "refund_returned: job {}: {}; the payment's balance is open again", row.getId(), code));
+        }
+    }
+
+    /** An id that only operators have given may be another refund's, whose reports and lines it would go on attracting. */
+    private static void releaseUnprovenId(LockedRefund refund) {
+        RefundJobsRecord row = refund.row;
+        if (refund.sql.fetchExists(
+                OUTFLOWS,
+                OUTFLOWS.JOB_ID.eq(row.getId()),
+                OUTFLOWS.REFERENCE.eq(row.getProviderRefundId()),
+                OUTFLOWS.PROVEN.isNull())) {
+            row.setProviderRefundId(ShownRefund.localId(refund.order().providerKey()));
         }
     }
 

@@ -130,7 +130,7 @@ public final class FencedWrites {
 
     static Decision decide(LockedRefund refund, ProviderContract contract) {
         RefundHistory history = refund.history();
-        ProviderOutcome outcome = outcome(refund);
+        ProviderOutcome outcome = outcome(refund, contract);
         Decision decision = RefundPolicy.decide(history.facts(refund.row), outcome, contract, history.now());
         // The server was adopted after this claim. An earlier run of this write and the send after it may be among the
         // lost commits, so look up first.
@@ -142,7 +142,7 @@ public final class FencedWrites {
     }
 
     /** All evidence in one outcome, without the hints that their outflows' look-ups have refuted. */
-    private static ProviderOutcome outcome(LockedRefund refund) {
+    private static ProviderOutcome outcome(LockedRefund refund, ProviderContract contract) {
         RefundHistory history = refund.history();
         List<Observation> observations = history.observations();
         if (observations.stream().anyMatch(observation -> !observation.verified())) {
@@ -156,7 +156,7 @@ public final class FencedWrites {
                     .filter(observation -> observation.verified() || !refuted.contains(observation.providerRefundId()))
                     .toList();
         }
-        return EvidenceFold.fold(observations, history.lastOutcome());
+        return EvidenceFold.fold(observations, history.lastOutcome(), contract.isFailureFinal());
     }
 
     /** Evidence causes at most one look-up per polling interval, and none before the provider's Retry-After. */
@@ -252,7 +252,7 @@ public final class FencedWrites {
             }
         }
         // The policy has judged that no later send can revive it.
-        if (decision instanceof Decision.Fail && outcome(refund) instanceof ProviderOutcome.Failed failed) {
+        if (decision instanceof Decision.Fail && outcome(refund, contract) instanceof ProviderOutcome.Failed failed) {
             count(refund, failed, origin(refund, Origin.Grade.CURRENT, contract.isFailureFinal()));
         }
     }

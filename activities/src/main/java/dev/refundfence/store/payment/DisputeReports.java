@@ -79,6 +79,20 @@ public final class DisputeReports {
         return won != null && isNewer(won, lost) ? won : lost;
     }
 
+    /**
+     * Whether the reports leave the result in doubt. It has the same date as an opening, so that either may be the later: Stripe dates events
+     * to the second. Or it is a win of less than was disputed.
+     */
+    static boolean isUnclear(List<DisputeReportsRecord> reports) {
+        DisputeReportsRecord result = deciding(reports);
+        Long won = is(result, Status.WON) ? result.getAmountMinor() : null;
+        return !is(result, Status.OPEN)
+                && reports.stream()
+                        .anyMatch(other -> (is(other, Status.OPEN)
+                                        && latestTime(other).equals(latestTime(result)))
+                                || (won != null && other.getAmountMinor() != null && won < other.getAmountMinor()));
+    }
+
     private static boolean isNewer(DisputeReportsRecord report, DisputeReportsRecord than) {
         return report.getReportedAt() != null && report.getReportedAt().isAfter(latestTime(than));
     }

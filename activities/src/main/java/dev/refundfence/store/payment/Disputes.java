@@ -97,6 +97,7 @@ public final class Disputes {
                 .where(DISPUTE_REPORTS.PROVIDER.eq(origin.provider()))
                 .and(DISPUTE_REPORTS.PROVIDER_ACCOUNT.eq(origin.account()))
                 .and(DISPUTE_REPORTS.DISPUTE_ID.eq(line.providerRefundId()))
+                .and(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID.ne(UnplacedDisputes.NO_PAYMENT))
                 .limit(2)
                 .fetch(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID);
         if (ids.isEmpty() || !differ(ids, line.providerPaymentIds())) {
@@ -253,7 +254,7 @@ public final class Disputes {
         boolean overturns = (changed || moved) && !earlier.isEmpty() && (shown || !is(deciding(earlier), Status.OPEN));
         // A late event or a slow read of a win may be older than a second chargeback that a file has shown.
         boolean freesMoney = moved && status == Status.WON;
-        if (status != dispute.status() || overturns || freesMoney) {
+        if (status != dispute.status() || overturns || freesMoney || (!shown && DisputeReports.isUnclear(reports))) {
             Outflows.readAgain(sql, payment);
         }
     }

@@ -231,14 +231,13 @@ public final class Outflows {
         if (named.isEmpty()) {
             providerPaymentIds.stream()
                     .filter(id -> !paymentIds(row).contains(id))
-                    .forEach(id -> readOnceRegistered(sql, row, id));
+                    .forEach(id -> readOnceRegistered(sql, row.getProvider(), row.getProviderAccount(), id));
         }
     }
 
     /** Stores unexplained money of no amount as an orphan, which a registration of that payment adopts. */
-    private static void readOnceRegistered(DSLContext sql, OutflowsRecord row, String providerPaymentId) {
-        var origin =
-                new Origin(row.getProvider(), row.getProviderAccount(), Outflow.Source.LOOKUP, Origin.Grade.HINT, true);
+    public static void readOnceRegistered(DSLContext sql, String provider, String account, String providerPaymentId) {
+        var origin = new Origin(provider, account, Outflow.Source.LOOKUP, Origin.Grade.HINT, true);
         LockedOutflow unexplained = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.UNEXPLAINED, providerPaymentId);
         unexplained.learn(
                 new ReportedRefund(providerPaymentId, List.of(providerPaymentId), null, Status.UNKNOWN), origin, null);
@@ -259,8 +258,8 @@ public final class Outflows {
             }
             unexplained = new Money(Math.min(books.unexplained(total.minor()), Money.MAX_MINOR), total.currency());
         }
-        LockedOutflow outflow =
-                LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.UNEXPLAINED, payment.getProviderPaymentId());
+        String reference = Outflow.unexplainedReference(payment.getProviderPaymentId(), hint.disputeId());
+        LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.UNEXPLAINED, reference);
         Outflow was = outflow.outflow();
         outflow.belongTo(payment);
         if (!was.counts()

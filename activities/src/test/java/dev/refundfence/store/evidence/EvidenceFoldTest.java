@@ -99,16 +99,16 @@ class EvidenceFoldTest {
     @ParameterizedTest
     @MethodSource("ranks")
     void evidence_is_ranked_by_what_it_proves(Row row) {
-        assertThat(EvidenceFold.fold(verified(row.proven()), row.current())).isEqualTo(row.expected());
+        assertThat(fold(verified(row.proven()), row.current())).isEqualTo(row.expected());
     }
 
     @Test
     void the_order_of_storing_means_nothing() {
         for (List<ProviderOutcome> three : choices(3)) {
             for (ProviderOutcome current : ALL) {
-                ProviderOutcome expected = EvidenceFold.fold(verified(three), current);
+                ProviderOutcome expected = fold(verified(three), current);
                 for (List<ProviderOutcome> order : permutations(three)) {
-                    assertThat(EvidenceFold.fold(verified(order), current)).isEqualTo(expected);
+                    assertThat(fold(verified(order), current)).isEqualTo(expected);
                 }
             }
         }
@@ -119,7 +119,7 @@ class EvidenceFoldTest {
         for (List<ProviderOutcome> pair : choices(2)) {
             List<Observation> mixed = List.of(observation(pair.getFirst(), true), observation(pair.getLast(), false));
             for (ProviderOutcome current : ALL) {
-                assertThat(EvidenceFold.fold(mixed, current)).isEqualTo(EvidenceFold.fold(mixed.reversed(), current));
+                assertThat(fold(mixed, current)).isEqualTo(fold(mixed.reversed(), current));
             }
         }
     }
@@ -130,8 +130,7 @@ class EvidenceFoldTest {
             List<ProviderOutcome> twice = new ArrayList<>(two);
             twice.addAll(two);
             for (ProviderOutcome current : ALL) {
-                assertThat(EvidenceFold.fold(verified(twice), current))
-                        .isEqualTo(EvidenceFold.fold(verified(two), current));
+                assertThat(fold(verified(twice), current)).isEqualTo(fold(verified(two), current));
             }
         }
     }
@@ -140,8 +139,8 @@ class EvidenceFoldTest {
     void an_unverified_observation_is_never_a_proof() {
         for (ProviderOutcome hint : ALL) {
             for (ProviderOutcome current : ALL) {
-                ProviderOutcome folded = EvidenceFold.fold(List.of(observation(hint, false)), current);
-                assertThat(folded).isIn(EvidenceFold.fold(List.of(), current), doubt(current));
+                ProviderOutcome folded = fold(List.of(observation(hint, false)), current);
+                assertThat(folded).isIn(fold(List.of(), current), doubt(current));
             }
         }
     }
@@ -170,7 +169,7 @@ class EvidenceFoldTest {
     void a_hint_of_money_that_moves_asks_for_a_look_up(Row row) {
         Observation hint = observation(row.proven().getFirst(), false);
 
-        assertThat(EvidenceFold.fold(List.of(hint), row.current())).isEqualTo(row.expected());
+        assertThat(fold(List.of(hint), row.current())).isEqualTo(row.expected());
     }
 
     private static List<Observation> verified(List<ProviderOutcome> outcomes) {
@@ -217,7 +216,25 @@ class EvidenceFoldTest {
     @Test
     void a_temporary_refusal_does_not_end_a_later_send_that_did_not_leave() {
         Declined noMoney = new Declined("low", ReviewReason.INSUFFICIENT_BALANCE, false);
-        assertThat(EvidenceFold.fold(List.of(new Observation(1, "send", 1L, noMoney, true, Instant.EPOCH)), NOT_SENT))
+        assertThat(fold(List.of(new Observation(1, "send", 1L, noMoney, true, Instant.EPOCH)), NOT_SENT))
                 .isEqualTo(NOT_SENT);
+    }
+
+    @Test
+    void a_final_failure_beats_the_success_of_its_refund_in_any_order_but_not_that_of_another() {
+        var paid = new ProviderOutcome.Succeeded("re_1");
+        var back = new ProviderOutcome.Failed("re_1", "refund_failed");
+        var other = new ProviderOutcome.Succeeded("re_2");
+
+        assertThat(EvidenceFold.fold(verified(List.of(paid)), back, true)).isEqualTo(back);
+        assertThat(EvidenceFold.fold(verified(List.of(back)), paid, true)).isEqualTo(back);
+        assertThat(EvidenceFold.fold(verified(List.of(back)), other, true)).isEqualTo(other);
+        assertThat(EvidenceFold.fold(verified(List.of(paid, back)), other, true))
+                .isInstanceOf(ProviderOutcome.Ambiguous.class);
+    }
+
+    /** For a provider that may execute a failed refund again. */
+    private static ProviderOutcome fold(List<Observation> observations, ProviderOutcome current) {
+        return EvidenceFold.fold(observations, current, false);
     }
 }

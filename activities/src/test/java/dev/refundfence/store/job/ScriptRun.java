@@ -94,12 +94,12 @@ final class ScriptRun implements AutoCloseable {
         ProviderContract replays = StoreFixture.CONTRACT;
         KeyPromise key = switch (contract) {
             case REPLAYS -> replays.key();
-            case EXECUTES_FAILED_AGAIN ->
+            case EXECUTES_FAILED_AGAIN, ONLY_RESEND ->
                 new KeyPromise(
                         replays.key().alphabet(),
                         replays.key().length(),
                         replays.key().life(),
-                        Resend.EXECUTES_FAILED_AGAIN);
+                        contract == Contract.ONLY_RESEND ? Resend.REPLAYS_ACCEPTED : Resend.EXECUTES_FAILED_AGAIN);
             case NO_PROMISE, NO_LOOK_UP ->
                 new KeyPromise(replays.key().alphabet(), replays.key().length(), Duration.ZERO, Resend.NO_PROMISE);
         };
@@ -108,7 +108,7 @@ final class ScriptRun implements AutoCloseable {
         TimeLimits patience = new TimeLimits(
                 usual.maxInFlight(), List.of(Duration.ofNanos(1_000)), usual.pendingFor(), usual.unknownFor());
         LookupPromise byKey = replays.lookup();
-        LookupPromise lookup = contract == Contract.NO_LOOK_UP
+        LookupPromise lookup = !contract.hasLookUp()
                 ? new LookupPromise(List.of(), byKey.visibilityDelay(), byKey.notFoundTimes(), byKey.notFoundSpan(), 3)
                 : byKey;
         return new ProviderContract(key, lookup, patience, replays.wire(), replays.terms());

@@ -3,6 +3,7 @@ package dev.refundfence.demo;
 import dev.refundfence.app.cli.ExitStatus;
 import dev.refundfence.app.cli.LocalStack;
 import dev.refundfence.app.startup.DatabaseStart;
+import dev.refundfence.demo.ShopFiles.PaidOrder;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackPlan;
@@ -20,6 +21,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 import org.springframework.util.FileSystemUtils;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -35,6 +37,7 @@ import picocli.CommandLine.Option;
         })
 final class Demo implements Callable<Integer> {
 
+    private static final String LEDGER = "ledger";
     private static final String LEDGER_CLIENT = "refunds";
 
     @Option(
@@ -43,6 +46,13 @@ final class Demo implements Callable<Integer> {
             description = "The first N of the file's 300 lines (${DEFAULT-VALUE}, which show every story).")
     private int refunds = 60;
 
+    @Option(
+            names = "--provider",
+            paramLabel = "NAME",
+            description =
+                    "In place of the ledger, our stand-in for stripe, adyen, paypal or mollie. No account is needed.")
+    private String provider = LEDGER;
+
     @Option(names = "--keep", description = "Leave the stack up afterwards, until Ctrl-C, and print its addresses.")
     private boolean keep;
 
@@ -50,7 +60,7 @@ final class Demo implements Callable<Integer> {
     private boolean noKill;
 
     @Override
-    public Integer call() throws SQLException {
+    public Integer call() throws SQLException, IOException {
         if (refunds < 1) {
             throw new IllegalArgumentException("--refunds must be at least 1, but is " + refunds);
         }
@@ -70,12 +80,16 @@ final class Demo implements Callable<Integer> {
     }
 
     /** Runs it; returns whether the records agree and nothing is left open. */
-    boolean run(PrintStream out) throws SQLException {
+    boolean run(PrintStream out) throws SQLException, IOException {
         long started = System.nanoTime();
         Path folder = LocalStack.home().resolve(".cache/demo/" + System.currentTimeMillis());
         boolean clean;
-        try (Stack stack = Stack.start(Progress.to(out), plan(folder), DatabaseStart::migrate)) {
-            clean = demonstrate(stack, out);
+        try (StandInShop shop = provider.equals(LEDGER) ? null : new StandInShop(provider);
+                Stack stack = Stack.start(
+                        Progress.to(out),
+                        shop == null ? plan(folder) : shop.addTo(plan(folder)),
+                        DatabaseStart::migrate)) {
+            clean = demonstrate(stack, shop, out);
             out.printf(
                     Locale.ROOT,
                     "took %d s%n",
@@ -111,7 +125,7 @@ final class Demo implements Callable<Integer> {
                 .with("REFUNDS_SWEEP_AFTER", "5s");
     }
 
-    private boolean demonstrate(Stack stack, PrintStream out) throws SQLException {
+    private boolean demonstrate(Stack stack, @Nullable StandInShop shop, PrintStream out) throws SQLException {
         List<RefundOrder> orders =
                 ShopFiles.refunds(
                                 LocalStack.home().resolve("examples/refunds.csv"),
@@ -119,11 +133,18 @@ final class Demo implements Callable<Integer> {
                         .stream()
                         .limit(refunds)
                         .toList();
+        List<PaidOrder> payments = ShopFiles.payments(LocalStack.home().resolve("examples/payments.csv"));
+        if (shop != null) {
+            out.println("the provider is our own stand-in for " + provider
+                    + ", and the contract's waits are cut to seconds");
+            shop.sendWebhooksTo(stack);
+            return new Demonstration(stack, shop, !noKill, out)
+                    .run(StandInShop.orders(orders), shop.payments(payments));
+        }
         LedgerShop ledger =
                 new LedgerShop(stack.ledger().url(), new Signer(LEDGER_CLIENT, SigningSecret.of(stack.ledgerSecret())));
         Demonstration demonstration = new Demonstration(stack, ledger, !noKill, out);
-        boolean clean =
-                demonstration.run(orders, ShopFiles.payments(LocalStack.home().resolve("examples/payments.csv")));
+        boolean clean = demonstration.run(orders, payments);
         if (clean) {
             demonstration.leaveTwoForPeople();
         }

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.springframework.web.client.RestClient;
 
@@ -36,6 +37,12 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
      * @param paid all payments of the shop; only those that {@code orders} refer to are captured
      */
     boolean run(List<RefundOrder> orders, List<PaidOrder> paid) throws SQLException {
+        return run(orders, paid, payments -> Scenario.all(orders, payments, provider.hasLookUp()));
+    }
+
+    /** The same with the faults that {@code plan} chooses for the payments. */
+    boolean run(List<RefundOrder> orders, List<PaidOrder> paid, Function<List<PaidOrder>, List<Scenario>> plan)
+            throws SQLException {
         Set<String> wanted = orders.stream().map(RefundOrder::paymentId).collect(Collectors.toSet());
         List<PaidOrder> payments = paid.stream()
                 .filter(payment -> wanted.contains(payment.paymentId()))
@@ -49,7 +56,7 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
                 "the shop asks for %d refunds%s%n",
                 orders.size(),
                 kill ? "; half way the application is killed and started again" : "");
-        List<Scenario> scenarios = Scenario.all(orders, payments);
+        List<Scenario> scenarios = plan.apply(payments);
         provider.inject(scenarios);
 
         Submission.Result submitted = submit(orders, kill ? this::killAndRestart : () -> {});

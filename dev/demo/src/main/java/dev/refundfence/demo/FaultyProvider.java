@@ -10,6 +10,11 @@ interface FaultyProvider {
     /** Captures an order's payment. Idempotent. */
     void take(PaidOrder order);
 
+    /** Whether it can be asked for a refund. */
+    default boolean hasLookUp() {
+        return true;
+    }
+
     /** Replaces the active faults. */
     void inject(List<Scenario> scenarios);
 

@@ -34,6 +34,11 @@ final class OurBooks implements AutoCloseable {
         return count("refund_jobs WHERE state IN ('failed', 'returned') AND attempt > 0");
     }
 
+    /** Counts how often a refund went to review. */
+    long everInReview() throws SQLException {
+        return count("refund_transitions WHERE to_state = 'manual_review'");
+    }
+
     /** Counts the calls that were begun, but whose worker died before it recorded a result. */
     long callsWithoutResult() throws SQLException {
         return count("refund_attempts WHERE called_at IS NOT NULL AND outcome IS NULL");

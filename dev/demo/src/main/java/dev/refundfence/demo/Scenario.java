@@ -31,7 +31,7 @@ record Scenario(List<Map<String, Object>> faults, String what, String then) {
     }
 
     /** The demo's scenarios, far more frequent than at a real provider. Those that occur once each use one of {@code payments}. */
-    static List<Scenario> all(List<RefundOrder> orders, List<PaidOrder> payments) {
+    static List<Scenario> all(List<RefundOrder> orders, List<PaidOrder> payments, boolean hasLookUp) {
         List<Scenario> scenarios = new ArrayList<>(List.of(
                 new Scenario(Map.of("do", "cut_reply", "every", 10), "replies cut after the money moved", LOOKED_UP),
                 new Scenario(
@@ -42,7 +42,20 @@ record Scenario(List<Map<String, Object>> faults, String what, String then) {
         if (single.size() >= 5) {
             scenarios.addAll(once(single));
         }
-        return scenarios;
+        return hasLookUp
+                ? scenarios
+                : scenarios.stream()
+                        .filter(scenario ->
+                                !"hide".equals(scenario.faults().getFirst().get("do")))
+                        .map(Scenario::withoutLookUp)
+                        .toList();
+    }
+
+    private Scenario withoutLookUp() {
+        String told = then.replace(LOOKED_UP, "told by its webhook, or by a resend with the same key")
+                .replace("a look-up", "its webhook")
+                .replace("looked up, and never booked: failed", "told by two webhooks: failed or returned");
+        return new Scenario(faults, what, told);
     }
 
     private static List<Scenario> once(List<String> debits) {

@@ -64,8 +64,13 @@ public record StackPlan(
 
     /** The same with one more environment variable for the application. */
     public StackPlan with(String name, String value) {
+        return with(Map.of(name, value));
+    }
+
+    /** The same with several. */
+    public StackPlan with(Map<String, String> variables) {
         Map<String, String> more = new HashMap<>(settings);
-        more.put(name, value);
+        more.putAll(variables);
         return new StackPlan(folder, ports, temporal, more, program);
     }
 

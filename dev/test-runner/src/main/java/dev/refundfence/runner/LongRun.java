@@ -8,7 +8,7 @@ import java.util.Locale;
  * the part's name.
  */
 enum LongRun {
-    STRIPE(1, 5),
+    PROVIDERS(1, 20, "-Dproviders.refunds=50", "-Dproviders.count=1"),
     DESK(1, 9, "-Ddesk.refunds=100000"),
     FILES(2, 38, "-Dsettlement.refunds=5000", "-Dsubmit.lines=100", "-Dsubmit.intake-lines=1000", "-Dintake.rounds=30"),
     CRASHES(3, 90, "-Dcrash.cells=5"),

@@ -55,6 +55,11 @@ public record ProviderKey(String value) {
         return new ProviderKey(new UUID(high, low).toString());
     }
 
+    /** Whether the text has the form that {@link #uuid} makes. A shop's own random UUID has another version, and so has not. */
+    public static boolean isUuid(String text) {
+        return text.matches("[0-9a-f]{8}-[0-9a-f]{4}-8[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}");
+    }
+
     private static byte[] digest(RefundKey key) {
         String name = key.scope().value() + '\0' + key.operationKey().value();
         return Sha256.digest(name.getBytes(StandardCharsets.UTF_8));

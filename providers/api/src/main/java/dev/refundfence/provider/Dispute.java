@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * One report of a chargeback by a provider.
  *
  * @param id the provider's id of the dispute, at most 255 characters
- * @param providerPaymentIds every id under which its payment may be registered, each at most 255 characters
+ * @param providerPaymentIds every id under which its payment may be registered, each at most 255 characters; empty if
+ *     the report names none, and the payment is then the one that other reports of this dispute name
  * @param amount what is disputed, above zero; null if unknown, which counts as the whole payment
  * @param reportedAt an event's time by the provider's clock; null if unknown, and in the answer to a read
  */

@@ -1,7 +1,10 @@
 package dev.refundfence.provider;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.core.ProviderKey;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,6 +58,31 @@ public sealed interface PaymentRead {
         /** The list accounts for less, is too long to read, or has an entry of unclear kind that may have paid this debt. */
         UNEXPLAINED,
         /** The list has a refund with the key that is about to be sent. */
-        INCLUDE_THIS_ONE
+        INCLUDE_THIS_ONE;
+
+        /**
+         * Judges a payment's whole list of refunds, which was fetched after its total.
+         *
+         * @param listed each with its {@link ProviderEvent#refund} and an amount
+         * @param totalMinor the least that the provider has refunded, by what it says of the payment
+         */
+        public static Refunds of(PaymentQuery query, List<ProviderEvent> listed, long totalMinor) {
+            ProviderKey key = query.key();
+            long all = 0;
+            long unfailed = 0;
+            for (ProviderEvent event : listed) {
+                if (key != null && key.value().equals(event.about().providerKey())) {
+                    return INCLUDE_THIS_ONE;
+                }
+                ReportedRefund refund = Objects.requireNonNull(event.refund());
+                long minor = refund.amount() == null ? 0 : refund.amount().minor();
+                all += minor;
+                unfailed += refund.status() == ReportedRefund.Status.FAILED ? 0 : minor;
+            }
+            // A list that lacks a refund of our books lags, and may lack others too.
+            return unfailed < totalMinor || all < Objects.requireNonNullElse(query.knownRefundedMinor(), 0L)
+                    ? UNEXPLAINED
+                    : EXPLAINED;
+        }
     }
 }

@@ -61,6 +61,11 @@ public interface ProviderGateway {
         return new ProviderResult(ProviderOutcome.Unknown.NO_WAY, null);
     }
 
+    /** The same, for a provider that answers better if it is told the payment. The refund may turn out to be another payment's. */
+    default ProviderResult find(String providerRefundId, String presumedPaymentId) {
+        return find(providerRefundId);
+    }
+
     /**
      * Reads a payment. Called before each send if the contract {@code readsPayment}. If it only {@link ProviderContract#showsOutflows},
      * it is called after a hint, before a transfer, and before a send whose debt may have been paid by hand. The default only lists the refunds, and doubts no registered amount.

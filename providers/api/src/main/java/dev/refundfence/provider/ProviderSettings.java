@@ -47,6 +47,11 @@ public record ProviderSettings(
         return values.getOrDefault(letters(key), "");
     }
 
+    /** Whether {@link #baseUrl} is on this machine, as a stand-in is. */
+    public boolean isLocal() {
+        return baseUrl.getHost().matches("localhost|127(\\.\\d{1,3}){3}|\\[::1]");
+    }
+
     /** A request to the provider. {@code path} begins with a slash, and must be encoded already. */
     public HttpRequest.Builder request(String path) {
         return HttpRequest.newBuilder(URI.create(baseUrl + path));

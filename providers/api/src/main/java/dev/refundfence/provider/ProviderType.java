@@ -39,6 +39,11 @@ public interface ProviderType {
         throw new IllegalArgumentException("must not be set, because this provider sends no webhooks");
     }
 
+    /** Whether these settings certainly move no real money. {@code ./refunds provider check} refuses any others. */
+    default boolean isTest(ProviderSettings settings) {
+        return false;
+    }
+
     /** The address of a payment in its dashboard, with {@code {payment}} for the payment's id; null if it has none. */
     default @Nullable String dashboard(ProviderSettings settings) {
         return null;

@@ -2,12 +2,15 @@ package dev.refundfence.provider;
 
 import dev.refundfence.core.Bounded;
 import dev.refundfence.core.Money;
+import dev.refundfence.core.ProviderKey;
 import dev.refundfence.provider.ProviderOutcome.Failed;
 import dev.refundfence.provider.ProviderOutcome.Mismatch;
 import dev.refundfence.provider.ProviderOutcome.Pending;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
+import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +32,11 @@ public record ShownRefund(
         ReportedRefund.Status status,
         String reason) {
 
+    /** What stands for the provider's id of a refund that has none. */
+    public static String localId(ProviderKey key) {
+        return "local:" + key.value();
+    }
+
     /** What it means for that order. Any difference is a mismatch. Without an id it is booked as {@code local:} and our key. */
     public ProviderOutcome comparedWith(CallOrder order) {
         StringJoiner differences = new StringJoiner(", ");
@@ -41,7 +49,7 @@ public record ShownRefund(
         if (providerKey != null && !providerKey.equals(order.providerKey().value())) {
             differences.add("key " + Bounded.code(providerKey));
         }
-        String name = id == null ? "local:" + order.providerKey().value() : id;
+        String name = id == null ? localId(order.providerKey()) : id;
         String code = Bounded.code(reason);
         if (differences.length() > 0) {
             return new Mismatch(differences + " (" + Bounded.code(name) + ", " + status.word() + ")");
@@ -61,12 +69,30 @@ public record ShownRefund(
 
     /** It as the content of the webhook with that id. */
     public ProviderEvent event(String eventId, String payload) {
+        return event(eventId, payload, null);
+    }
+
+    /** The same with {@link ReportedRefund#madeBy}. */
+    public ProviderEvent event(String eventId, String payload, @Nullable Instant madeBy) {
         return new ProviderEvent(
                 eventId,
                 new ProviderEvent.About(providerKey, id),
                 this::comparedWith,
                 reply(payload),
-                id == null ? null : new ReportedRefund(id, List.of(providerPaymentId), amount, status));
+                id == null ? null : new ReportedRefund(id, List.of(providerPaymentId), amount, status, madeBy));
+    }
+
+    /** It as an entry of its payment's list. It must have an id and an amount. {@code madeAt}: null if unknown. */
+    public Listing.ListedRefund listed(CallOrder order, String payload, @Nullable Instant madeAt) {
+        String name = Objects.requireNonNull(id);
+        return new Listing.ListedRefund(
+                name,
+                providerKey,
+                Objects.requireNonNull(amount),
+                madeAt,
+                comparedWith(order),
+                reply(payload),
+                event(name, payload, madeAt));
     }
 
     private Reply reply(String payload) {

@@ -65,6 +65,8 @@ public enum StopReason {
     STALLED_BEFORE_CALL(Effect.WAIT),
     /** The provider rejects our credentials. That pauses its sends, until an operator has fixed them. */
     CREDENTIALS_REFUSED(Effect.WAIT),
+    /** The provider has turned the request away, and will take it after a wait that it has named. */
+    ASKED_TO_WAIT(Effect.WAIT, ReviewReason.REFUSED_FOR_NOW),
     /** The connection failed before the first byte, or the provider turned the request away unread. */
     UNREACHABLE(Effect.WAIT);
 

@@ -1,4 +1,4 @@
-/** The reader of Adyen's settlement details report. */
+/** Adyen as a provider, by the rules whose sources its README gives. */
 @NullMarked
 package dev.refundfence.provider.adyen;
 

@@ -61,7 +61,7 @@ class LedgerSuiteTest extends ProviderSuite {
     }
 
     @Override
-    protected String rejectionBody() {
+    protected String rejectionBody(int status) {
         return LedgerOrders.problem(401, "signature_invalid");
     }
 

@@ -1,4 +1,4 @@
-/** The reader of PayPal's settlement report. */
+/** PayPal as a provider, by the rules whose sources its README gives. */
 @NullMarked
 package dev.refundfence.provider.paypal;
 

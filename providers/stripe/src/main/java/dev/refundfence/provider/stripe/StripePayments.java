@@ -1,7 +1,7 @@
 package dev.refundfence.provider.stripe;
 
-import static dev.refundfence.provider.stripe.StripeReads.require;
-import static dev.refundfence.provider.stripe.StripeReads.required;
+import static dev.refundfence.provider.UnreadPaymentException.require;
+import static dev.refundfence.provider.UnreadPaymentException.required;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.ProviderKey;
@@ -22,8 +22,8 @@ import dev.refundfence.provider.ProviderOutcome.Failed;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.StopReason;
+import dev.refundfence.provider.UnreadPaymentException;
 import dev.refundfence.provider.stripe.StripeBody.StripeEntry;
-import dev.refundfence.provider.stripe.StripeReads.NoAnswerException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -68,7 +68,7 @@ final class StripePayments {
 
     /**
      * Reads the payment intent with its charge. That is one request. The disputes are listed only if the charge has had one, and
-     * the refunds unless both the charge and our books have none. If the list differs from our books, both are read again.
+     * the refunds unless both the charge and our books have none. If anything is refunded, both are read again.
      * {@code get} requests a path. {@code maxPages} limits the list of refunds.
      */
     static PaymentResult read(PaymentQuery query, int maxPages, Function<String, HttpResult> get) {
@@ -76,8 +76,8 @@ final class StripePayments {
         PaymentRead read;
         try {
             read = payment.read(query);
-        } catch (NoAnswerException missing) {
-            read = new PaymentRead.NoAnswer(missing.notSent, payment.seen);
+        } catch (UnreadPaymentException missing) {
+            read = new PaymentRead.NoAnswer(missing.notSent(), payment.seen);
         }
         // These reports have no hints, because a hint asks for this very read.
         List<ProviderEvent> refunds = payment.listed.stream()
@@ -137,7 +137,7 @@ final class StripePayments {
         return new ProviderResult(result.outcome(), result.reply(), others);
     }
 
-    private PaymentRead read(PaymentQuery query) throws NoAnswerException {
+    private PaymentRead read(PaymentQuery query) throws UnreadPaymentException {
         StripeBody intent = fetchIntent();
         Money captured =
                 required(StripeAmounts.fromWire(required(intent.number("amount_received")), intent.string("currency")));
@@ -167,7 +167,7 @@ final class StripePayments {
     }
 
     /** Returns the charge's refunded total in Stripe's unit, and leaves it in {@link #seen}. */
-    private long noteTotal(StripeBody charge, String currency) throws NoAnswerException {
+    private long noteTotal(StripeBody charge, String currency) throws UnreadPaymentException {
         long refunded = required(charge.number("amount_refunded"));
         require(charge.number("amount") != null && charge.number("amount_captured") != null);
         Money total = StripeAmounts.fromWire(refunded, currency);
@@ -178,7 +178,7 @@ final class StripePayments {
     }
 
     // A charge stays marked as disputed after an inquiry or a win, and neither stops a refund.
-    private void listDisputes() throws NoAnswerException {
+    private void listDisputes() throws UnreadPaymentException {
         StripeBody page = fetch(listOf("/v1/disputes"), "Disputes");
         List<StripeBody> items = required(page.items());
         require(page.isLastPage() && !items.isEmpty());
@@ -192,7 +192,7 @@ final class StripePayments {
 
     /** Leaves the refunds in {@link #listed}, without a released rest. */
     private Refunds explain(PaymentQuery query, StripeBody charge, String currency, boolean asInBooks)
-            throws NoAnswerException {
+            throws UnreadPaymentException {
         boolean complete = listRefunds();
         List<StripeEntry> entries = listed.stream()
                 .map(item -> Objects.requireNonNull(item.entry()))
@@ -223,10 +223,9 @@ final class StripePayments {
         if (!complete || mayBeThisDebt || isListShort || lacksOneOfOurs(entries.subList(0, listed.size()), query)) {
             return Refunds.UNEXPLAINED;
         }
-        // A refund that is newer than the total could make up for one that the list lacks. A later total has both.
-        boolean isAllInBooks =
-                asInBooks && shown == refunded && entries.stream().noneMatch(StripePayments::hasFailed);
-        if (refunded > 0 && !isAllInBooks) {
+        // A refund that is newer than the total could make up for one that the list lacks. A later total has both. That
+        // holds even if all three sums agree, because our books may have a refund that has come back.
+        if (refunded > 0) {
             StripeBody later = fetchIntent().object(CHARGE);
             isListShort = shown < noteTotal(later, currency);
             if (required(later.flag("disputed")) && !required(charge.flag("disputed"))) {
@@ -239,7 +238,7 @@ final class StripePayments {
     }
 
     /** Lists the newest refunds again. Those that are new, or have failed since {@code before}, go into {@link #listed}. */
-    private boolean hasListChanged(List<StripeEntry> before) throws NoAnswerException {
+    private boolean hasListChanged(List<StripeEntry> before) throws UnreadPaymentException {
         List<StripeBody> news = new ArrayList<>();
         for (StripeBody item :
                 required(fetch(refundsAfter(Optional.empty()), "Refunds").items())) {
@@ -276,7 +275,7 @@ final class StripePayments {
     }
 
     /** Fills {@link #listed}, newest first. Returns whether the list has ended. */
-    private boolean listRefunds() throws NoAnswerException {
+    private boolean listRefunds() throws UnreadPaymentException {
         Optional<String> last = Optional.empty();
         for (int pages = 0; pages < maxPages; pages++) {
             StripeBody page = fetch(refundsAfter(last), "Refunds");
@@ -306,12 +305,12 @@ final class StripePayments {
                     ? null
                     : new PaymentHint(List.of(paymentId), disputed ? new Money(0, total.currency()) : total);
             return kindOf(refund, intent.object(CHARGE), knownAsOldest);
-        } catch (NoAnswerException missing) {
-            return missing.notSent.reason() == StopReason.PAYMENT_NOT_FOUND ? Kind.REFUND : Kind.UNANSWERED;
+        } catch (UnreadPaymentException missing) {
+            return missing.notSent().reason() == StopReason.PAYMENT_NOT_FOUND ? Kind.REFUND : Kind.UNANSWERED;
         }
     }
 
-    private Kind kindOf(StripeEntry refund, StripeBody charge, boolean knownAsOldest) throws NoAnswerException {
+    private Kind kindOf(StripeEntry refund, StripeBody charge, boolean knownAsOldest) throws UnreadPaymentException {
         if (isCertainlyRefund(refund) || charge.uncaptured() == 0 || refund.wireAmount() != charge.uncaptured()) {
             return Kind.REFUND;
         }
@@ -336,28 +335,28 @@ final class StripePayments {
         return refund.state() == ReportedRefund.Status.FAILED;
     }
 
-    private boolean isOldest(StripeEntry refund) throws NoAnswerException {
+    private boolean isOldest(StripeEntry refund) throws UnreadPaymentException {
         return listRefunds()
                 && !listed.isEmpty()
                 && listed.getLast().string("id").equals(refund.id());
     }
 
     /** Empty if Stripe will not tell. The permission for this request is optional, so the entry then counts as a refund. */
-    private String reportingCategory(String transaction) throws NoAnswerException {
+    private String reportingCategory(String transaction) throws UnreadPaymentException {
         if (!StripeBody.ID.matcher(transaction).matches()) {
             return "";
         }
         try {
             return fetch("/v1/balance_transactions/" + transaction, "Balance").string("reporting_category");
-        } catch (NoAnswerException missing) {
-            if (missing.notSent.reason() == StopReason.UNREACHABLE) {
+        } catch (UnreadPaymentException missing) {
+            if (missing.notSent().reason() == StopReason.UNREACHABLE) {
                 throw missing;
             }
             return "";
         }
     }
 
-    private StripeBody fetchIntent() throws NoAnswerException {
+    private StripeBody fetchIntent() throws UnreadPaymentException {
         StripeBody intent =
                 fetch("/v1/payment_intents/" + paymentId + "?expand%5B%5D=" + CHARGE, "PaymentIntents and Charges");
         require(intent.string("id").equals(paymentId));
@@ -373,7 +372,7 @@ final class StripePayments {
         return path + "?payment_intent=" + paymentId + "&limit=" + LARGEST_PAGE;
     }
 
-    private StripeBody fetch(String path, String resources) throws NoAnswerException {
+    private StripeBody fetch(String path, String resources) throws UnreadPaymentException {
         return StripeReads.body(get.apply(path), resources);
     }
 }

@@ -63,7 +63,8 @@ public final class StripeProvider implements ProviderType {
         return "https://dashboard.stripe.com" + (isTest(settings) ? "/test" : "") + "/payments/{payment}";
     }
 
-    private static boolean isTest(ProviderSettings settings) {
+    @Override
+    public boolean isTest(ProviderSettings settings) {
         return settings.get("api-key").matches("[sr]k_test_.*");
     }
 }

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
  */
 @EnabledIf("isInstalled")
 @Tag("long")
-@Tag("stripe")
+@Tag("providers")
 class StripeMockTest {
 
     private static final String MOCK = "stripe-mock";

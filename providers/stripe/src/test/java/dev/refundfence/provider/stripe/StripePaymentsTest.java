@@ -3,6 +3,7 @@ package dev.refundfence.provider.stripe;
 import static dev.refundfence.provider.stripe.StripeOrders.error;
 import static dev.refundfence.provider.stripe.StripeOrders.order;
 import static dev.refundfence.provider.stripe.StripeOrders.page;
+import static dev.refundfence.provider.testkit.RawServer.answering;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
@@ -32,11 +33,11 @@ class StripePaymentsTest extends ScriptedPayment {
         assertThat(read(500, intent(9000, 500, false), page(false, byHand("500")))
                         .refunds())
                 .hasSize(1);
-        assertThat(asked).hasSize(2);
+        assertThat(asked).hasSize(4);
     }
 
     @ParameterizedTest
-    @CsvSource({"0, false", "500, true"})
+    @CsvSource({"0, false", "500, true", "500, false"})
     void a_newer_refund_does_not_make_up_for_one_that_the_list_lacks(long known, boolean oursCameBack) {
         String list = oursCameBack
                 ? page(false, byHand("500"), byHand("400").replace("succeeded", "failed"))

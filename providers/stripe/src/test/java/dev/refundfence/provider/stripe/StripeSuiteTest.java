@@ -54,7 +54,7 @@ class StripeSuiteTest extends ProviderSuite {
     }
 
     @Override
-    protected String rejectionBody() {
+    protected String rejectionBody(int status) {
         return StripeOrders.error("invalid_request_error", "", "");
     }
 

@@ -6,9 +6,11 @@ import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Scope;
 import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.ProviderType;
 import dev.refundfence.provider.testkit.RawServer.Reaction;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -75,17 +77,35 @@ public abstract class ProviderFixture {
     /** A final refusal of a send, because of the payment or the amount. */
     protected abstract Reaction refusal();
 
-    /** The body of the provider's own 401, 403 and 429; null if it has none that a proxy could not have sent. */
-    protected @Nullable String rejectionBody() {
+    /** Whether {@link #refusal} is final. Override it for a provider whose refusals cannot be told apart. */
+    protected boolean hasFinalRefusals() {
+        return true;
+    }
+
+    /** The body of the provider's own 401, 403 or 429; null if it has none that a proxy could not have sent. */
+    protected @Nullable String rejectionBody(int status) {
         return null;
     }
+
+    /** Replies to the requests that come before the tested one, such as for an access token, by the start of their request line. */
+    protected Map<String, Reaction> sideReplies() {
+        return Map.of();
+    }
+
+    /** Does what the read before each send does in the product, if a send depends on it. */
+    protected void prepare(ProviderGateway gateway) {}
 
     /** The reply to a look-up in one of the contract's ways. */
     protected Reaction found(Way way, RefundCase reported) {
         throw new AssertionError("the contract promises a look-up by " + way + ": override found");
     }
 
-    /** The same if the provider has no such refund. */
+    /** The reply to {@link ProviderGateway#find} for our refund, once it is done. */
+    protected Reaction foundWithoutPayment() {
+        return found(Way.PROVIDER_ID, RefundCase.DONE);
+    }
+
+    /** The reply to a look-up if the provider has no such refund. */
     protected Reaction nothing(Way way) {
         throw new AssertionError("the contract promises a look-up by " + way + ": override nothing");
     }
@@ -98,6 +118,16 @@ public abstract class ProviderFixture {
     /** The body of a webhook about our refund. */
     protected String event(RefundCase reported) {
         throw new AssertionError("there is a webhook secret: override event");
+    }
+
+    /** That body with a change that its signature must reveal. */
+    protected String tampered(String body) {
+        return body + " ";
+    }
+
+    /** An age at which a signature is too old, where the provider signs the time. */
+    protected Duration signatureLife() {
+        return Duration.ofMinutes(10);
     }
 
     /** The headers, by name in lower case, with which the provider sends that body at that moment. */

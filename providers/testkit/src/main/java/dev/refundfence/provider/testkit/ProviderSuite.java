@@ -135,8 +135,8 @@ public abstract class ProviderSuite extends ProviderFixture {
                 () -> assertThat(send(refusal()).outcome())
                         .isInstanceOfSatisfying(
                                 Declined.class,
-                                declined ->
-                                        assertThat(declined.temporaryReason()).isNull()));
+                                declined -> assertThat(declined.temporaryReason() == null)
+                                        .isEqualTo(hasFinalRefusals())));
         cases.put("a provider that is not there got nothing", () -> {
             ProviderGateway gateway = gateway(UNREACHABLE, LONG);
             assertThat(gateway.send(rendered(gateway, null)).outcome()).isEqualTo(new NotSent("connect_refused"));
@@ -156,19 +156,20 @@ public abstract class ProviderSuite extends ProviderFixture {
                 }
             }
         });
-        String rejection = rejectionBody();
-        if (rejection != null) {
+        addRejection(cases, 429, "a rate limit keeps its wait", new NotSent("rate_limited", Duration.ofSeconds(12)));
+        for (int status : List.of(401, 403)) {
+            addRejection(cases, status, "the credentials are refused", new NotSent(StopReason.CREDENTIALS_REFUSED));
+        }
+    }
+
+    private void addRejection(Map<String, Executable> cases, int status, String meaning, NotSent expected) {
+        String body = rejectionBody(status);
+        if (body != null) {
             cases.put(
-                    "a rate-limited request was not sent, and keeps its wait",
-                    () -> assertThat(send(answering(429, rejection, "Retry-After: 12"))
+                    "after its own " + status + " nothing was sent, and " + meaning,
+                    () -> assertThat(send(answering(status, body, "Retry-After: 12"))
                                     .outcome())
-                            .isEqualTo(new NotSent("rate_limited", Duration.ofSeconds(12))));
-            cases.put(
-                    "refused credentials are no refused refund",
-                    () -> assertThat(List.of(
-                                    send(answering(401, rejection)).outcome(),
-                                    send(answering(403, rejection)).outcome()))
-                            .containsOnly(new NotSent(StopReason.CREDENTIALS_REFUSED)));
+                            .isEqualTo(expected));
         }
     }
 
@@ -189,7 +190,7 @@ public abstract class ProviderSuite extends ProviderFixture {
 
     private void checkFind() {
         String id = refundId();
-        Reaction done = found(Way.PROVIDER_ID, RefundCase.DONE);
+        Reaction done = foundWithoutPayment();
         assertThat(exchange((gateway, order) -> gateway.find(id), done, LONG)
                         .result()
                         .reports())
@@ -231,7 +232,7 @@ public abstract class ProviderSuite extends ProviderFixture {
     private void checkUnreadablePayment() throws IOException {
         var query = new PaymentQuery(type().name(), account(), paymentId(), amount(), order().providerKey(), 0L);
         for (Reaction unreadable : unreadable()) {
-            try (RawServer server = new RawServer(unreadable)) {
+            try (RawServer server = new RawServer(sideReplies(), unreadable)) {
                 assertThat(gateway(server.address(), LONG).readPayment(query).read())
                         .isInstanceOf(PaymentRead.NoAnswer.class);
             }
@@ -252,11 +253,11 @@ public abstract class ProviderSuite extends ProviderFixture {
         cases.put("a webhook that is changed, unsigned or signed for another time is forged", () -> {
             String body = event(RefundCase.DONE);
             Map<String, List<String>> now = signed(body, Instant.now());
-            assertThat(List.of(read(now, body + " "), read(Map.of(), body)))
+            assertThat(List.of(read(now, tampered(body)), read(Map.of(), body)))
                     .hasOnlyElementsOfType(WebhookMessage.Forged.class);
             // Not every provider signs the time.
-            Stream.of(-10, 10)
-                    .map(minutes -> signed(body, Instant.now().plus(Duration.ofMinutes(minutes))))
+            Stream.of(signatureLife().negated(), Duration.ofMinutes(10))
+                    .map(offset -> signed(body, Instant.now().plus(offset)))
                     .filter(then -> !then.equals(now))
                     .forEach(then -> assertThat(read(then, body)).isInstanceOf(WebhookMessage.Forged.class));
         });
@@ -310,7 +311,12 @@ public abstract class ProviderSuite extends ProviderFixture {
     }
 
     private WebhookMessage read(Map<String, List<String>> headers, String body) {
-        return type().webhooks(settings(UNREACHABLE, LONG)).read(headers, body.getBytes(StandardCharsets.UTF_8));
+        try (RawServer server = new RawServer(sideReplies(), silence())) {
+            return type().webhooks(settings(server.address(), LONG))
+                    .read(headers, body.getBytes(StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private Exchange send(Reaction reaction) {
@@ -319,10 +325,11 @@ public abstract class ProviderSuite extends ProviderFixture {
 
     private Exchange exchange(Call call, Reaction reaction, Duration readTimeout) {
         try {
-            RawServer server = new RawServer(reaction);
+            RawServer server = new RawServer(sideReplies(), reaction);
             ProviderGateway gateway = gateway(server.address(), readTimeout);
             ProviderResult result;
             try (server) {
+                prepare(gateway);
                 result = call.apply(gateway, rendered(gateway, null));
             }
             return new Exchange(result, server.requests());

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
@@ -31,6 +32,7 @@ public final class RawServer implements AutoCloseable {
 
     private final ServerSocket listener;
     private final List<Reaction> reactions;
+    private final Map<String, Reaction> sideReplies;
     private final AtomicInteger heard = new AtomicInteger();
     private final List<String> requests = Collections.synchronizedList(new ArrayList<>());
     private final List<Socket> sockets = Collections.synchronizedList(new ArrayList<>());
@@ -38,6 +40,12 @@ public final class RawServer implements AutoCloseable {
     private final CountDownLatch closing = new CountDownLatch(1);
 
     public RawServer(Reaction... reactions) throws IOException {
+        this(Map.of(), reactions);
+    }
+
+    /** {@code sideReplies}: by the start of a request line. Such requests are answered, but neither recorded nor counted. */
+    public RawServer(Map<String, Reaction> sideReplies, Reaction... reactions) throws IOException {
+        this.sideReplies = Map.copyOf(sideReplies);
         this.listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         this.reactions = List.of(reactions);
         threads.add(Thread.ofVirtual().start(this::accept));
@@ -119,9 +127,7 @@ public final class RawServer implements AutoCloseable {
                 if (request.isEmpty()) {
                     return;
                 }
-                requests.add(request);
-                int number = Math.min(heard.getAndIncrement(), reactions.size() - 1);
-                open = reactions.get(number).keepsOpen(socket.getOutputStream(), closing);
+                open = reactionTo(request).keepsOpen(socket.getOutputStream(), closing);
             }
         } catch (IOException gone) {
             // The client disconnected or the test is over.
@@ -129,6 +135,16 @@ public final class RawServer implements AutoCloseable {
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private Reaction reactionTo(String request) {
+        for (Map.Entry<String, Reaction> side : sideReplies.entrySet()) {
+            if (request.startsWith(side.getKey())) {
+                return side.getValue();
+            }
+        }
+        requests.add(request);
+        return reactions.get(Math.min(heard.getAndIncrement(), reactions.size() - 1));
     }
 
     private static String read(InputStream in) throws IOException {

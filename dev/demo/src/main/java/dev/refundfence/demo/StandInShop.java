@@ -1,0 +1,177 @@
+package dev.refundfence.demo;
+
+import static dev.refundfence.standin.StandIn.Fault.BAD_GATEWAY;
+import static dev.refundfence.standin.StandIn.Fault.REPLY_IS_LOST;
+import static dev.refundfence.standin.StandIn.Fault.WRONG_AMOUNT;
+
+import dev.refundfence.demo.ShopFiles.PaidOrder;
+import dev.refundfence.services.Stack;
+import dev.refundfence.services.StackPlan;
+import dev.refundfence.standin.StandIn;
+import dev.refundfence.workflow.contract.RefundOrder;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** The demo's shop at a provider's stand-in, into which it injects the faults of {@code docs/ledger.md}, "Faults on request". */
+final class StandInShop implements FaultyProvider, AutoCloseable {
+
+    private record Fault(Map<String, Object> spec, AtomicLong struck) {
+
+        boolean strikes(String payment, long request) {
+            if (struck.get() >= number("times", Long.MAX_VALUE)) {
+                return false;
+            }
+            return spec.containsKey("every") ? request % number("every", 1) == 0 : isFor(payment);
+        }
+
+        boolean isFor(String payment) {
+            return payment.equals(spec.get("for_ref_tx"));
+        }
+
+        long number(String field, long otherwise) {
+            return ((Number) spec.getOrDefault(field, otherwise)).longValue();
+        }
+    }
+
+    private final String name;
+    private final StandIn standIn;
+    private List<Fault> faults = List.of();
+    private long requests;
+
+    /** Starts that provider's stand-in. Throws {@link IllegalArgumentException} if it has none. */
+    StandInShop(String name) throws IOException {
+        this.name = name;
+        standIn = StandIn.start(name);
+        standIn.beforeRefunding(this::strike);
+    }
+
+    /** Adds this provider to the plan. The contract's waits are cut from minutes and hours to what a stand-in needs. */
+    StackPlan addTo(StackPlan plan) {
+        String contract = "REFUNDS_PROVIDERS_" + name.toUpperCase(Locale.ROOT) + "_CONTRACT_";
+        return plan.with(standIn.environment(name))
+                // What is hidden from the first look-up is looked for once more, and not sent again.
+                .with(contract + "NOT_FOUND_TIMES", "2")
+                .with(contract + "POLLING", "2s")
+                // With the usual hour Mollie allows no resend, and a request that the kill stopped would need a person.
+                .with(contract + "MAX_IN_FLIGHT", "10s");
+    }
+
+    void sendWebhooksTo(Stack stack) {
+        standIn.sendWebhooksTo(URI.create(stack.applicationUrl() + "/webhooks/" + name));
+    }
+
+    /** The example's payments as if this provider had taken them, all in euros, which every provider takes with cents. */
+    List<PaidOrder> payments(List<PaidOrder> atTheLedger) {
+        return IntStream.range(0, atTheLedger.size())
+                .mapToObj(number -> new PaidOrder(
+                        atTheLedger.get(number).paymentId(),
+                        name,
+                        standIn.paymentId(number),
+                        atTheLedger.get(number).capturedMinor(),
+                        "EUR"))
+                .toList();
+    }
+
+    /** The example's refunds in euros. Equal ones of a payment differ by a cent, because Mollie makes the second wait an hour. */
+    static List<RefundOrder> orders(List<RefundOrder> atTheLedger) {
+        Map<List<Object>, Long> equal = new HashMap<>();
+        List<RefundOrder> orders = new ArrayList<>();
+        for (RefundOrder order : atTheLedger) {
+            long earlier = equal.merge(List.of(order.paymentId(), order.amountMinor()), 1L, Long::sum) - 1;
+            orders.add(RefundOrder.of(
+                    order.scope(), order.operationKey(), order.paymentId(), order.amountMinor() - earlier, "EUR"));
+        }
+        return orders;
+    }
+
+    @Override
+    public boolean hasLookUp() {
+        return !name.equals("adyen");
+    }
+
+    @Override
+    public void take(PaidOrder order) {
+        standIn.capture(order.debit(), order.capturedMinor(), order.currency());
+    }
+
+    @Override
+    public synchronized void inject(List<Scenario> scenarios) {
+        faults = scenarios.stream()
+                .flatMap(scenario -> scenario.faults().stream())
+                .map(spec -> new Fault(spec, new AtomicLong()))
+                .toList();
+        requests = 0;
+    }
+
+    @Override
+    public synchronized List<Long> injectionCounts() {
+        return faults.stream().map(fault -> fault.struck().get()).toList();
+    }
+
+    private synchronized void strike(String payment) {
+        // What is to happen to one payment would be lost behind a cut reply.
+        List<Fault> own = faults.stream().filter(fault -> fault.isFor(payment)).toList();
+        if (own.isEmpty()) {
+            requests++;
+        }
+        for (Fault fault : own.isEmpty() ? faults : own) {
+            if (fault.strikes(payment, requests)) {
+                fault.struck().incrementAndGet();
+                act(payment, fault);
+            }
+        }
+    }
+
+    private void act(String payment, Fault fault) {
+        Duration time = Duration.ofMillis(fault.number("ms", 0));
+        switch (String.valueOf(fault.spec().get("do"))) {
+            case "cut_reply" -> standIn.injectFaults(payment, REPLY_IS_LOST);
+            case "answer_502" -> standIn.injectFaults(payment, BAD_GATEWAY);
+            case "wrong_amount" -> standIn.injectFaults(payment, WRONG_AMOUNT);
+            case "delay_after" -> standIn.beforeAnswering(payment, () -> LockSupport.parkNanos(time.toNanos()));
+            case "hide" -> standIn.hideRefunds(payment, 1);
+            case "return" -> standIn.beforeAnswering(payment, () -> in(time, () -> standIn.giveBack(payment)));
+            default -> throw new IllegalArgumentException("the stand-in does no " + fault.spec());
+        }
+    }
+
+    private static void in(Duration time, Runnable action) {
+        CompletableFuture.delayedExecutor(time.toMillis(), TimeUnit.MILLISECONDS)
+                .execute(action);
+    }
+
+    @Override
+    public Map<String, Sum> movedByPayment(List<PaidOrder> orders) {
+        return sums(orders, standIn::moved);
+    }
+
+    @Override
+    public Map<String, Sum> returnedByPayment(List<PaidOrder> orders) {
+        return sums(orders, standIn::returned);
+    }
+
+    private static Map<String, Sum> sums(List<PaidOrder> orders, Function<String, List<Long>> amounts) {
+        return orders.stream()
+                .collect(Collectors.toMap(
+                        PaidOrder::paymentId,
+                        order -> amounts.apply(order.debit()).stream().reduce(Sum.NOTHING, Sum::and, Sum::plus)));
+    }
+
+    @Override
+    public void close() {
+        standIn.close();
+    }
+}

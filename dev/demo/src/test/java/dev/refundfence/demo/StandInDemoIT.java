@@ -1,0 +1,97 @@
+package dev.refundfence.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.startup.DatabaseStart;
+import dev.refundfence.demo.ShopFiles.PaidOrder;
+import dev.refundfence.services.Progress;
+import dev.refundfence.services.Stack;
+import dev.refundfence.standin.StandIn;
+import dev.refundfence.workflow.contract.RefundOrder;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import picocli.CommandLine;
+
+/** Each provider's stand-in, judged by the money that it has counted. */
+@Tag("service")
+@Tag("long")
+@Tag("providers")
+class StandInDemoIT {
+
+    private static final int REFUNDS = Integer.getInteger("providers.refunds", 1_000);
+
+    /** {@code -Dproviders.count} of them, from one that changes each week. */
+    static Stream<String> providers() {
+        long week = LocalDate.now(ZoneOffset.UTC).toEpochDay() / 7;
+        return IntStream.range(0, Integer.getInteger("providers.count", StandIn.NAMES.size()))
+                .mapToObj(index -> StandIn.NAMES.get(Math.floorMod(week + index, StandIn.NAMES.size())));
+    }
+
+    @ParameterizedTest
+    @MethodSource("providers")
+    @Timeout(600)
+    void the_demo_agrees_with_the_provider_although_everything_goes_wrong(String provider) throws Exception {
+        ByteArrayOutputStream said = new ByteArrayOutputStream();
+        Demo demo = CommandLine.populateCommand(new Demo(), "--provider", provider);
+
+        boolean clean = demo.run(new PrintStream(said, true, StandardCharsets.UTF_8));
+
+        String text = said.toString(StandardCharsets.UTF_8);
+        System.out.println(text);
+        assertThat(clean).as(text).isTrue();
+        assertThat(text)
+                .contains("differences: 0   duplicates: 0")
+                .containsPattern("[1-9]\\d* +replies cut after the money moved")
+                .containsPattern("[1-9]\\d* +answers that came too late")
+                .containsPattern("[1-9]\\d* +\"502\" for what was carried out")
+                .containsPattern("1 +kill of the application")
+                .containsPattern("1 +answer with a wrong amount")
+                .containsPattern("1 +refund whose money came back")
+                .containsPattern("1 +reply cut, and the money back at once");
+    }
+
+    /** Only Adyen, which has nothing else, sends webhooks here. */
+    @ParameterizedTest
+    @MethodSource("providers")
+    @Timeout(900)
+    void with_a_fifth_of_the_replies_lost_none_is_paid_twice_or_lost_or_needs_a_person(
+            String provider, @TempDir Path folder) throws Exception {
+        try (var shop = new StandInShop(provider);
+                Stack stack =
+                        Stack.start(Progress.to(System.out), shop.addTo(Demo.plan(folder)), DatabaseStart::migrate);
+                var books = new OurBooks(stack.applicationSchema())) {
+            if (!shop.hasLookUp()) {
+                shop.sendWebhooksTo(stack);
+            }
+            List<PaidOrder> payments = shop.payments(IntStream.range(0, REFUNDS)
+                    .mapToObj(number -> new PaidOrder("pay-" + number, "", "", 10_000, "EUR"))
+                    .toList());
+            List<RefundOrder> orders = payments.stream()
+                    .map(paid -> RefundOrder.of(
+                            stack.client().scope(), "re-" + paid.paymentId(), paid.paymentId(), 3_000, "EUR"))
+                    .toList();
+            var lost = new Scenario(List.of(Map.of("do", "cut_reply", "every", 5)), "replies lost at " + provider, "");
+
+            boolean clean =
+                    new Demonstration(stack, shop, false, System.out).run(orders, payments, any -> List.of(lost));
+
+            System.out.println("needed a person: " + books.everInReview());
+            assertThat(clean).isTrue();
+            assertThat(shop.movedByPayment(payments).values()).containsOnly(new Sum(1, 3_000));
+            assertThat(books.everInReview()).isZero();
+        }
+    }
+}

@@ -1,0 +1,44 @@
+package dev.refundfence.provider.adyen;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.Json;
+import java.math.BigDecimal;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Converts amounts to and from Adyen's minor units, which differ from ISO 4217 for four currencies. Nothing is rounded. */
+final class AdyenAmounts {
+
+    /** Currencies for which Adyen takes fewer decimals than ISO 4217 has. */
+    static final Map<String, Integer> COARSER_THAN_ISO = Map.of("CVE", 0, "IDR", 0);
+
+    private static final Map<String, Integer> WRITTEN_WITH = Map.of("CLP", 2, "ISK", 2, "CVE", 0, "IDR", 0);
+
+    private AdyenAmounts() {}
+
+    /** Throws {@link IllegalArgumentException} if Adyen cannot express the amount. */
+    static long toWire(Money amount) {
+        try {
+            return BigDecimal.valueOf(amount.minor(), Money.decimals(amount.currency()))
+                    .movePointRight(written(amount.currency()))
+                    .longValueExact();
+        } catch (ArithmeticException inexact) {
+            throw new IllegalArgumentException("Adyen cannot express " + amount, inexact);
+        }
+    }
+
+    /** The field {@code amount} of a reply or an event; null unless it is above zero and exact in a known currency. */
+    static @Nullable Money fromWire(Json holder) {
+        Long wire = holder.number("amount", "value");
+        String currency = holder.string("amount", "currency");
+        if (wire == null || wire < 1 || wire > Money.MAX_MINOR || !Money.isCurrency(currency)) {
+            return null;
+        }
+        BigDecimal minor = BigDecimal.valueOf(wire, written(currency)).movePointRight(Money.decimals(currency));
+        return minor.stripTrailingZeros().scale() > 0 ? null : new Money(minor.longValue(), currency);
+    }
+
+    private static int written(String currency) {
+        return WRITTEN_WITH.getOrDefault(currency, Money.decimals(currency));
+    }
+}

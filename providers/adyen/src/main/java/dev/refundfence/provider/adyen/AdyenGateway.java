@@ -1,0 +1,144 @@
+package dev.refundfence.provider.adyen;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.ProviderKey;
+import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.HttpResult.Replied;
+import dev.refundfence.provider.Json;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.Declined;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.ProviderSettings;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.ShownRefund;
+import dev.refundfence.provider.SingleAttemptHttpClient;
+import dev.refundfence.provider.StopReason;
+import java.net.http.HttpRequest;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Adyen's adapter, for version 72 of its Checkout API. It can only send: no operation reads a refund or a payment. Thread-safe. */
+final class AdyenGateway implements ProviderGateway {
+
+    /** Adyen's references have 16 characters. One of another length is still stored, if it fits. */
+    static final Pattern REFERENCE = Pattern.compile("[A-Za-z0-9]{1,255}");
+
+    /** The key is in flight, or Adyen's store of keys is down. */
+    private static final Set<String> UNDECIDED = Set.of("703", "704");
+
+    /** The payment is unknown, or of the other mode. If these were final, one wrong setting would fail every refund. */
+    private static final Set<String> FIXABLE = Set.of("167", "906");
+
+    private final ProviderSettings settings;
+    private final SingleAttemptHttpClient http;
+
+    AdyenGateway(ProviderSettings settings) {
+        this.settings = settings;
+        this.http = settings.http(SingleAttemptHttpClient.MAX_BODY_BYTES);
+    }
+
+    @Override
+    public ProviderContract contract() {
+        return settings.contract();
+    }
+
+    @Override
+    public String account() {
+        return settings.account();
+    }
+
+    @Override
+    public void requirePaymentId(String providerPaymentId) {
+        if (!providerPaymentId.matches("[A-Z0-9]{16}")) {
+            throw new IllegalArgumentException(
+                    "must be the pspReference of the payment's authorisation: 16 capital letters and digits");
+        }
+    }
+
+    /** Throws {@link IllegalArgumentException} for a malformed payment id, or an amount that Adyen cannot express. */
+    @Override
+    public String render(CallOrder order) {
+        requirePaymentId(order.providerPaymentId());
+        return "{\"merchantAccount\":%s,\"amount\":{\"currency\":\"%s\",\"value\":%s},\"reference\":\"%s\"}"
+                .formatted(
+                        Json.quoted(AdyenProvider.merchantAccount(settings)),
+                        order.amount().currency(),
+                        AdyenAmounts.toWire(order.amount()),
+                        order.providerKey());
+    }
+
+    @Override
+    public ProviderResult send(CallOrder order) {
+        requirePaymentId(order.providerPaymentId());
+        String body = Objects.requireNonNull(order.sentRequest(), "sent_request must be stored before a send");
+        HttpRequest.Builder post = settings.request("/v72/payments/" + order.providerPaymentId() + "/refunds")
+                .header("X-API-Key", settings.get("api-key"))
+                .header("Idempotency-Key", order.providerKey().value())
+                .header("Content-Type", "application/json")
+                .header("User-Agent", "refund-fence");
+        return ProviderResult.of(
+                http.exchange(post, "POST", body.getBytes(StandardCharsets.UTF_8)), reply -> read(order, reply));
+    }
+
+    /** Our key, if the reference has its form; else null. A refund from the Customer Area shows the payment's own reference. */
+    static @Nullable String key(String reference) {
+        return reference.matches("[a-z2-7]{" + ProviderKey.MAX_LENGTH + "}") ? reference : null;
+    }
+
+    private static ProviderResult read(CallOrder order, Replied reply) {
+        Json body = Json.of(reply.body());
+        String evidence = body.keeping(
+                "status",
+                "pspReference",
+                "paymentPspReference",
+                "amount.value",
+                "amount.currency",
+                "errorCode",
+                "errorType");
+        Money amount = AdyenAmounts.fromWire(body);
+        if (reply.status() / 100 != 2
+                || amount == null
+                || !REFERENCE.matcher(body.string("pspReference")).matches()
+                || !REFERENCE.matcher(body.string("paymentPspReference")).matches()) {
+            return new ProviderResult(error(reply, body), new Reply("http_" + reply.status(), null, evidence));
+        }
+        // Adyen has checked neither the balance nor the capture yet.
+        String status = body.string("status");
+        return new ShownRefund(
+                        body.string("pspReference"),
+                        key(body.string("reference")),
+                        body.string("paymentPspReference"),
+                        amount,
+                        status.equals("received") ? Status.PENDING : Status.UNKNOWN,
+                        status)
+                .result(order, evidence);
+    }
+
+    private static ProviderOutcome error(Replied reply, Json body) {
+        String code = body.string("errorCode");
+        int status = reply.status();
+        if (!code.matches("[0-9_]{1,20}")) {
+            return new Unknown(status / 100 == 2 ? "unreadable_answer" : "http_" + status);
+        }
+        var unknown = new Unknown("http_" + status + "_" + code);
+        if (UNDECIDED.contains(code) || "true".equalsIgnoreCase(reply.headers().get("transient-error"))) {
+            return unknown;
+        }
+        String type = body.string("errorType");
+        if (FIXABLE.contains(code) && Set.of(400, 403, 422).contains(status)) {
+            return new Declined("error_" + code, ReviewReason.REFUSED_FOR_NOW, false);
+        }
+        if ((status == 401 || status == 403) && type.equals("security")) {
+            return new NotSent(StopReason.CREDENTIALS_REFUSED);
+        }
+        return (status == 400 || status == 422) && type.equals("validation") ? new Declined("error_" + code) : unknown;
+    }
+}

@@ -1,0 +1,102 @@
+package dev.refundfence.provider.adyen;
+
+import dev.refundfence.core.ProviderKey;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderContract.Alphabet;
+import dev.refundfence.provider.ProviderContract.KeyPromise;
+import dev.refundfence.provider.ProviderContract.Resend;
+import dev.refundfence.provider.ProviderContract.Terms;
+import dev.refundfence.provider.ProviderContract.TimeLimits;
+import dev.refundfence.provider.ProviderContract.Wire;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ProviderSettings;
+import dev.refundfence.provider.ProviderType;
+import dev.refundfence.provider.WebhookReader;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Adyen as a provider. Its own settings are {@code api-key}, {@code webhook-user} and {@code webhook-password}. */
+public final class AdyenProvider implements ProviderType {
+
+    private static final URI TEST = URI.create("https://checkout-test.adyen.com");
+
+    // Nothing can be looked up. The resend is the only question, and the webhook the only answer, so it is proof.
+    private static final ProviderContract CONTRACT = ProviderContract.SILENT
+            .with(new KeyPromise(
+                    Alphabet.LETTERS_AND_DIGITS, ProviderKey.MAX_LENGTH, Duration.ofDays(7), Resend.REPLAYS_ACCEPTED))
+            .with(new TimeLimits(
+                    Duration.ofHours(1),
+                    List.of(Duration.ofMinutes(10), Duration.ofHours(1), Duration.ofHours(6)),
+                    Duration.ofDays(3),
+                    Duration.ofDays(1)))
+            .with(new Wire(Duration.ofSeconds(3), Duration.ofSeconds(8), 5))
+            .with(new Terms(true, true, AdyenAmounts.COARSER_THAN_ISO));
+
+    private static final Pattern ACCOUNT = Pattern.compile("[A-Za-z0-9_.-]{1,80}/(test|live)");
+
+    @Override
+    public String name() {
+        return "adyen";
+    }
+
+    @Override
+    public ProviderContract contract() {
+        return CONTRACT;
+    }
+
+    @Override
+    public URI address() {
+        return TEST;
+    }
+
+    @Override
+    public List<String> faults(ProviderSettings settings) {
+        List<String> faults = new ArrayList<>();
+        if (!settings.get("api-key").matches("[!-~]{10,500}")) {
+            faults.add("api-key must be the key of an API credential from Adyen's Customer Area");
+        }
+        String host = settings.baseUrl().getHost();
+        if (!ACCOUNT.matcher(settings.account()).matches()) {
+            faults.add("account must be the merchant account and its mode, for example ShopECOM/test or ShopECOM/live");
+        } else if (isLive(settings) ? host.equals(TEST.getHost()) : host.endsWith("-live.adyenpayments.com")) {
+            faults.add("base-url must be of the account's mode: " + TEST
+                    + ", or https://PREFIX-checkout-live.adyenpayments.com/checkout with your live prefix");
+        }
+        if (settings.webhookSecrets().isEmpty()) {
+            faults.add(
+                    "webhook-secrets must have the webhook's HMAC key, because Adyen tells a result in no other way");
+        }
+        // The signature leaves out the mode and the date, which decides between the results of a dispute.
+        if (settings.get("webhook-user").isEmpty()
+                || settings.get("webhook-password").isEmpty()) {
+            faults.add("webhook-user and webhook-password must be those of the webhook's basic authentication");
+        }
+        return faults;
+    }
+
+    @Override
+    public ProviderGateway open(ProviderSettings settings) {
+        return new AdyenGateway(settings);
+    }
+
+    @Override
+    public WebhookReader webhooks(ProviderSettings settings) {
+        return new AdyenWebhooks(settings);
+    }
+
+    @Override
+    public boolean isTest(ProviderSettings settings) {
+        return !isLive(settings) && (settings.baseUrl().getHost().equals(TEST.getHost()) || settings.isLocal());
+    }
+
+    static boolean isLive(ProviderSettings settings) {
+        return settings.account().endsWith("/live");
+    }
+
+    static String merchantAccount(ProviderSettings settings) {
+        return settings.account().replaceFirst("/.*", "");
+    }
+}

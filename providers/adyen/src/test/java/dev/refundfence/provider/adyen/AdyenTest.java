@@ -1,0 +1,219 @@
+package dev.refundfence.provider.adyen;
+
+import static dev.refundfence.provider.testkit.RawServer.answering;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.Json;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.Declined;
+import dev.refundfence.provider.ProviderOutcome.Failed;
+import dev.refundfence.provider.ProviderOutcome.Pending;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import dev.refundfence.provider.WebhookMessage;
+import dev.refundfence.provider.WebhookMessage.Authentic;
+import dev.refundfence.provider.WebhookMessage.Forged;
+import dev.refundfence.provider.WebhookMessage.Ignored;
+import dev.refundfence.provider.testkit.RawServer;
+import dev.refundfence.provider.testkit.TestAccount;
+import dev.refundfence.standin.StandInAdyen;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What only Adyen has, against its stand-in. */
+class AdyenTest {
+
+    private static final String PAYMENT = "P000000000000001";
+    private static final Money TEN = new Money(1_000, "EUR");
+
+    private static StandInAdyen adyen;
+    private static TestAccount account;
+
+    @BeforeAll
+    static void start() throws IOException {
+        adyen = new StandInAdyen();
+        account = new TestAccount(new AdyenProvider(), adyen.address(), adyen.settings());
+    }
+
+    @AfterAll
+    static void stop() {
+        adyen.close();
+    }
+
+    @Test
+    void every_currency_arrives_and_comes_back_as_ordered() {
+        for (String currency : TestAccount.currencies()) {
+            String payment = "0000000000000" + currency;
+            adyen.capture(payment, 100_000, currency);
+            CallOrder order = account.order(payment, new Money(1_200, currency));
+
+            assertThat(account.gateway().send(order).outcome()).isInstanceOf(Pending.class);
+            assertThat(adyen.moved(payment)).containsExactly(1_200L);
+            assertThat(event(adyen.events().getLast()).meaning().apply(order)).isInstanceOf(Succeeded.class);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EUR, 1200", "JPY, 1200", "KWD, 1200", "CLP, 120000", "ISK, 120000", "CVE, 12", "IDR, 12"})
+    void four_currencies_have_another_unit(String currency, long wire) {
+        assertThat(AdyenAmounts.toWire(new Money(1_200, currency))).isEqualTo(wire);
+    }
+
+    @Test
+    void nothing_is_rounded() {
+        assertThatThrownBy(() -> AdyenAmounts.toWire(new Money(1_250, "IDR"))).hasMessageContaining("12.50 IDR");
+        assertThat(AdyenAmounts.fromWire(Json.of("{\"amount\":{\"value\":1250,\"currency\":\"ISK\"}}")))
+                .isNull();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "422, 704, validation, false, unknown: http_422_704",
+        "409, 704, validation, false, unknown: http_409_704",
+        "503, 703, internal, false, unknown: http_503_703",
+        "422, 137, validation, true, unknown: http_422_137",
+        "422, 137, validation, false, declined: error_137",
+        "422, 167, validation, false, declined: error_167 for now",
+        "422, 906, validation, false, declined: error_906 for now",
+        "401, 000, security, false, not sent: credentials_refused",
+        "500, 905, configuration, false, unknown: http_500_905",
+        "422, 999, other, false, unknown: http_422_999"
+    })
+    void errors(int status, String code, String type, boolean isTransient, String expected) throws IOException {
+        String body = "{\"errorCode\":\"%s\",\"errorType\":\"%s\"}".formatted(code, type);
+        try (var server = new RawServer(answering(status, body, "transient-error: " + isTransient))) {
+            var scripted = new TestAccount(new AdyenProvider(), server.address(), adyen.settings());
+            ProviderOutcome outcome =
+                    scripted.gateway().send(scripted.order(PAYMENT, TEN)).outcome();
+
+            boolean forNow = outcome instanceof Declined declined && declined.temporaryReason() != null;
+            assertThat(outcome.text() + (forNow ? " for now" : "")).isEqualTo(expected);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "REFUND, true, refund SUCCEEDED",
+        "REFUND, false, refund FAILED",
+        "REFUND, maybe, refund UNKNOWN",
+        "REFUND_FAILED, true, refund FAILED",
+        "REFUND_FAILED, false, refund UNKNOWN",
+        "REFUNDED_REVERSED, true, refund FAILED",
+        "POSTPONED_REFUND, true, refund PENDING",
+        "CANCEL_OR_REFUND, true, refund UNKNOWN",
+        "CANCEL_OR_REFUND, false, ignored",
+        "VOID_PENDING_REFUND, true, kept",
+        "NOTIFICATION_OF_CHARGEBACK, true, dispute OPEN",
+        "CHARGEBACK, true, dispute OPEN",
+        "CHARGEBACK_REVERSED, true, dispute WON",
+        "CHARGEBACK_REVERSED, false, kept",
+        "ISSUER_RESPONSE_TIMEFRAME_EXPIRED, true, dispute WON",
+        "SECOND_CHARGEBACK, true, dispute LOST",
+        "DISPUTE_DEFENSE_PERIOD_ENDED, true, dispute LOST",
+        "PREARBITRATION_OPEN, true, dispute OPEN",
+        "SCHEME_ARBITRATION, true, dispute OPEN",
+        "REVERSAL, true, refund UNKNOWN",
+        "REFUND_NOT_CLEARED, true, ignored",
+        "THIRD_CHARGEBACK, true, kept",
+        "REQUEST_FOR_INFORMATION, true, ignored",
+        "AUTHORISATION, true, ignored"
+    })
+    void events(String code, String success, String expected) {
+        String meaning = switch (hear(item("order-1", code, success)).getFirst()) {
+            case Authentic(ProviderEvent event) ->
+                event.refund() == null ? "kept" : "refund " + event.refund().status();
+            case WebhookMessage.Disputed(Dispute dispute) -> "dispute " + dispute.status();
+            case WebhookMessage other -> other.getClass().getSimpleName().toLowerCase(Locale.ROOT);
+        };
+
+        assertThat(meaning).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "CHARGEBACK_REVERSED, Pending, OPEN",
+        "CHARGEBACK_REVERSED, Undefended, OPEN",
+        "CHARGEBACK_REVERSED, Won, WON",
+        "CHARGEBACK, Lost, LOST",
+        "CHARGEBACK, Accepted, LOST",
+        "CHARGEBACK, Undefended, OPEN",
+        "PREARBITRATION_ISSUER_WITHDRAWN, Won, WON",
+        "SECOND_CHARGEBACK, Won, LOST"
+    })
+    void a_disputes_own_status_is_more_exact_than_its_event(String code, String word, Dispute.Status status) {
+        String event =
+                item("", code, "true").replace("\"hmacSignature", "\"disputeStatus\":\"" + word + "\",\"hmacSignature");
+
+        assertThat(((WebhookMessage.Disputed) hear(event).getFirst()).dispute().status())
+                .isEqualTo(status);
+    }
+
+    @Test
+    void a_reversal_without_our_key_is_doubted_and_one_of_another_amount_is_unknown() {
+        CallOrder larger = account.order(PAYMENT, new Money(3_000, "EUR"));
+
+        assertThat(event(item("order-1", "REFUNDED_REVERSED", "true")).reply().hint())
+                .isNotNull();
+        assertThat(event(item(larger.providerKey().value(), "REFUNDED_REVERSED", "true"))
+                        .meaning()
+                        .apply(larger))
+                .isEqualTo(new ProviderOutcome.Unknown("reversal_differs"));
+    }
+
+    @Test
+    void a_reversal_under_a_reference_of_its_own_is_about_the_refund_that_has_our_key() {
+        CallOrder sent = account.order(PAYMENT, TEN);
+        var booked = new CallOrder(sent.key(), "adyen", sent.providerKey(), PAYMENT, TEN, "OURS", null, null);
+
+        assertThat(event(item(sent.providerKey().value(), "REFUNDED_REVERSED", "true"))
+                        .meaning()
+                        .apply(booked))
+                .isEqualTo(new Failed("OURS", "refunded_reversed"));
+    }
+
+    @Test
+    void events_of_another_merchant_account_or_mode_are_ignored() {
+        String other = adyen.event("R1", PAYMENT, "OtherShop", "", "1000", "EUR", "REFUND", "true");
+
+        assertThat(hear(other)).containsExactly(new Ignored());
+        assertThat(event(item("", "REFUND", "true").replace("\"live\":\"false\"", "\"live\":null"))
+                        .refund())
+                .isNull();
+        assertThat(hear(item("", "REFUND", "true").replace("\"live\":\"false\"", "\"live\":\"true\"")))
+                .containsExactly(new Ignored());
+    }
+
+    @Test
+    void one_forged_item_refuses_the_whole_webhook() {
+        String genuine = item("", "REFUND", "true");
+        String wrapper = genuine.substring(genuine.indexOf('[') + 1, genuine.lastIndexOf(']'));
+
+        assertThat(hear(genuine.replace(wrapper, wrapper + "," + wrapper)))
+                .hasSize(2)
+                .hasOnlyElementsOfType(Authentic.class);
+        assertThat(hear(genuine.replace(wrapper, wrapper + "," + wrapper.replace("\"true\"", "\"false\""))))
+                .hasOnlyElementsOfType(Forged.class);
+    }
+
+    private static String item(String reference, String code, String success) {
+        return adyen.event("R1", PAYMENT, "ShopECOM", reference, "1000", "EUR", code, success);
+    }
+
+    private static ProviderEvent event(String body) {
+        return ((Authentic) hear(body).getFirst()).event();
+    }
+
+    private static List<WebhookMessage> hear(String body) {
+        return account.hear(adyen.signed(body).headers(), body);
+    }
+}

@@ -1,0 +1,41 @@
+package dev.refundfence.provider;
+
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.util.List;
+import java.util.function.Function;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+
+/** Checks the signatures of webhooks. */
+public final class Hmac {
+
+    private static final String ALGORITHM = "HmacSHA256";
+
+    private Hmac() {}
+
+    /**
+     * Whether {@code signature} is the HMAC-SHA256 of {@code signed} under one of the keys. The comparison takes constant time.
+     *
+     * @param keys none of them empty
+     * @param encoding how the provider writes a signature, such as in Base64
+     */
+    public static boolean matches(
+            List<byte[]> keys, byte[] signed, Function<byte[], String> encoding, String signature) {
+        byte[] given = signature.getBytes(StandardCharsets.UTF_8);
+        return keys.stream()
+                .map(key -> encoding.apply(of(key, signed)).getBytes(StandardCharsets.UTF_8))
+                .anyMatch(expected -> MessageDigest.isEqual(expected, given));
+    }
+
+    private static byte[] of(byte[] key, byte[] signed) {
+        try {
+            Mac mac = Mac.getInstance(ALGORITHM);
+            mac.init(new SecretKeySpec(key, ALGORITHM));
+            return mac.doFinal(signed);
+        } catch (GeneralSecurityException impossible) {
+            throw new IllegalStateException("every JDK has " + ALGORITHM, impossible);
+        }
+    }
+}

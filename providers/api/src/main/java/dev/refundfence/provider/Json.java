@@ -1,0 +1,138 @@
+package dev.refundfence.provider;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.refundfence.core.Bounded;
+import dev.refundfence.core.Money;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A provider's JSON object, read without trust. A field that is missing or has another type reads as empty or null, and nothing throws. A
+ * text with a repeated field or with more after its end has no fields at all, because two readers could disagree about it. Immutable.
+ */
+public final class Json {
+
+    private static final JsonMapper MAPPER = JsonMapper.builder()
+            .enable(DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY, DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .build();
+
+    private static final Pattern DECIMAL = Pattern.compile("\\d{1,14}(\\.\\d{1,4})?");
+    private static final int LONGEST_KEPT = 255;
+    private static final int LAST_YEAR = 9999;
+
+    private final JsonNode node;
+
+    private Json(JsonNode node) {
+        this.node = node.isObject() ? node : MissingNode.getInstance();
+    }
+
+    /** Parses a body. */
+    public static Json of(String text) {
+        try {
+            return new Json(MAPPER.readTree(text));
+        } catch (JsonProcessingException unreadable) {
+            return new Json(MissingNode.getInstance());
+        }
+    }
+
+    /** The text in quotes, for a request's body. */
+    public static String quoted(String text) {
+        return MAPPER.getNodeFactory().textNode(text).toString();
+    }
+
+    /** The object at that path. */
+    public Json object(String... path) {
+        return new Json(at(path));
+    }
+
+    /** Whether there is a value other than null at that path; without a path, whether this is an object at all. */
+    public boolean has(String... path) {
+        return !at(path).isMissingNode() && !at(path).isNull();
+    }
+
+    /** The names of this object's fields. */
+    public List<String> fields() {
+        return node.propertyStream().map(Map.Entry::getKey).toList();
+    }
+
+    /** Whether the path is there, and its value is null. */
+    public boolean isNull(String... path) {
+        return at(path).isNull();
+    }
+
+    /** The string at that path; empty if there is none. */
+    public String string(String... path) {
+        return at(path).isTextual() ? at(path).textValue() : "";
+    }
+
+    /** A string, number or truth value as text; empty for anything else. */
+    public String scalar(String... path) {
+        return has(path) && at(path).isValueNode() ? at(path).asText() : "";
+    }
+
+    /** The whole number at that path; null if there is none, or it is too large. */
+    public @Nullable Long number(String... path) {
+        return at(path).isIntegralNumber() && at(path).canConvertToLong() ? at(path).longValue() : null;
+    }
+
+    /** The time at that path, written as in RFC 3339; null if there is none. */
+    public @Nullable Instant time(String... path) {
+        try {
+            OffsetDateTime time = OffsetDateTime.parse(string(path));
+            return time.toEpochSecond() > 0 && time.getYear() < LAST_YEAR ? time.toInstant() : null;
+        } catch (DateTimeParseException none) {
+            return null;
+        }
+    }
+
+    /** The elements of the array at that path; null if there is no array. */
+    public @Nullable List<Json> items(String... path) {
+        return at(path).isArray() ? at(path).valueStream().map(Json::new).toList() : null;
+    }
+
+    /**
+     * This object as an amount in major units, such as {@code {"value": "10.00", "currency": "EUR"}}. Null if it is negative, has a
+     * fraction of a minor unit, or is in no known currency.
+     */
+    public @Nullable Money decimal(String valueField, String currencyField) {
+        String currency = string(currencyField);
+        if (!Money.isCurrency(currency) || !DECIMAL.matcher(string(valueField)).matches()) {
+            return null;
+        }
+        BigDecimal minor = new BigDecimal(string(valueField)).movePointRight(Money.decimals(currency));
+        return minor.stripTrailingZeros().scale() > 0 || minor.longValue() > Money.MAX_MINOR
+                ? null
+                : new Money(minor.longValue(), currency);
+    }
+
+    /** Only these fields, as JSON, to be stored as evidence. Each is a path with dots, and is left out unless its value is a scalar. */
+    public String keeping(String... fields) {
+        ObjectNode kept = MAPPER.createObjectNode();
+        for (String field : fields) {
+            String value = scalar(field.split("\\.", -1));
+            if (!value.isEmpty()) {
+                kept.put(field, Bounded.text(value, LONGEST_KEPT));
+            }
+        }
+        return kept.toString();
+    }
+
+    private JsonNode at(String... path) {
+        JsonNode found = node;
+        for (String field : path) {
+            found = found.path(field);
+        }
+        return found;
+    }
+}

@@ -1,0 +1,58 @@
+package dev.refundfence.provider;
+
+import dev.refundfence.provider.ProviderOutcome.NotSent;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Ends the read of a payment at the first request that has no usable reply. */
+public final class UnreadPaymentException extends Exception {
+
+    private static final long serialVersionUID = 1L;
+
+    private final transient NotSent notSent;
+
+    /** {@code notSent}: why the send that the read was for does not begin. */
+    public UnreadPaymentException(NotSent notSent) {
+        super(notSent.why());
+        this.notSent = notSent;
+    }
+
+    public NotSent notSent() {
+        return notSent;
+    }
+
+    /** The body of a reply with status 200. {@code refusal} interprets any other reply; null if it says nothing certain. */
+    public static String body(HttpResult http, Function<HttpResult.Replied, @Nullable NotSent> refusal)
+            throws UnreadPaymentException {
+        return switch (http) {
+            case HttpResult.NeverSent none -> throw unread(none.why(), null);
+            case HttpResult.NoReply missing -> throw unread(missing.why(), null);
+            case HttpResult.Replied reply when reply.status() == 200 -> reply.body();
+            case HttpResult.Replied reply -> {
+                NotSent certain = refusal.apply(reply);
+                throw certain == null
+                        ? unread("http_" + reply.status(), reply.retryAfter())
+                        : new UnreadPaymentException(certain);
+            }
+        };
+    }
+
+    /** Throws unless the reply is {@code readable}. */
+    public static void require(boolean readable) throws UnreadPaymentException {
+        if (!readable) {
+            throw unread("unreadable_answer", null);
+        }
+    }
+
+    /** A field that the reply must have. */
+    public static <T> T required(@Nullable T field) throws UnreadPaymentException {
+        require(field != null);
+        return Objects.requireNonNull(field);
+    }
+
+    private static UnreadPaymentException unread(String why, @Nullable Duration retryAfter) {
+        return new UnreadPaymentException(new NotSent("the payment could not be read: " + why, retryAfter));
+    }
+}

@@ -1,0 +1,234 @@
+package dev.refundfence.provider.mollie;
+
+import static dev.refundfence.provider.UnreadPaymentException.require;
+import static dev.refundfence.provider.UnreadPaymentException.required;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.HttpResult;
+import dev.refundfence.provider.Json;
+import dev.refundfence.provider.Listing;
+import dev.refundfence.provider.PaymentHint;
+import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.PaymentRead.Refunds;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ProviderOutcome.NotFound;
+import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.ProviderSettings;
+import dev.refundfence.provider.SingleAttemptHttpClient;
+import dev.refundfence.provider.UnreadPaymentException;
+import java.math.BigDecimal;
+import java.net.http.HttpRequest;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Mollie's adapter, for version 2 of its API. Thread-safe. */
+final class MollieGateway implements ProviderGateway {
+
+    /** Far larger than a page of 250 refunds with their metadata. */
+    private static final int MAX_BODY_BYTES = 2 * 1024 * 1024;
+
+    private static final String LARGEST_PAGE = "?limit=250";
+
+    private final ProviderSettings settings;
+    private final SingleAttemptHttpClient http;
+
+    MollieGateway(ProviderSettings settings) {
+        this.settings = settings;
+        this.http = settings.http(MAX_BODY_BYTES);
+    }
+
+    @Override
+    public ProviderContract contract() {
+        return settings.contract();
+    }
+
+    @Override
+    public String account() {
+        return settings.account();
+    }
+
+    @Override
+    public void requirePaymentId(String providerPaymentId) {
+        if (!MollieRefund.PAYMENT_ID.matcher(providerPaymentId).matches()) {
+            throw new IllegalArgumentException("must be the id of a Mollie payment, tr_…, and not that of an order");
+        }
+    }
+
+    @Override
+    public String render(CallOrder order) {
+        requirePaymentId(order.providerPaymentId());
+        Money amount = order.amount();
+        return "{\"amount\":{\"currency\":\"%s\",\"value\":\"%s\"},\"metadata\":{\"%s\":\"%s\"}}"
+                .formatted(
+                        amount.currency(),
+                        BigDecimal.valueOf(amount.minor(), Money.decimals(amount.currency()))
+                                .toPlainString(),
+                        MollieRefund.KEY,
+                        order.providerKey());
+    }
+
+    @Override
+    public ProviderResult send(CallOrder order) {
+        String body = Objects.requireNonNull(order.sentRequest(), "sent_request must be stored before a send");
+        HttpRequest.Builder post = request(payment(order.providerPaymentId()) + "/refunds")
+                .header("Content-Type", "application/json")
+                .header("Idempotency-Key", order.providerKey().value());
+        return MollieReplies.toSend(order, http.exchange(post, "POST", body.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    @Override
+    public ProviderResult lookUp(CallOrder order, Way way) {
+        String payment = payment(order.providerPaymentId());
+        if (way != Way.PROVIDER_ID) {
+            return Listing.read(
+                    order,
+                    contract().lookup().maxRequests(),
+                    from -> get(page(payment, from)),
+                    body -> MollieReplies.page(order, body),
+                    error -> MollieReplies.toLookUp(order, error));
+        }
+        String id = Objects.requireNonNull(order.providerRefundId(), "no id of the refund is known");
+        // An operator may have typed it.
+        return MollieRefund.ID.matcher(id).matches()
+                ? MollieReplies.toLookUpById(order, get(payment + "/refunds/" + id))
+                : new ProviderResult(new Unknown("provider_refund_id_malformed"), null);
+    }
+
+    // A refund is read only below its payment, but the account's list can begin at any id.
+    @Override
+    public ProviderResult find(String providerRefundId) {
+        return MollieRefund.ID.matcher(providerRefundId).matches()
+                ? MollieReplies.toFind(providerRefundId, get("/v2/refunds?limit=1&from=" + providerRefundId))
+                : new ProviderResult(new NotFound("no id of Mollie's"), null);
+    }
+
+    @Override
+    public ProviderResult find(String providerRefundId, String presumedPaymentId) {
+        if (!MollieRefund.ID.matcher(providerRefundId).matches()
+                || !MollieRefund.PAYMENT_ID.matcher(presumedPaymentId).matches()) {
+            return find(providerRefundId);
+        }
+        ProviderResult below = MollieReplies.toFindInPayment(
+                providerRefundId, get(payment(presumedPaymentId) + "/refunds/" + providerRefundId));
+        if (!(below.outcome() instanceof NotFound)) {
+            return below;
+        }
+        ProviderResult anywhere = find(providerRefundId);
+        return anywhere.reports().isEmpty() ? below : anywhere;
+    }
+
+    @Override
+    public PaymentResult readPayment(PaymentQuery query) {
+        List<ProviderEvent> refunds = new ArrayList<>();
+        List<Dispute> disputes = new ArrayList<>();
+        PaymentHint total = null;
+        PaymentRead read;
+        try {
+            String path = payment(query.providerPaymentId());
+            Json payment = fetch(path);
+            require(payment.string("id").equals(query.providerPaymentId()));
+            Money captured = captured(payment);
+            Money refunded = optional(payment, "amountRefunded", captured);
+            long chargedBack = optional(payment, "amountChargedBack", captured).minor();
+            boolean wasChargedBack = chargedBack > 0;
+            total = new PaymentHint(List.of(query.providerPaymentId()), wasChargedBack ? null : refunded);
+            if (wasChargedBack || payment.has("_links", "chargebacks") || query.key() == null) {
+                listChargebacks(path, disputes);
+                long listed = disputes.stream()
+                        .filter(dispute -> dispute.status() == Dispute.Status.LOST)
+                        .mapToLong(dispute -> Objects.requireNonNullElse(dispute.amount(), captured)
+                                .minor())
+                        .sum();
+                require(listed >= chargedBack);
+            }
+            total = new PaymentHint(List.of(query.providerPaymentId()), refunded);
+            // The list is read whatever the total says, which may leave out a refund that is only queued.
+            boolean complete = listRefunds(path, refunds);
+            if (refunded.minor() > 0) {
+                // A refund that is newer than the total could make up for one that the list lacks. A later total has
+                // both.
+                Money later = optional(fetch(path), "amountRefunded", captured);
+                refunded = later.minor() > refunded.minor() ? later : refunded;
+                total = new PaymentHint(List.of(query.providerPaymentId()), refunded);
+            }
+            Refunds judged = Refunds.of(query, refunds, refunded.minor());
+            Refunds verdict = complete || judged == Refunds.INCLUDE_THIS_ONE ? judged : Refunds.UNEXPLAINED;
+            read = new PaymentRead.Shown(captured, null, false, verdict, verdict == Refunds.UNEXPLAINED ? total : null);
+        } catch (UnreadPaymentException missing) {
+            read = new PaymentRead.NoAnswer(missing.notSent(), total);
+        }
+        return new PaymentResult(read, refunds, disputes);
+    }
+
+    private static Money captured(Json payment) throws UnreadPaymentException {
+        Money amount = required(MollieRefund.amount(payment, "amount"));
+        if (payment.has("amountCaptured")) {
+            return required(MollieRefund.amount(payment, "amountCaptured"));
+        }
+        return switch (payment.string("status")) {
+            case "paid" -> amount;
+            case "open", "pending", "authorized", "canceled", "expired", "failed" -> new Money(0, amount.currency());
+            default -> required(null);
+        };
+    }
+
+    private static Money optional(Json payment, String field, Money captured) throws UnreadPaymentException {
+        return payment.has(field) ? required(MollieRefund.amount(payment, field)) : new Money(0, captured.currency());
+    }
+
+    private void listChargebacks(String payment, List<Dispute> disputes) throws UnreadPaymentException {
+        Json page = fetch(payment + "/chargebacks" + LARGEST_PAGE);
+        for (Json item : required(page.items("_embedded", "chargebacks"))) {
+            disputes.add(required(MollieRefund.chargeback(item, null)));
+        }
+        require(MollieRefund.isLast(page));
+    }
+
+    /** Returns whether the list was read to its end. */
+    private boolean listRefunds(String payment, List<ProviderEvent> refunds) throws UnreadPaymentException {
+        Optional<String> from = Optional.empty();
+        for (int pages = 0; pages < contract().lookup().maxRequests(); pages++) {
+            Json page = fetch(page(payment, from));
+            required(MollieRefund.onPage(page)).forEach(refund -> refunds.add(refund.report()));
+            if (MollieRefund.isLast(page)) {
+                return true;
+            }
+            from = MollieRefund.next(page);
+            require(from.isPresent());
+        }
+        return false;
+    }
+
+    private String payment(String id) {
+        requirePaymentId(id);
+        return "/v2/payments/" + id;
+    }
+
+    private static String page(String payment, Optional<String> from) {
+        return payment + "/refunds" + LARGEST_PAGE
+                + from.map(id -> "&from=" + id).orElse("");
+    }
+
+    private Json fetch(String path) throws UnreadPaymentException {
+        return Json.of(UnreadPaymentException.body(get(path), MollieReplies::toRead));
+    }
+
+    private HttpResult get(String path) {
+        return http.exchange(request(path), "GET", new byte[0]);
+    }
+
+    private HttpRequest.Builder request(String path) {
+        return settings.request(path)
+                .header("Authorization", "Bearer " + settings.get("api-key"))
+                .header("User-Agent", "refund-fence");
+    }
+}

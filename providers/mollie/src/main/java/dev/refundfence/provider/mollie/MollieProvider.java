@@ -1,0 +1,88 @@
+package dev.refundfence.provider.mollie;
+
+import dev.refundfence.core.ProviderKey;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderContract.Alphabet;
+import dev.refundfence.provider.ProviderContract.KeyPromise;
+import dev.refundfence.provider.ProviderContract.LookupPromise;
+import dev.refundfence.provider.ProviderContract.Resend;
+import dev.refundfence.provider.ProviderContract.Terms;
+import dev.refundfence.provider.ProviderContract.TimeLimits;
+import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderContract.Wire;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ProviderSettings;
+import dev.refundfence.provider.ProviderType;
+import dev.refundfence.provider.WebhookReader;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** Mollie as a provider. Its own setting is {@code api-key}. */
+public final class MollieProvider implements ProviderType {
+
+    // The key is kept for an hour, which is less than a request may be in flight, so nothing is ever resent.
+    private static final ProviderContract CONTRACT = ProviderContract.SILENT
+            .with(new KeyPromise(Alphabet.UUID, ProviderKey.UUID_LENGTH, Duration.ofHours(1), Resend.REPLAYS_ACCEPTED))
+            .with(new LookupPromise(
+                    List.of(Way.PROVIDER_ID, Way.LIST_BY_PAYMENT), Duration.ofMinutes(1), 2, Duration.ofMinutes(5), 2))
+            .with(new TimeLimits(
+                    Duration.ofHours(1),
+                    List.of(Duration.ofMinutes(1), Duration.ofMinutes(10), Duration.ofHours(1), Duration.ofHours(6)),
+                    Duration.ofDays(30),
+                    Duration.ofDays(1)))
+            .with(new Wire(Duration.ofSeconds(3), Duration.ofSeconds(8), 2))
+            // Some accounts may refund more than was paid, so only our own read protects the payment.
+            .with(new Terms(false, true, Map.of(), true));
+
+    private static final Pattern KEY = Pattern.compile("(live|test)_[A-Za-z0-9]{10,250}");
+
+    @Override
+    public String name() {
+        return "mollie";
+    }
+
+    @Override
+    public ProviderContract contract() {
+        return CONTRACT;
+    }
+
+    @Override
+    public URI address() {
+        return URI.create("https://api.mollie.com");
+    }
+
+    @Override
+    public List<String> faults(ProviderSettings settings) {
+        List<String> faults = new ArrayList<>();
+        if (!KEY.matcher(settings.get("api-key")).matches()) {
+            faults.add("api-key must be the API key of a website profile, live_… or test_…");
+        } else if (!settings.account().matches(".+/" + mode(settings))) {
+            faults.add("account must name the website profile and end with the key's mode, for example pfl_1A2b3C/"
+                    + mode(settings));
+        }
+        return faults;
+    }
+
+    @Override
+    public ProviderGateway open(ProviderSettings settings) {
+        return new MollieGateway(settings);
+    }
+
+    @Override
+    public WebhookReader webhooks(ProviderSettings settings) {
+        return new MollieWebhooks(mode(settings), settings.webhookSecrets());
+    }
+
+    @Override
+    public boolean isTest(ProviderSettings settings) {
+        return settings.get("api-key").startsWith("test_");
+    }
+
+    private String mode(ProviderSettings settings) {
+        return isTest(settings) ? "test" : "live";
+    }
+}

@@ -1,0 +1,107 @@
+package dev.refundfence.provider.mollie;
+
+import dev.refundfence.core.Bounded;
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.Json;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.provider.ShownRefund;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A refund in a reply or an event of Mollie's.
+ *
+ * @param madeAt null if unknown
+ * @param evidence its fields without the description and the shop's metadata, which may be personal
+ */
+record MollieRefund(ShownRefund shown, @Nullable Instant madeAt, String evidence) {
+
+    /** Where a refund's metadata has our key. */
+    static final String KEY = "provider_key";
+
+    /** Ids are used in addresses, and must fit their columns. */
+    static final Pattern ID = Pattern.compile("re_[A-Za-z0-9_]{1,250}");
+
+    static final Pattern PAYMENT_ID = Pattern.compile("tr_[A-Za-z0-9_]{1,250}");
+
+    /** Null unless it is a refund with an id, a payment and an exact amount. */
+    static @Nullable MollieRefund of(Json json) {
+        Money amount = amount(json, "amount");
+        if (amount == null
+                || !ID.matcher(json.string("id")).matches()
+                || !PAYMENT_ID.matcher(json.string("paymentId")).matches()) {
+            return null;
+        }
+        // Mollie's own samples show metadata both as an object and as the text of one.
+        String key =
+                json.string("metadata", KEY) + Json.of(json.string("metadata")).string(KEY);
+        String word = json.string("status");
+        Status status = switch (word) {
+            case "refunded" -> Status.SUCCEEDED;
+            case "queued", "pending", "processing" -> Status.PENDING;
+            case "failed", "canceled" -> Status.FAILED;
+            default -> Status.UNKNOWN;
+        };
+        return new MollieRefund(
+                new ShownRefund(
+                        json.string("id"),
+                        key.isEmpty() ? null : Bounded.code(key),
+                        json.string("paymentId"),
+                        amount,
+                        status,
+                        word),
+                json.time("createdAt"),
+                json.keeping("id", "paymentId", "amount.value", "amount.currency", "status", "createdAt", "mode"));
+    }
+
+    /** The refunds on a page of a list; null if any of it is unreadable. */
+    static @Nullable List<MollieRefund> onPage(Json page) {
+        List<Json> items = page.items("_embedded", "refunds");
+        if (items == null) {
+            return null;
+        }
+        List<MollieRefund> refunds =
+                items.stream().map(MollieRefund::of).filter(Objects::nonNull).toList();
+        return refunds.size() == items.size() ? refunds : null;
+    }
+
+    static boolean isLast(Json page) {
+        return page.isNull("_links", "next");
+    }
+
+    /** The id with which the next page begins. Only that is taken from the link, so that no reply can send our key elsewhere. */
+    static Optional<String> next(Json page) {
+        Matcher from = Pattern.compile("[?&]from=(" + ID + ")(&|$)").matcher(page.string("_links", "next", "href"));
+        return from.find() ? Optional.of(from.group(1)) : Optional.empty();
+    }
+
+    /** Null if the field is no exact amount. */
+    static @Nullable Money amount(Json json, String field) {
+        return json.object(field).decimal("value", "currency");
+    }
+
+    /** A chargeback has no open state: it is lost until it is reversed. Null if it is unreadable. */
+    static @Nullable Dispute chargeback(Json json, @Nullable Instant reportedAt) {
+        Money amount = amount(json, "amount");
+        return json.string("id").matches("chb_[A-Za-z0-9_]{1,250}")
+                        && PAYMENT_ID.matcher(json.string("paymentId")).matches()
+                ? new Dispute(
+                        json.string("id"),
+                        List.of(json.string("paymentId")),
+                        json.time("reversedAt") == null ? Dispute.Status.LOST : Dispute.Status.WON,
+                        amount == null || amount.minor() == 0 ? null : amount,
+                        reportedAt)
+                : null;
+    }
+
+    ProviderEvent report() {
+        return shown.event(Objects.requireNonNull(shown.id()), evidence, madeAt);
+    }
+}

@@ -1,0 +1,163 @@
+package dev.refundfence.provider.mollie;
+
+import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.HttpResult;
+import dev.refundfence.provider.HttpResult.Replied;
+import dev.refundfence.provider.Json;
+import dev.refundfence.provider.Listing;
+import dev.refundfence.provider.PaymentHint;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.Declined;
+import dev.refundfence.provider.ProviderOutcome.NotFound;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.StopReason;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Maps Mollie's replies to outcomes. Its errors are prose without a code, so no refusal is final: "too high" and "the balance at PayPal is
+ * low" have the same status, and a person decides.
+ */
+final class MollieReplies {
+
+    /** Mollie refuses a second refund of one amount and payment for this long, even under another key. */
+    private static final Duration DUPLICATES_FOR = Duration.ofHours(1);
+
+    private static final Pattern DUPLICATE = Pattern.compile("(?i)duplicate refund");
+    private static final Pattern MONEY_LEFT =
+            Pattern.compile("(?i)already (been )?(fully )?refunded|charged back|chargeback");
+
+    private MollieReplies() {}
+
+    static ProviderResult toSend(CallOrder order, HttpResult http) {
+        return ProviderResult.of(http, reply -> {
+            Json body = Json.of(reply.body());
+            String detail = body.string("detail");
+            return switch (ownStatus(reply)) {
+                case 409 ->
+                    DUPLICATE.matcher(detail).find()
+                            ? error(
+                                    new NotSent(
+                                            StopReason.ASKED_TO_WAIT,
+                                            "Mollie takes an equal refund of one payment only after an hour",
+                                            DUPLICATES_FOR),
+                                    reply,
+                                    null)
+                            : toLookUp(order, reply);
+                case 404, 422 ->
+                    error(
+                            new Declined(
+                                    reply.status() == 404 ? "payment_not_found" : "refused_without_code",
+                                    ReviewReason.REFUSED_FOR_NOW,
+                                    "true".equals(reply.headers().get("idempotent-replayed"))),
+                            reply,
+                            MONEY_LEFT.matcher(detail).find()
+                                    ? new PaymentHint(List.of(order.providerPaymentId()), null)
+                                    : null);
+                default -> toLookUp(order, reply);
+            };
+        });
+    }
+
+    static ProviderResult toLookUp(CallOrder order, HttpResult http) {
+        return ProviderResult.of(http, reply -> {
+            MollieRefund refund =
+                    reply.status() == 200 || reply.status() == 201 ? MollieRefund.of(Json.of(reply.body())) : null;
+            return refund == null ? withoutRefund(reply) : refund.shown().result(order, refund.evidence());
+        });
+    }
+
+    /** A cancelled refund used to give a 404, but so does a key of another profile, so that is no failure. */
+    static ProviderResult toLookUpById(CallOrder order, HttpResult http) {
+        return http instanceof Replied reply && ownStatus(reply) == 404
+                ? error(new NotFound("by its id"), reply, null)
+                : toLookUp(order, http);
+    }
+
+    /** Interprets the account's list from that refund on. */
+    static ProviderResult toFind(String id, HttpResult http) {
+        return ProviderResult.of(http, reply -> {
+            List<MollieRefund> page = reply.status() == 200 ? MollieRefund.onPage(Json.of(reply.body())) : null;
+            return page == null || page.isEmpty()
+                    ? withoutRefund(reply)
+                    : ProviderResult.found(id, page.getFirst().report());
+        });
+    }
+
+    static ProviderResult toFindInPayment(String id, HttpResult http) {
+        return ProviderResult.of(http, reply -> {
+            MollieRefund refund = reply.status() == 200 ? MollieRefund.of(Json.of(reply.body())) : null;
+            if (refund != null) {
+                return ProviderResult.found(id, refund.report());
+            }
+            return ownStatus(reply) == 404 ? error(new NotFound("in its payment"), reply, null) : withoutRefund(reply);
+        });
+    }
+
+    static Listing.Page page(CallOrder order, String text) {
+        Json body = Json.of(text);
+        List<MollieRefund> refunds = MollieRefund.onPage(body);
+        var reply = new Reply("listed", null, body.keeping("count"));
+        return refunds == null
+                ? Listing.Page.unreadable(reply)
+                : new Listing.Page(
+                        reply,
+                        refunds.stream()
+                                .map(refund -> refund.shown().listed(order, refund.evidence(), refund.madeAt()))
+                                .toList(),
+                        MollieRefund.isLast(body),
+                        MollieRefund.next(body));
+    }
+
+    /** What an error says for certain to a read of a payment; else null. */
+    static @Nullable NotSent toRead(Replied reply) {
+        return ownStatus(reply) == 404
+                ? new NotSent(
+                        StopReason.PAYMENT_NOT_FOUND,
+                        "Mollie does not know the payment; its id is wrong, or the API key is of another profile",
+                        null)
+                : rejection(reply);
+    }
+
+    private static ProviderResult withoutRefund(Replied reply) {
+        NotSent rejection = rejection(reply);
+        String why = reply.status() < 300 ? "unreadable_answer" : "http_" + reply.status();
+        return error(rejection == null ? new Unknown(why) : rejection, reply, null);
+    }
+
+    private static @Nullable NotSent rejection(Replied reply) {
+        return switch (ownStatus(reply)) {
+            case 401 -> new NotSent(StopReason.CREDENTIALS_REFUSED);
+            case 429 -> new NotSent("rate_limited", reply.retryAfter());
+            case 503 -> new NotSent("unavailable", reply.retryAfter());
+            default -> null;
+        };
+    }
+
+    /** The status of an error that Mollie itself has written; else zero. A proxy may forward a request and then reject the reply. */
+    private static int ownStatus(Replied reply) {
+        Json body = Json.of(reply.body());
+        // Other servers write problems with these three fields too (RFC 9457), but not as HAL, or with a link to
+        // Mollie.
+        boolean isMollies = reply.headers().getOrDefault("content-type", "").startsWith("application/hal+json")
+                || body.string("_links", "documentation", "href").startsWith("https://docs.mollie.com/");
+        return isMollies
+                        && body.scalar("status").equals(Integer.toString(reply.status()))
+                        && body.has("title")
+                        && body.has("detail")
+                ? reply.status()
+                : 0;
+    }
+
+    // Only the prose tells an operator what to fix. Mollie writes it about our request, which has no personal data.
+    private static ProviderResult error(ProviderOutcome outcome, Replied reply, @Nullable PaymentHint hint) {
+        String evidence = Json.of(reply.body()).keeping("status", "title", "detail", "field");
+        return new ProviderResult(outcome, new Reply("http_" + reply.status(), null, evidence, null, null, hint));
+    }
+}

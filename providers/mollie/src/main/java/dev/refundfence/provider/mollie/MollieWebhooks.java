@@ -1,0 +1,86 @@
+package dev.refundfence.provider.mollie;
+
+import dev.refundfence.core.Sha256;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.Hmac;
+import dev.refundfence.provider.Json;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.WebhookMessage;
+import dev.refundfence.provider.WebhookMessage.Authentic;
+import dev.refundfence.provider.WebhookMessage.Forged;
+import dev.refundfence.provider.WebhookMessage.Ignored;
+import dev.refundfence.provider.WebhookReader;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Reads Mollie's signed webhooks, which it calls next-gen. A classic one has no signature, and is refused. Thread-safe. */
+final class MollieWebhooks implements WebhookReader {
+
+    private static final int SHORTEST_SECRET = 16;
+
+    private final String mode;
+    private final List<byte[]> secrets;
+
+    /** {@code mode}: {@code live} or {@code test}; events of the other are ignored. */
+    MollieWebhooks(String mode, List<String> secrets) {
+        if (secrets.stream().anyMatch(secret -> secret.length() < SHORTEST_SECRET)) {
+            throw new IllegalArgumentException(
+                    "must be the secrets of Mollie's webhooks, of at least " + SHORTEST_SECRET + " characters");
+        }
+        this.mode = mode;
+        this.secrets = secrets.stream()
+                .map(secret -> secret.getBytes(StandardCharsets.UTF_8))
+                .toList();
+    }
+
+    @Override
+    public WebhookMessage read(Map<String, List<String>> headers, byte[] body) {
+        // While a secret is rotated the header comes twice, and a proxy may join the two.
+        boolean signed = headers.getOrDefault("x-mollie-signature", List.of()).stream()
+                .flatMap(header -> Stream.of(header.split(",", 3)))
+                .limit(4)
+                .anyMatch(signature -> Hmac.matches(
+                        secrets, body, mac -> "sha256=" + HexFormat.of().formatHex(mac), signature.strip()));
+        if (!signed) {
+            return new Forged("no valid signature; a classic webhook has none");
+        }
+        String text = new String(body, StandardCharsets.UTF_8);
+        Json event = Json.of(text);
+        return read(event.string("id").isEmpty() ? Sha256.hex(text) : event.string("id"), event);
+    }
+
+    /** Mollie documents only 200 as an acknowledgement. */
+    @Override
+    public String acknowledgement() {
+        return "";
+    }
+
+    private WebhookMessage read(String id, Json event) {
+        Json entity = event.object("_embedded", "entity");
+        String type = event.string("type");
+        String named = event.string("entityId");
+        if (entity.has("mode") && !entity.string("mode").equals(mode)) {
+            return new Ignored();
+        }
+        if (type.startsWith("refund.") || MollieRefund.ID.matcher(named).matches()) {
+            MollieRefund refund = MollieRefund.of(entity);
+            if (refund != null) {
+                return new Authentic(refund.shown().event(id, refund.evidence(), refund.madeAt()));
+            }
+            if (MollieRefund.ID.matcher(named).matches()) {
+                return new Authentic(ProviderEvent.changed(id, named));
+            }
+        } else if (type.startsWith("chargeback.")) {
+            Dispute chargeback = MollieRefund.chargeback(entity, event.time("createdAt"));
+            if (chargeback != null) {
+                return new WebhookMessage.Disputed(chargeback);
+            }
+        } else if (!type.isEmpty()) {
+            return new Ignored();
+        }
+        return new Authentic(ProviderEvent.unreadable(id, event.keeping("id", "type", "entityId", "createdAt")));
+    }
+}

@@ -1,0 +1,211 @@
+package dev.refundfence.provider.mollie;
+
+import static dev.refundfence.provider.testkit.RawServer.answering;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.Listing;
+import dev.refundfence.provider.PaymentHint;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.PaymentRead.Refunds;
+import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.ProviderOutcome.Pending;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.StopReason;
+import dev.refundfence.provider.WebhookMessage;
+import dev.refundfence.provider.WebhookMessage.Authentic;
+import dev.refundfence.provider.WebhookMessage.Forged;
+import dev.refundfence.provider.WebhookMessage.Ignored;
+import dev.refundfence.provider.testkit.RawServer;
+import dev.refundfence.provider.testkit.TestAccount;
+import dev.refundfence.standin.StandIn;
+import dev.refundfence.standin.StandInMollie;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What only Mollie has, against its stand-in. */
+class MollieTest {
+
+    private static final Money TEN = new Money(1_000, "EUR");
+
+    private StandInMollie mollie;
+    private TestAccount account;
+
+    @BeforeEach
+    void start() throws IOException {
+        mollie = new StandInMollie();
+        account = new TestAccount(new MollieProvider(), mollie.address(), mollie.settings());
+        mollie.capture("tr_1", 100_000, "EUR");
+    }
+
+    @AfterEach
+    void stop() {
+        mollie.close();
+    }
+
+    @Test
+    void every_currency_arrives_and_comes_back_as_ordered() {
+        for (String currency : TestAccount.currencies()) {
+            mollie.capture("tr_" + currency, 100_000, currency);
+            assertThat(send(account.order("tr_" + currency, new Money(1_234, currency))))
+                    .isInstanceOf(Pending.class);
+            assertThat(mollie.moved("tr_" + currency)).containsExactly(1_234L);
+        }
+        assertThat(account.order("tr_1", new Money(10, "JPY")).sentRequest()).contains("\"10\"");
+        assertThat(account.order("tr_1", TEN).sentRequest()).contains("\"10.00\"");
+    }
+
+    @Test
+    void the_key_lives_too_briefly_for_any_resend() {
+        CallOrder order = account.order("tr_1", TEN);
+        send(order);
+        mollie.passTime(Duration.ofMinutes(61));
+
+        send(order);
+
+        assertThat(mollie.moved("tr_1")).as("what a resend would do").hasSize(2);
+        assertThat(new MollieProvider().contract().resendWindow()).isNegative();
+    }
+
+    @Test
+    void an_equal_refund_waits_an_hour_and_needs_no_person() {
+        send(account.order("tr_1", TEN));
+        CallOrder second = account.order("tr_1", TEN);
+
+        assertThat(send(second)).isInstanceOfSatisfying(NotSent.class, notSent -> {
+            assertThat(notSent.reason()).isEqualTo(StopReason.ASKED_TO_WAIT);
+            assertThat(notSent.retryAfter()).hasHours(1);
+        });
+        mollie.passTime(Duration.ofHours(1));
+        assertThat(send(second)).isInstanceOf(Pending.class);
+    }
+
+    @Test
+    void any_other_conflict_is_unknown() {
+        mollie.injectFaults("tr_1", StandIn.Fault.KEY_IN_USE);
+
+        assertThat(send(account.order("tr_1", TEN))).isEqualTo(new Unknown("http_409"));
+    }
+
+    @Test
+    void a_problem_of_a_proxy_in_the_same_form_is_unknown() throws IOException {
+        String problem = "{\"status\":503,\"title\":\"Service Unavailable\",\"detail\":\"upstream timed out\"}";
+        try (var proxy = new RawServer(answering(503, problem, "Content-Type: application/problem+json"))) {
+            var behind = new TestAccount(new MollieProvider(), proxy.address(), mollie.settings());
+
+            assertThat(behind.gateway().send(behind.order("tr_1", TEN)).outcome())
+                    .isEqualTo(new Unknown("http_503"));
+        }
+    }
+
+    @Test
+    void a_lost_reply_is_found_on_the_second_page_but_not_beyond_it() {
+        CallOrder order = account.order("tr_1", TEN);
+        mollie.injectFaults("tr_1", StandIn.Fault.REPLY_IS_LOST);
+        assertThat(send(order)).isInstanceOf(Unknown.class);
+
+        IntStream.range(0, 250).forEach(any -> mollie.refundByHand("tr_1", 1));
+        assertThat(account.gateway().lookUp(order, Way.LIST_BY_PAYMENT).outcome())
+                .isEqualTo(new Succeeded("re_0"));
+        assertThat(shown(order).refunds()).isEqualTo(Refunds.INCLUDE_THIS_ONE);
+
+        IntStream.range(0, 250).forEach(any -> mollie.refundByHand("tr_1", 1));
+        assertThat(account.gateway().lookUp(order, Way.LIST_BY_PAYMENT).outcome())
+                .isEqualTo(Listing.TOO_LONG);
+        assertThat(shown(order).refunds()).isEqualTo(Refunds.UNEXPLAINED);
+    }
+
+    @Test
+    void a_total_that_the_list_lacks_is_unexplained() {
+        mollie.refundByHand("tr_1", 500);
+        mollie.hideRefunds("tr_1", 1);
+        CallOrder order = account.order("tr_1", TEN);
+
+        assertThat(shown(order).hint()).isEqualTo(new PaymentHint(List.of("tr_1"), new Money(500, "EUR")));
+        assertThat(shown(order).refunds()).isEqualTo(Refunds.EXPLAINED);
+    }
+
+    @Test
+    void a_refund_that_is_newer_than_the_list_leaves_the_payment_unexplained() {
+        mollie.refundByHand("tr_1", 500);
+        mollie.beforeAnswering("/v2/payments/tr_1/refunds", () -> mollie.refundByHand("tr_1", 1_000));
+
+        assertThat(shown(account.order("tr_1", TEN)).refunds()).isEqualTo(Refunds.UNEXPLAINED);
+    }
+
+    @Test
+    void a_refund_is_found_below_its_payment_and_else_in_the_accounts_list() {
+        mollie.capture("tr_2", 100_000, "EUR");
+        mollie.refundByHand("tr_1", 500);
+        List<String> asked = new CopyOnWriteArrayList<>();
+        mollie.observe((request, reply) -> asked.add(request.path()));
+
+        assertThat(account.gateway().find("re_0", "tr_1").reports()).hasSize(1);
+        assertThat(asked).containsExactly("/v2/payments/tr_1/refunds/re_0");
+        assertThat(account.gateway().find("re_0", "tr_2").reports()).hasSize(1);
+        assertThat(account.gateway().find("re_9", "tr_1").outcome()).isInstanceOf(ProviderOutcome.NotFound.class);
+    }
+
+    @Test
+    void an_old_chargeback_does_not_explain_a_total_that_is_newer_than_the_list() {
+        mollie.dispute("tr_1", "received");
+        mollie.beforeAnswering("/v2/payments/tr_1", () -> mollie.dispute("tr_1", "reversed"));
+
+        assertThat(account.read(account.order("tr_1", TEN)).read()).isInstanceOf(PaymentRead.NoAnswer.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"received, LOST", "reversed, WON"})
+    void a_chargeback_shows_in_its_event_and_in_the_read(String word, Dispute.Status status) {
+        mollie.dispute("tr_1", word);
+
+        assertThat(account.read(account.order("tr_1", TEN)).disputes())
+                .extracting(Dispute::status)
+                .containsExactly(status);
+        assertThat(hear(mollie.events().getLast()))
+                .isInstanceOfSatisfying(
+                        WebhookMessage.Disputed.class,
+                        disputed -> assertThat(disputed.dispute().status()).isEqualTo(status));
+    }
+
+    @Test
+    void an_event_of_the_other_mode_or_about_something_else_is_ignored_and_a_thin_one_names_its_refund() {
+        mollie.refundByHand("tr_1", 500);
+
+        assertThat(hear(mollie.events().getLast().replace("\"test\"", "\"live\"")))
+                .isInstanceOf(Ignored.class);
+        assertThat(hear("{\"id\":\"e\",\"type\":\"payment-link.paid\",\"entityId\":\"pl_1\"}"))
+                .isInstanceOf(Ignored.class);
+        assertThat(hear("{\"id\":\"e\",\"type\":\"refund.failed\",\"entityId\":\"re_0\"}"))
+                .isInstanceOfSatisfying(
+                        Authentic.class,
+                        thin -> assertThat(thin.event().onlyNamesItsRefund()).isTrue());
+        assertThat(account.hear(Map.of(), "id=tr_1")).hasOnlyElementsOfType(Forged.class);
+    }
+
+    private ProviderOutcome send(CallOrder order) {
+        return account.gateway().send(order).outcome();
+    }
+
+    private PaymentRead.Shown shown(CallOrder order) {
+        return (PaymentRead.Shown) account.read(order).read();
+    }
+
+    private WebhookMessage hear(String event) {
+        return account.hear(mollie.signed(event).headers(), event).getFirst();
+    }
+}

@@ -1,0 +1,109 @@
+package dev.refundfence.provider.paypal;
+
+import dev.refundfence.provider.HttpResult;
+import dev.refundfence.provider.HttpResult.Replied;
+import dev.refundfence.provider.Json;
+import dev.refundfence.provider.ProviderSettings;
+import dev.refundfence.provider.SingleAttemptHttpClient;
+import java.net.http.HttpRequest;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/** Makes requests with an access token, which it keeps and renews. Thread-safe. */
+final class PayPalApi {
+
+    /** Far larger than an order with all its items and refunds. */
+    private static final int MAX_BODY_BYTES = 1024 * 1024;
+
+    /** A token is renewed this long before it ends, or at half its life, so that the send after a read finds it valid. */
+    private static final Duration MARGIN = Duration.ofMinutes(10);
+
+    private final ProviderSettings settings;
+    private final SingleAttemptHttpClient http;
+    private final AtomicReference<@Nullable Token> token = new AtomicReference<>();
+
+    /** {@code renewAt}: by {@link System#nanoTime}. */
+    private record Token(String value, long renewAt) {}
+
+    PayPalApi(ProviderSettings settings) {
+        this.settings = settings;
+        this.http = settings.http(MAX_BODY_BYTES);
+    }
+
+    /** A read, after a new token if one is due. If none can be had, the result is that of the request for it. */
+    HttpResult get(String path) {
+        HttpResult failure = renewIfDue();
+        return failure == null ? exchange(settings.request(path), "GET", "") : failure;
+    }
+
+    /**
+     * A send. It must leave at once, so it takes the token that the read before it has left. Without one it only fetches a token for the
+     * next try.
+     */
+    HttpResult post(HttpRequest.Builder request, String body) {
+        if (token.get() != null) {
+            return exchange(request, "POST", body);
+        }
+        return renewIfDue() instanceof HttpResult.NeverSent unreachable
+                ? unreachable
+                : new HttpResult.NeverSent("no_access_token");
+    }
+
+    /** Null if there is a token now. Threads that meet here each fetch one, which PayPal allows, so that none waits for another. */
+    @Nullable
+    HttpResult renewIfDue() {
+        Token held = token.get();
+        long now = System.nanoTime();
+        if (held != null && now - held.renewAt() < 0) {
+            return null;
+        }
+        byte[] login = bytes(settings.get("client-id") + ":" + settings.get("client-secret"));
+        HttpResult result = http.exchange(
+                settings.request("/v1/oauth2/token")
+                        .header("Authorization", "Basic " + Base64.getEncoder().encodeToString(login))
+                        .header("Content-Type", "application/x-www-form-urlencoded"),
+                "POST",
+                bytes("grant_type=client_credentials"));
+        if (!(result instanceof Replied reply)) {
+            return result;
+        }
+        // The status of this reply must not be taken for that of the request that needed the token.
+        if (reply.status() != 200) {
+            return PayPalReplies.rejection(reply) == null
+                    ? new HttpResult.NeverSent("token_http_" + reply.status())
+                    : reply;
+        }
+        Json body = Json.of(reply.body());
+        Long seconds = body.number("expires_in");
+        if (seconds == null || !body.string("access_token").matches("[!-~]{1,4000}")) {
+            return new HttpResult.NeverSent("token_unreadable");
+        }
+        Duration life =
+                Duration.ofSeconds(Math.clamp(seconds, 0, Duration.ofDays(1).toSeconds()));
+        long renewAfter = Math.max(life.minus(MARGIN).toNanos(), life.toNanos() / 2);
+        token.set(new Token(body.string("access_token"), now + renewAfter));
+        return null;
+    }
+
+    private HttpResult exchange(HttpRequest.Builder request, String method, String body) {
+        Token used = token.get();
+        if (used == null) {
+            return new HttpResult.NeverSent("no_access_token");
+        }
+        request.header("Authorization", "Bearer " + used.value())
+                .header("Content-Type", "application/json")
+                .header("User-Agent", "refund-fence");
+        HttpResult result = http.exchange(request, method, bytes(body));
+        if (result instanceof Replied reply && reply.status() == 401) {
+            token.compareAndSet(used, null);
+        }
+        return result;
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+}

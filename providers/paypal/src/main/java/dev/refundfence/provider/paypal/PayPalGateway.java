@@ -1,0 +1,137 @@
+package dev.refundfence.provider.paypal;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.HttpResult;
+import dev.refundfence.provider.HttpResult.Replied;
+import dev.refundfence.provider.Json;
+import dev.refundfence.provider.Listing;
+import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ProviderOutcome.NotFound;
+import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.ProviderSettings;
+import dev.refundfence.provider.Reply;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.net.http.HttpRequest;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** PayPal's adapter, for version 2 of its Payments API. A payment is a capture. Thread-safe. */
+final class PayPalGateway implements ProviderGateway {
+
+    final PayPalApi api;
+    private final ProviderSettings settings;
+
+    PayPalGateway(ProviderSettings settings) {
+        this.settings = settings;
+        this.api = new PayPalApi(settings);
+    }
+
+    @Override
+    public ProviderContract contract() {
+        return settings.contract();
+    }
+
+    @Override
+    public String account() {
+        return settings.account();
+    }
+
+    // One spelling only: two ids of one capture would be two payments, each with its own balance.
+    @Override
+    public void requirePaymentId(String providerPaymentId) {
+        if (!providerPaymentId.matches("[A-Z0-9]{10,36}")) {
+            throw new IllegalArgumentException(
+                    "must be the id of a PayPal capture, such as 2GG279541U471931P, and not that of its order");
+        }
+    }
+
+    /** Throws {@link IllegalArgumentException} for a malformed payment id, or an amount that PayPal cannot express. */
+    @Override
+    public String render(CallOrder order) {
+        requirePaymentId(order.providerPaymentId());
+        String currency = order.amount().currency();
+        BigDecimal major = BigDecimal.valueOf(order.amount().minor(), Money.decimals(currency));
+        int decimals = PayPalProvider.COARSER_THAN_ISO.getOrDefault(currency, major.scale());
+        if (major.stripTrailingZeros().scale() > decimals) {
+            throw new IllegalArgumentException("PayPal cannot express " + order.amount());
+        }
+        // Without an amount PayPal refunds all that is left. It refuses a repeated invoice id, which is a second guard.
+        return "{\"amount\":{\"currency_code\":\"%s\",\"value\":\"%s\"},\"custom_id\":\"%3$s\",\"invoice_id\":\"%3$s\"}"
+                .formatted(
+                        currency,
+                        major.setScale(decimals, RoundingMode.UNNECESSARY).toPlainString(),
+                        order.providerKey());
+    }
+
+    @Override
+    public ProviderResult send(CallOrder order) {
+        HttpRequest.Builder post = settings.request(capture(order.providerPaymentId()) + "/refund")
+                .header("PayPal-Request-Id", order.providerKey().value())
+                // Otherwise the reply has no amount.
+                .header("Prefer", "return=representation");
+        String body = Objects.requireNonNull(order.sentRequest(), "sent_request must be stored before a send");
+        return PayPalReplies.toSend(order, api.post(post, body));
+    }
+
+    @Override
+    public ProviderResult lookUp(CallOrder order, Way way) {
+        if (way != Way.PROVIDER_ID) {
+            return lookUpInOrder(order);
+        }
+        String id = Objects.requireNonNull(order.providerRefundId(), "no id of the refund is known");
+        // An operator may have typed it.
+        return PayPalRefund.ID.matcher(id).matches()
+                ? PayPalReplies.toLookUp(order, api.get("/v2/payments/refunds/" + id))
+                : new ProviderResult(new Unknown("provider_refund_id_malformed"), null);
+    }
+
+    @Override
+    public ProviderResult find(String providerRefundId) {
+        return PayPalRefund.ID.matcher(providerRefundId).matches()
+                ? PayPalReplies.toFind(providerRefundId, api.get("/v2/payments/refunds/" + providerRefundId))
+                : new ProviderResult(new NotFound("no id of PayPal's"), null);
+    }
+
+    @Override
+    public PaymentResult readPayment(PaymentQuery query) {
+        return new PayPalPayment(api, query).read(capture(query.providerPaymentId()));
+    }
+
+    /** Only a capture's order lists its refunds. PayPal forgets old orders, so a missing one says nothing. */
+    private ProviderResult lookUpInOrder(CallOrder order) {
+        Function<HttpResult, ProviderResult> onError = http -> ProviderResult.of(http, PayPalReplies::withoutRefund);
+        HttpResult http = api.get(capture(order.providerPaymentId()));
+        String path = http instanceof Replied reply && reply.status() == 200
+                ? PayPalPayment.orderPath(Json.of(reply.body()))
+                : null;
+        return path == null
+                ? onError.apply(http)
+                : Listing.read(order, 1, first -> api.get(path), body -> page(order, Json.of(body)), onError);
+    }
+
+    private static Listing.Page page(CallOrder order, Json body) {
+        List<PayPalRefund> refunds = PayPalRefund.inOrder(body, order.providerPaymentId(), order.providerKey());
+        var reply = new Reply("listed", null, body.keeping("id", "status"));
+        return refunds == null
+                ? Listing.Page.unreadable(reply)
+                : new Listing.Page(
+                        reply,
+                        refunds.stream()
+                                .map(refund -> refund.shown().listed(order, refund.evidence(), refund.madeAt()))
+                                .toList(),
+                        true,
+                        Optional.empty());
+    }
+
+    private String capture(String id) {
+        requirePaymentId(id);
+        return "/v2/payments/captures/" + id;
+    }
+}

@@ -1,0 +1,182 @@
+package dev.refundfence.provider.paypal;
+
+import static dev.refundfence.provider.UnreadPaymentException.require;
+import static dev.refundfence.provider.UnreadPaymentException.required;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.HttpResult;
+import dev.refundfence.provider.HttpResult.Replied;
+import dev.refundfence.provider.Json;
+import dev.refundfence.provider.PaymentHint;
+import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.PaymentRead.Refunds;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderGateway.PaymentResult;
+import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.provider.UnreadPaymentException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** One read of a payment: the capture, its order with the refunds, and its disputes. */
+final class PayPalPayment {
+
+    /** A payment with more is not read, because each takes a request. */
+    private static final int MOST_DISPUTES = 5;
+
+    private static final Set<String> BY_REFUND = Set.of("SELLER_ISSUED_REFUND", "PARTIAL_REFUND_OFFER_ACCEPTED");
+
+    private final PayPalApi api;
+    private final PaymentQuery query;
+    private final List<ProviderEvent> refunds = new ArrayList<>();
+    private final List<Dispute> disputes = new ArrayList<>();
+    private @Nullable PaymentHint seen;
+    private boolean hasUnclearDispute;
+
+    PayPalPayment(PayPalApi api, PaymentQuery query) {
+        this.api = api;
+        this.query = query;
+    }
+
+    PaymentResult read(String capturePath) {
+        PaymentRead read;
+        try {
+            read = read(fetch(capturePath, "capture"));
+        } catch (UnreadPaymentException missing) {
+            read = new PaymentRead.NoAnswer(missing.notSent(), seen);
+        }
+        return new PaymentResult(read, refunds, disputes);
+    }
+
+    /** Null if the capture names no order, as one of a subscription. */
+    static @Nullable String orderPath(Json capture) {
+        String id = capture.string("supplementary_data", "related_ids", "order_id");
+        return PayPalRefund.ID.matcher(id).matches() ? "/v2/checkout/orders/" + id : null;
+    }
+
+    private PaymentRead read(Json capture) throws UnreadPaymentException {
+        require(capture.string("id").equals(query.providerPaymentId()));
+        Money amount = required(PayPalRefund.amount(capture, "amount"));
+        // A capture has no refunded total, so its status is all that can show a refund that the order lacks.
+        String status = capture.string("status");
+        // During a dispute PayPal holds the money, and shows the capture as pending.
+        boolean isHeld = status.equals("PENDING")
+                && Set.of("BUYER_COMPLAINT", "CHARGEBACK").contains(capture.string("status_details", "reason"));
+        if (!isHeld && Set.of("PENDING", "DECLINED", "FAILED").contains(status)) {
+            return new PaymentRead.Shown(new Money(0, amount.currency()), null, false, Refunds.EXPLAINED);
+        }
+        long least = switch (status) {
+            case "COMPLETED", "PENDING" -> 0;
+            case "PARTIALLY_REFUNDED" -> 1;
+            case "REFUNDED" -> amount.minor();
+            default -> required((Long) null);
+        };
+        List<String> ids = List.of(query.providerPaymentId());
+        // A total of zero counts as nothing, and only asks for another read.
+        seen = least == 0
+                ? null
+                : new PaymentHint(ids, status.equals("REFUNDED") ? amount : new Money(0, amount.currency()));
+        listRefunds(orderPath(capture));
+        listDisputes();
+        // PayPal shows a capture as refunded after a chargeback too.
+        long lost = disputes.stream()
+                .filter(dispute -> dispute.status() != Dispute.Status.WON)
+                .mapToLong(dispute ->
+                        Objects.requireNonNullElse(dispute.amount(), amount).minor())
+                .sum();
+        // The status may stay as it was after a refund has failed.
+        Refunds verdict = Refunds.of(query, refunds, least == 1 && !refunds.isEmpty() ? 0 : least - lost);
+        if (hasUnclearDispute && verdict == Refunds.EXPLAINED) {
+            verdict = Refunds.UNEXPLAINED;
+        }
+        return new PaymentRead.Shown(
+                amount,
+                null,
+                isHeld || disputes.stream().anyMatch(dispute -> dispute.status() == Dispute.Status.OPEN),
+                verdict,
+                verdict == Refunds.UNEXPLAINED ? seen : null);
+    }
+
+    /** Lists none if the order is gone, or is another application's. */
+    private void listRefunds(@Nullable String order) throws UnreadPaymentException {
+        HttpResult http = order == null ? null : api.get(order);
+        if (http != null
+                && !(http instanceof Replied reply
+                        && (PayPalReplies.isMissing(reply) || PayPalReplies.isForbidden(reply)))) {
+            required(PayPalRefund.inOrder(body(http, "order"), query.providerPaymentId(), query.key()))
+                    .forEach(refund -> refunds.add(refund.report()));
+        }
+    }
+
+    private void listDisputes() throws UnreadPaymentException {
+        Json page = fetch("/v1/customer/disputes?disputed_transaction_id=" + query.providerPaymentId(), "disputes");
+        // PayPal may leave an empty array out, but then there must be nothing else, and no further page.
+        require(page.has() && (page.has("items") || List.of("links").containsAll(page.fields())));
+        require(PayPalRefund.items(page, "links").stream()
+                .noneMatch(link -> link.string("rel").equals("next")));
+        List<Json> items = page.has("items") ? required(page.items("items")) : List.of();
+        require(items.size() <= MOST_DISPUTES);
+        for (Json item : items) {
+            String id = item.string("dispute_id");
+            require(PayPalRefund.ID.matcher(id).matches());
+            // The list has no outcome.
+            Json dispute = fetch("/v1/customer/disputes/" + id, "dispute");
+            require(dispute.string("dispute_id").equals(id));
+            add(id, dispute);
+        }
+    }
+
+    private void add(String id, Json dispute) {
+        boolean isResolved = dispute.string("status").equals("RESOLVED");
+        boolean isInquiry = dispute.string("dispute_life_cycle_stage").equals("INQUIRY");
+        if (isInquiry && !isResolved) {
+            return;
+        }
+        Json outcome = dispute.object("dispute_outcome");
+        Money refunded = PayPalRefund.amount(outcome, "amount_refunded");
+        Money amount =
+                refunded != null && refunded.minor() > 0 ? refunded : PayPalRefund.amount(dispute, "dispute_amount");
+        long listed = refunds.stream()
+                .map(event -> Objects.requireNonNull(event.refund()))
+                .filter(refund -> refund.status() != Status.FAILED && refund.amount() != null)
+                .mapToLong(refund -> Objects.requireNonNull(refund.amount()).minor())
+                .sum();
+        boolean namesARefund = BY_REFUND.contains(outcome.string("outcome_reason"));
+        Dispute.Status status = switch (isResolved ? outcome.string("outcome_code") : "OPEN") {
+            case "OPEN" -> Dispute.Status.OPEN;
+            case "RESOLVED_SELLER_FAVOUR", "CANCELED_BY_BUYER", "DENIED" -> Dispute.Status.WON;
+            case "RESOLVED_BUYER_FAVOUR", "ACCEPTED" -> {
+                // The merchant's own refund has ended it. That refund is the money, and must not count twice.
+                if (namesARefund && amount != null && listed >= amount.minor()) {
+                    yield Dispute.Status.WON;
+                }
+                yield namesARefund || (isInquiry && listed > 0) ? unclear() : Dispute.Status.LOST;
+            }
+            default -> unclear();
+        };
+        disputes.add(new Dispute(
+                id,
+                List.of(query.providerPaymentId()),
+                status,
+                amount == null || amount.minor() == 0 ? null : amount,
+                null));
+    }
+
+    /** It has ended, but nobody can tell whether the buyer got money that the books lack. It counts as none, and stops every send. */
+    private Dispute.Status unclear() {
+        hasUnclearDispute = true;
+        return Dispute.Status.WON;
+    }
+
+    private Json fetch(String path, String resource) throws UnreadPaymentException {
+        return body(api.get(path), resource);
+    }
+
+    private static Json body(HttpResult http, String resource) throws UnreadPaymentException {
+        return Json.of(UnreadPaymentException.body(http, reply -> PayPalReplies.toRead(reply, resource)));
+    }
+}

@@ -1,0 +1,102 @@
+package dev.refundfence.provider.paypal;
+
+import dev.refundfence.core.ProviderKey;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderContract.Alphabet;
+import dev.refundfence.provider.ProviderContract.KeyPromise;
+import dev.refundfence.provider.ProviderContract.LookupPromise;
+import dev.refundfence.provider.ProviderContract.Resend;
+import dev.refundfence.provider.ProviderContract.Terms;
+import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderContract.Wire;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ProviderSettings;
+import dev.refundfence.provider.ProviderType;
+import dev.refundfence.provider.WebhookReader;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** PayPal as a provider. Its own settings are {@code client-id}, {@code client-secret} and, for tests, {@code trusted-certificate}. */
+public final class PayPalProvider implements ProviderType {
+
+    /** Currencies that PayPal takes without decimals, although ISO 4217 gives them two. */
+    static final Map<String, Integer> COARSER_THAN_ISO = Map.of("HUF", 0, "TWD", 0);
+
+    private static final URI LIVE = URI.create("https://api-m.paypal.com");
+
+    // PayPal's own documents give the key both 45 days and 6 hours. A look-up by list takes the token, the capture
+    // and the order.
+    private static final ProviderContract CONTRACT = ProviderContract.SILENT
+            .with(new KeyPromise(Alphabet.UUID, ProviderKey.UUID_LENGTH, Duration.ofHours(6), Resend.REPLAYS_ACCEPTED))
+            .with(LookupPromise.by(Way.PROVIDER_ID, Way.LIST_BY_PAYMENT))
+            .with(new Wire(Duration.ofSeconds(3), Duration.ofSeconds(6), 2))
+            // Only a read shows a dispute, because a webhook's body can be forged.
+            .with(new Terms(false, true, COARSER_THAN_ISO, true));
+
+    @Override
+    public String name() {
+        return "paypal";
+    }
+
+    @Override
+    public ProviderContract contract() {
+        return CONTRACT;
+    }
+
+    @Override
+    public URI address() {
+        return LIVE;
+    }
+
+    @Override
+    public List<String> faults(ProviderSettings settings) {
+        List<String> faults = new ArrayList<>();
+        for (String key : List.of("client-id", "client-secret")) {
+            if (!settings.get(key).matches("[A-Za-z0-9_-]{10,250}")) {
+                faults.add(key + " must be that of the application that took the payments, from PayPal's dashboard:"
+                        + " 10 to 250 letters, digits, - and _");
+            }
+        }
+        String host = settings.baseUrl().getHost();
+        if (!settings.account().matches(".+/(test|live)")) {
+            faults.add(
+                    "account must name the merchant and its mode, for example 2J6QB8YJQSJRJ/live or 2J6QB8YJQSJRJ/test");
+        } else if (host.endsWith(".paypal.com") && isLive(settings) == isSandbox(host)) {
+            faults.add("base-url must be of the account's mode: " + LIVE + " or https://api-m.sandbox.paypal.com");
+        }
+        if (settings.contract().terms().webhookIsProof()) {
+            faults.add(
+                    "contract.webhook-is-proof must not be set, because PayPal's signature does not protect the body");
+        }
+        if (!settings.get("trusted-certificate").isEmpty() && !isTest(settings)) {
+            faults.add("trusted-certificate must be set only for a test account");
+        }
+        return faults;
+    }
+
+    @Override
+    public ProviderGateway open(ProviderSettings settings) {
+        return new PayPalGateway(settings);
+    }
+
+    @Override
+    public WebhookReader webhooks(ProviderSettings settings) {
+        return new PayPalWebhooks(settings);
+    }
+
+    @Override
+    public boolean isTest(ProviderSettings settings) {
+        return !isLive(settings) && (isSandbox(settings.baseUrl().getHost()) || settings.isLocal());
+    }
+
+    static boolean isLive(ProviderSettings settings) {
+        return settings.account().endsWith("/live");
+    }
+
+    private static boolean isSandbox(String host) {
+        return host.endsWith(".sandbox.paypal.com");
+    }
+}

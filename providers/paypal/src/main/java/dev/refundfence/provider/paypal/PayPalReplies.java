@@ -1,0 +1,170 @@
+package dev.refundfence.provider.paypal;
+
+import dev.refundfence.core.Bounded;
+import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.HttpResult;
+import dev.refundfence.provider.HttpResult.Replied;
+import dev.refundfence.provider.Json;
+import dev.refundfence.provider.PaymentHint;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.Declined;
+import dev.refundfence.provider.ProviderOutcome.NotFound;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.StopReason;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Maps PayPal's replies to outcomes. An issue that is not listed here is {@code Unknown}. */
+final class PayPalReplies {
+
+    /** Final, and they say that money has left the payment. Our own lost request may be the cause. */
+    private static final Pattern MONEY_LEFT =
+            Pattern.compile("CAPTURE_FULLY_REFUNDED|REFUND_AMOUNT_EXCEEDED|REFUND_NOT_PERMITTED_DUE_TO_CHARGEBACK");
+
+    private static final Pattern FINAL = Pattern.compile(MONEY_LEFT
+            + "|MAX_NUMBER_OF_REFUNDS_EXCEEDED|REFUND_TIME_LIMIT_EXCEEDED|(PARTIAL_)?REFUND_NOT_ALLOWED"
+            + "|REFUND_AMOUNT_TOO_LOW|PAYER_ACCOUNT_LOCKED_OR_CLOSED|(REFUND_CAPTURE_)?CURRENCY_MISMATCH"
+            + "|INVALID_CURRENCY_CODE|DECIMAL\\w+|CANNOT_BE_\\w+");
+
+    // About our account, our request or a state that passes. If they were final, one wrong setting would fail every
+    // refund.
+    private static final Pattern FIXABLE = Pattern.compile(
+            "PENDING_CAPTURE|TRANSACTION_DISPUTED|PAYEE_ACCOUNT_\\w+|REFUND_IS_RESTRICTED|PLATFORM_FEE_\\w+"
+                    + "|MISSING_REQUIRED_PARAMETER|INVALID_PARAMETER_SYNTAX|INVALID_STRING_LENGTH|PERMISSION_DENIED"
+                    + "|INVALID_RESOURCE_ID|CAPTURE_DISPUTED_PARTIAL_REFUND_NOT_ALLOWED");
+
+    private PayPalReplies() {}
+
+    static ProviderResult toSend(CallOrder order, HttpResult http) {
+        if (http instanceof Replied reply && Set.of(400, 403, 404, 422).contains(reply.status())) {
+            List<String> issues = issues(reply);
+            // One issue that is not understood, such as DUPLICATE_INVOICE_ID, may mean that our refund exists.
+            List<Declined> refusals = issues.stream()
+                    .map(PayPalReplies::refusal)
+                    .filter(Objects::nonNull)
+                    .toList();
+            if (!issues.isEmpty() && refusals.size() == issues.size()) {
+                boolean moneyLeft = issues.stream().anyMatch(MONEY_LEFT.asMatchPredicate());
+                return error(
+                        refusals.getFirst(),
+                        reply,
+                        moneyLeft ? new PaymentHint(List.of(order.providerPaymentId()), null) : null);
+            }
+        }
+        return toLookUp(order, http);
+    }
+
+    static ProviderResult toLookUp(CallOrder order, HttpResult http) {
+        return ProviderResult.of(http, reply -> {
+            PayPalRefund refund = refund(reply);
+            return refund == null ? withoutRefund(reply) : refund.shown().result(order, refund.evidence());
+        });
+    }
+
+    static ProviderResult toFind(String id, HttpResult http) {
+        return ProviderResult.of(http, reply -> {
+            PayPalRefund refund = refund(reply);
+            if (refund != null) {
+                return ProviderResult.found(id, refund.report());
+            }
+            return isMissing(reply) ? error(new NotFound("by its id"), reply, null) : withoutRefund(reply);
+        });
+    }
+
+    /** Whether PayPal itself says that it has no such thing. */
+    static boolean isMissing(Replied reply) {
+        return reply.status() == 404 && Json.of(reply.body()).string("name").equals("RESOURCE_NOT_FOUND");
+    }
+
+    /** Whether PayPal itself says that this application may not see it. */
+    static boolean isForbidden(Replied reply) {
+        return reply.status() == 403 && Json.of(reply.body()).string("name").equals("NOT_AUTHORIZED");
+    }
+
+    /** What an error says for certain to a read of a payment; else null. */
+    static @Nullable NotSent toRead(Replied reply, String resource) {
+        if (resource.equals("disputes") && isForbidden(reply)) {
+            return new NotSent(
+                    StopReason.CREDENTIALS_REFUSED,
+                    "permission_missing: the application needs the feature Customer disputes",
+                    null);
+        }
+        return resource.equals("capture") && (isMissing(reply) || isForbidden(reply))
+                ? new NotSent(
+                        StopReason.PAYMENT_NOT_FOUND,
+                        "PayPal does not show the capture; the id may be its order's, or the credentials another application's",
+                        null)
+                : rejection(reply);
+    }
+
+    /** Null unless PayPal itself has turned the request away unread. */
+    static @Nullable NotSent rejection(Replied reply) {
+        Json body = Json.of(reply.body());
+        if (reply.status() == 429 && body.string("name").equals("RATE_LIMIT_REACHED")) {
+            return new NotSent("rate_limited", reply.retryAfter());
+        }
+        if (reply.status() != 401) {
+            return null;
+        }
+        if (body.string("error").equals("invalid_client") || issues(reply).contains("INVALID_ACCOUNT_STATUS")) {
+            return new NotSent(StopReason.CREDENTIALS_REFUSED);
+        }
+        // The next request fetches a new token, so sends are not paused.
+        return body.string("error").equals("invalid_token")
+                        || body.string("name").equals("AUTHENTICATION_FAILURE")
+                ? new NotSent("access_token_refused")
+                : null;
+    }
+
+    static ProviderResult withoutRefund(Replied reply) {
+        NotSent rejection = rejection(reply);
+        String why = Stream.concat(
+                        Stream.of("http_" + reply.status()),
+                        issues(reply).stream().limit(1))
+                .collect(Collectors.joining("_"))
+                .toLowerCase(Locale.ROOT);
+        return error(
+                rejection == null ? new Unknown(reply.status() < 300 ? "unreadable_answer" : why) : rejection,
+                reply,
+                null);
+    }
+
+    private static @Nullable PayPalRefund refund(Replied reply) {
+        return reply.status() == 200 || reply.status() == 201 ? PayPalRefund.of(Json.of(reply.body()), "") : null;
+    }
+
+    private static @Nullable Declined refusal(String issue) {
+        String code = issue.toLowerCase(Locale.ROOT);
+        if (issue.equals("REFUND_FAILED_INSUFFICIENT_FUNDS")) {
+            return new Declined(code, ReviewReason.INSUFFICIENT_BALANCE, false);
+        }
+        if (FIXABLE.matcher(issue).matches()) {
+            return new Declined(code, ReviewReason.REFUSED_FOR_NOW, false);
+        }
+        return FINAL.matcher(issue).matches() ? new Declined(code) : null;
+    }
+
+    private static List<String> issues(Replied reply) {
+        Json body = Json.of(reply.body());
+        return body.string("name").isEmpty()
+                ? List.of()
+                : PayPalRefund.items(body, "details").stream()
+                        .map(detail -> Bounded.code(detail.string("issue")).replaceAll("\\W", "_"))
+                        .toList();
+    }
+
+    private static ProviderResult error(ProviderOutcome outcome, Replied reply, @Nullable PaymentHint hint) {
+        String evidence = Json.of(reply.body()).keeping("name", "error", "debug_id");
+        return new ProviderResult(outcome, new Reply("http_" + reply.status(), null, evidence, null, null, hint));
+    }
+}

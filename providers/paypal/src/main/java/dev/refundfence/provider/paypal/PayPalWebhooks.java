@@ -1,0 +1,134 @@
+package dev.refundfence.provider.paypal;
+
+import dev.refundfence.core.Sha256;
+import dev.refundfence.provider.Json;
+import dev.refundfence.provider.PaymentHint;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderSettings;
+import dev.refundfence.provider.WebhookMessage;
+import dev.refundfence.provider.WebhookMessage.Authentic;
+import dev.refundfence.provider.WebhookMessage.Forged;
+import dev.refundfence.provider.WebhookMessage.Ignored;
+import dev.refundfence.provider.WebhookReader;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.Signature;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.zip.CRC32;
+
+/**
+ * Reads PayPal's webhooks. The signature covers only a CRC of the body, so whoever has seen one delivery can fit any body to it. So every
+ * event is only a hint: one about a refund is looked up, and one about a dispute only has its payment read. Thread-safe.
+ */
+final class PayPalWebhooks implements WebhookReader {
+
+    /** PayPal repeats a webhook for three days, and does not say whether it signs each repeat anew. */
+    static final Duration OLDEST = Duration.ofDays(4);
+
+    private static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
+    private static final int MOST_PAYMENTS = 10;
+
+    private final List<String> webhookIds;
+    private final PayPalCertificates certificates;
+
+    PayPalWebhooks(ProviderSettings settings) {
+        if (!settings.webhookSecrets().stream().allMatch(id -> id.matches("[A-Z0-9]{10,50}"))) {
+            throw new IllegalArgumentException(
+                    "must be the ids of the application's webhooks, such as 8PT597110X687430L");
+        }
+        this.webhookIds = settings.webhookSecrets();
+        this.certificates = new PayPalCertificates(settings);
+    }
+
+    @Override
+    public WebhookMessage read(Map<String, List<String>> headers, byte[] body) {
+        UnaryOperator<String> header = name -> String.join(",", headers.getOrDefault("paypal-" + name, List.of()));
+        String name = certificates.name(header.apply("cert-url"));
+        if (name == null) {
+            return new Forged("its certificate is not at PayPal's API");
+        }
+        if (!isRecent(header.apply("transmission-time"))) {
+            return new Forged("its time is missing, too old or in the future");
+        }
+        X509Certificate certificate = certificates.get(name);
+        if (certificate == null) {
+            return new WebhookMessage.Unverifiable("its certificate could not be fetched, or is not PayPal's");
+        }
+        var checksum = new CRC32();
+        checksum.update(body);
+        String transmission = header.apply("transmission-id") + "|" + header.apply("transmission-time");
+        return webhookIds.stream()
+                        .map(id -> transmission + "|" + id + "|" + checksum.getValue())
+                        .anyMatch(signed -> isSigned(certificate, signed, header.apply("transmission-sig")))
+                ? read(new String(body, StandardCharsets.UTF_8))
+                : new Forged("the signature is wrong, or its certificate has expired");
+    }
+
+    private static boolean isRecent(String time) {
+        try {
+            Duration age = Duration.between(Instant.parse(time), Instant.now());
+            return age.compareTo(OLDEST) < 0 && age.negated().compareTo(CLOCK_SKEW) < 0;
+        } catch (DateTimeParseException malformed) {
+            return false;
+        }
+    }
+
+    private static boolean isSigned(X509Certificate certificate, String signed, String signature) {
+        try {
+            certificate.checkValidity();
+            Signature check = Signature.getInstance("SHA256withRSA");
+            check.initVerify(certificate.getPublicKey());
+            check.update(signed.getBytes(StandardCharsets.UTF_8));
+            return check.verify(Base64.getDecoder().decode(signature));
+        } catch (GeneralSecurityException | IllegalArgumentException invalid) {
+            return false;
+        }
+    }
+
+    private static WebhookMessage read(String text) {
+        // Not the event's own id, with which a forged body could block a genuine one.
+        String id = Sha256.hex(text);
+        Json event = Json.of(text);
+        Json resource = event.object("resource");
+        String type = event.string("event_type");
+        List<String> captures = List.of();
+        if (type.equals("PAYMENT.CAPTURE.REFUNDED") || type.startsWith("PAYMENT.REFUND.")) {
+            // One that names no capture is only kept. As a hint it would hold up the sends of every payment.
+            PayPalRefund refund = PayPalRefund.of(resource, "");
+            if (refund != null) {
+                return new Authentic(refund.shown().event(id, refund.evidence()));
+            }
+        } else if (type.equals("PAYMENT.CAPTURE.REVERSED")) {
+            // It looks like a refund, but is the money of a dispute or a bank's reversal. The read tells which.
+            captures = List.of(PayPalRefund.captureOf(resource));
+        } else if (type.startsWith("CUSTOMER.DISPUTE.")) {
+            captures = PayPalRefund.items(resource, "disputed_transactions").stream()
+                    .map(disputed -> disputed.string("seller_transaction_id"))
+                    .toList();
+        } else if (!type.isEmpty()) {
+            return new Ignored();
+        }
+        if (captures.isEmpty()
+                || captures.size() > MOST_PAYMENTS
+                || !captures.stream().allMatch(PayPalRefund.ID.asMatchPredicate())) {
+            return new Authentic(ProviderEvent.unreadable(id, event.keeping("id", "event_type", "resource.id")));
+        }
+        boolean isOpenInquiry = resource.string("dispute_life_cycle_stage").equals("INQUIRY")
+                && !resource.string("status").equals("RESOLVED");
+        String named = resource.string("dispute_id");
+        String disputeId = PayPalRefund.ID.matcher(named).matches() ? named : PaymentHint.ANY_DISPUTE;
+        return isOpenInquiry
+                ? new Ignored()
+                : new WebhookMessage.Batch(captures.stream()
+                        .<WebhookMessage>map(capture ->
+                                new WebhookMessage.Hinted(new PaymentHint(List.of(capture), null, disputeId)))
+                        .toList());
+    }
+}

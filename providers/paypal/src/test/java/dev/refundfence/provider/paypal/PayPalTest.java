@@ -1,0 +1,288 @@
+package dev.refundfence.provider.paypal;
+
+import static dev.refundfence.provider.testkit.RawServer.answering;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.HttpResult.Replied;
+import dev.refundfence.provider.PaymentHint;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.PaymentRead.Refunds;
+import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderGateway.PaymentResult;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.Declined;
+import dev.refundfence.provider.ProviderOutcome.NotFound;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.WebhookMessage;
+import dev.refundfence.provider.WebhookMessage.Forged;
+import dev.refundfence.provider.testkit.RawServer;
+import dev.refundfence.provider.testkit.TestAccount;
+import dev.refundfence.standin.SigningKey;
+import dev.refundfence.standin.StandInPayPal;
+import dev.refundfence.standin.Webhook;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What only PayPal has, against its stand-in. */
+class PayPalTest {
+
+    private static final String CAPTURE = "C0000000000000001";
+    private static final Money TEN = new Money(1_000, "EUR");
+
+    private StandInPayPal paypal;
+    private TestAccount account;
+    private CallOrder order;
+
+    @BeforeEach
+    void start() throws IOException {
+        paypal = new StandInPayPal();
+        account = new TestAccount(new PayPalProvider(), paypal.address(), paypal.settings());
+        paypal.capture(CAPTURE, 10_000, "EUR");
+        order = account.order(CAPTURE, TEN);
+    }
+
+    @AfterEach
+    void stop() {
+        paypal.close();
+    }
+
+    @Test
+    void every_currency_arrives_and_comes_back_as_ordered() {
+        account.read(order);
+        for (String currency : TestAccount.currencies()) {
+            paypal.capture(CAPTURE + currency, 100_000, currency);
+            assertThat(send(account.order(CAPTURE + currency, new Money(1_200, currency))))
+                    .isInstanceOf(Succeeded.class);
+            assertThat(paypal.moved(CAPTURE + currency)).containsExactly(1_200L);
+        }
+        assertThat(account.order(CAPTURE, new Money(1_200, "TWD")).sentRequest())
+                .contains("\"12\"");
+        assertThatThrownBy(() -> account.order(CAPTURE, new Money(1_250, "HUF")))
+                .hasMessageContaining("12.50 HUF");
+    }
+
+    @Test
+    void a_send_never_waits_for_a_token_and_an_expired_one_pauses_nothing() {
+        assertThat(send(order)).isEqualTo(new NotSent("no_access_token"));
+        paypal.passTime(Duration.ofHours(10));
+        assertThat(send(order)).isEqualTo(new NotSent("access_token_refused"));
+        assertThat(paypal.moved(CAPTURE)).isEmpty();
+
+        account.read(order);
+
+        assertThat(send(order)).isInstanceOf(Succeeded.class);
+    }
+
+    @Test
+    void after_the_keys_life_a_repeat_is_refused_by_its_invoice_id_and_that_is_no_failure() {
+        account.read(order);
+        send(order);
+        paypal.forgetKeys();
+
+        assertThat(send(order)).isEqualTo(new Unknown("http_422_duplicate_invoice_id"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "422, REFUND_AMOUNT_EXCEEDED, final and a hint",
+        "422, REFUND_NOT_PERMITTED_DUE_TO_CHARGEBACK, final and a hint",
+        "422, REFUND_TIME_LIMIT_EXCEEDED, final",
+        "422, DECIMALS_NOT_SUPPORTED, final",
+        "422, REFUND_FAILED_INSUFFICIENT_FUNDS, INSUFFICIENT_BALANCE",
+        "422, PENDING_CAPTURE, REFUSED_FOR_NOW",
+        "422, PAYEE_ACCOUNT_RESTRICTED, REFUSED_FOR_NOW",
+        "400, INVALID_PARAMETER_SYNTAX, REFUSED_FOR_NOW",
+        "403, PERMISSION_DENIED, REFUSED_FOR_NOW",
+        "404, INVALID_RESOURCE_ID, REFUSED_FOR_NOW",
+        "409, PREVIOUS_REQUEST_IN_PROGRESS, unknown",
+        "422, SOMETHING_NEW, unknown",
+        "422, REFUND_AMOUNT_EXCEEDED DUPLICATE_INVOICE_ID, unknown",
+        "500, REFUND_AMOUNT_EXCEEDED, unknown"
+    })
+    void errors(int status, String issues, String expected) {
+        String body = "{\"name\":\"X\",\"details\":[{\"issue\":\"" + issues.replace(" ", "\"},{\"issue\":\"") + "\"}]}";
+
+        ProviderResult result = PayPalReplies.toSend(order, new Replied(status, Map.of(), body));
+
+        String kind = result.outcome() instanceof Declined declined
+                ? Objects.toString(declined.temporaryReason(), "final")
+                : result.outcome().word();
+        assertThat(kind + (result.reply().hint() == null ? "" : " and a hint")).isEqualTo(expected);
+    }
+
+    @Test
+    void a_dashboards_refund_with_the_payments_references_may_be_ours_and_a_missing_order_says_nothing() {
+        assertThat(lookUp()).isInstanceOf(NotFound.class);
+
+        paypal.refundByHand(CAPTURE, 1_000);
+        assertThat(lookUp()).isInstanceOf(ProviderOutcome.Ambiguous.class);
+
+        paypal.forgetOrder(CAPTURE);
+        assertThat(lookUp()).isInstanceOf(Unknown.class);
+    }
+
+    @Test
+    void without_its_order_only_a_capture_that_was_never_refunded_is_explained() {
+        paypal.forgetOrder(CAPTURE);
+        assertThat(shown().refunds()).isEqualTo(Refunds.EXPLAINED);
+
+        paypal.refundByHand(CAPTURE, 1_000);
+        assertThat(shown().refunds()).isEqualTo(Refunds.UNEXPLAINED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"OPEN, OPEN", "RESOLVED_BUYER_FAVOUR, LOST", "RESOLVED_SELLER_FAVOUR, WON", "ACCEPTED, LOST"})
+    void a_disputes_event_only_asks_for_the_read_that_shows_it(String word, Dispute.Status status) {
+        paypal.dispute(CAPTURE, word);
+
+        assertThat(hear(Map.of()))
+                .containsExactly(new WebhookMessage.Hinted(new PaymentHint(List.of(CAPTURE), null, "PP-" + CAPTURE)));
+        assertThat(account.read(order).disputes()).extracting(Dispute::status).containsExactly(status);
+        assertThat(shown().disputeOpen()).isEqualTo(status == Dispute.Status.OPEN);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "INQUIRY, SELLER_ISSUED_REFUND, 20.00, WON, EXPLAINED",
+        "CHARGEBACK, SELLER_ISSUED_REFUND, 30.00, WON, UNEXPLAINED",
+        "INQUIRY, NONE, 20.00, WON, UNEXPLAINED",
+        "CHARGEBACK, NONE, 20.00, LOST, EXPLAINED"
+    })
+    void a_refund_that_has_ended_a_dispute_counts_once(
+            String stage, String reason, String refunded, Dispute.Status status, Refunds verdict) throws IOException {
+        String dispute = """
+            {"dispute_id":"PP-1","status":"RESOLVED","dispute_life_cycle_stage":"%s",\
+            "dispute_amount":{"currency_code":"EUR","value":"100.00"},"dispute_outcome":{"outcome_code":"RESOLVED_BUYER_FAVOUR",\
+            "outcome_reason":"%s","amount_refunded":{"currency_code":"EUR","value":"%s"}}}""".formatted(stage, reason, refunded);
+
+        PaymentResult result =
+                readScripted("\"PARTIALLY_REFUNDED\"", "{\"items\":[{\"dispute_id\":\"PP-1\"}]}", dispute);
+
+        assertThat(((PaymentRead.Shown) result.read()).refunds()).isEqualTo(verdict);
+        assertThat(result.disputes())
+                .containsExactly(new Dispute("PP-1", List.of(CAPTURE), status, Money.typed(refunded, "EUR"), null));
+    }
+
+    @Test
+    void a_capture_that_is_held_for_a_complaint_is_disputed_before_any_list_shows_that() throws IOException {
+        PaymentResult result =
+                readScripted("\"PENDING\",\"status_details\":{\"reason\":\"BUYER_COMPLAINT\"}", "{}", "");
+
+        assertThat(result.read())
+                .isEqualTo(new PaymentRead.Shown(new Money(10_000, "EUR"), null, true, Refunds.EXPLAINED));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{\"message\":\"x\"}", "{\"items\":[],\"links\":[{\"rel\":\"next\"}]}", "[]"})
+    void a_list_of_disputes_that_may_lack_one_is_no_answer(String list) throws IOException {
+        assertThat(readScripted("\"COMPLETED\"", list, "").read()).isInstanceOf(PaymentRead.NoAnswer.class);
+    }
+
+    /** A capture of 100.00 with that status, whose order lists a refund of 20.00. */
+    private PaymentResult readScripted(String status, String disputes, String dispute) throws IOException {
+        String capture = """
+            {"id":"%s","status":%s,"amount":{"currency_code":"EUR","value":"100.00"},\
+            "supplementary_data":{"related_ids":{"order_id":"O1"}}}""".formatted(CAPTURE, status);
+        String itsOrder = """
+            {"purchase_units":[{"payments":{"captures":[%s],\
+            "refunds":[{"id":"R1","status":"COMPLETED","amount":{"currency_code":"EUR","value":"20.00"}}]}}]}""".formatted(capture);
+        try (var server = new RawServer(
+                Stream.of("{\"access_token\":\"t\",\"expires_in\":9000}", capture, itsOrder, disputes, dispute)
+                        .map(body -> answering(200, body))
+                        .toArray(RawServer.Reaction[]::new))) {
+            return new TestAccount(new PayPalProvider(), server.address(), paypal.settings()).read(order);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"RESOLVED_WITH_PAYOUT", "NONE", "SOMETHING_NEW"})
+    void a_dispute_with_an_unclear_outcome_is_left_to_people(String outcome) {
+        paypal.dispute(CAPTURE, outcome);
+
+        assertThat(shown().refunds()).isEqualTo(Refunds.UNEXPLAINED);
+    }
+
+    @Test
+    void a_reversal_is_no_refund() {
+        paypal.refundByHand(CAPTURE, 1_000);
+        String reversal = paypal.events().getLast().replace("CAPTURE.REFUNDED", "CAPTURE.REVERSED");
+
+        assertThat(account.hear(paypal.signed(reversal).headers(), reversal))
+                .containsExactly(
+                        new WebhookMessage.Hinted(new PaymentHint(List.of(CAPTURE), null, PaymentHint.ANY_DISPUTE)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "https://api.sandbox.paypal.com.evil.example/v1/notifications/certs/CERT-1",
+                "https://api.sandbox.paypal.com@evil.example/v1/notifications/certs/CERT-1",
+                "http://api.sandbox.paypal.com/v1/notifications/certs/CERT-1",
+                "https://api.paypal.com/v1/notifications/certs/CERT-1",
+                "https://api.sandbox.paypal.com/v1/notifications/certs/CERT-1/../../../oauth2/token",
+                "http://169.254.169.254/v1/notifications/certs/CERT-1"
+            })
+    void no_certificate_is_fetched_for_another_address(String address) {
+        paypal.refundByHand(CAPTURE, 1_000);
+        List<String> asked = new CopyOnWriteArrayList<>();
+        paypal.observe((request, reply) -> asked.add(request.path()));
+
+        assertThat(hear(Map.of("paypal-cert-url", address))).hasOnlyElementsOfType(Forged.class);
+        assertThat(asked).isEmpty();
+    }
+
+    @Test
+    void a_certificate_that_nobody_vouches_for_or_of_another_name_verifies_nothing() throws IOException {
+        paypal.refundByHand(CAPTURE, 1_000);
+        Map<String, String> settings = new HashMap<>(paypal.settings());
+        settings.remove("trusted-certificate");
+        account = new TestAccount(new PayPalProvider(), paypal.address(), settings);
+        assertThat(hear(Map.of())).hasOnlyElementsOfType(WebhookMessage.Unverifiable.class);
+
+        String other = new SigningKey("www.paypal.com").certificate();
+        settings.put("trusted-certificate", other);
+        try (var server = new RawServer(answering(200, other))) {
+            account = new TestAccount(new PayPalProvider(), server.address(), settings);
+            assertThat(hear(Map.of())).hasOnlyElementsOfType(WebhookMessage.Unverifiable.class);
+        }
+    }
+
+    private ProviderOutcome send(CallOrder sent) {
+        return account.gateway().send(sent).outcome();
+    }
+
+    private ProviderOutcome lookUp() {
+        return account.gateway().lookUp(order, Way.LIST_BY_PAYMENT).outcome();
+    }
+
+    private PaymentRead.Shown shown() {
+        return (PaymentRead.Shown) account.read(order).read();
+    }
+
+    /** The last event, with these headers in place of its own. */
+    private List<WebhookMessage> hear(Map<String, String> changed) {
+        Webhook webhook = paypal.signed(paypal.events().getLast());
+        Map<String, String> headers = new HashMap<>(webhook.headers());
+        headers.putAll(changed);
+        return account.hear(headers, webhook.body());
+    }
+}

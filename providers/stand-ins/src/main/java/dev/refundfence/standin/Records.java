@@ -1,0 +1,144 @@
+package dev.refundfence.standin;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Currency;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** What a stand-in knows: the truth about the money. Amounts are in ISO 4217's minor units, and at Stripe in Stripe's. Thread-safe. */
+public abstract class Records {
+
+    record Payment(String id, long captured, String currency) {}
+
+    /** {@code references}: what the request gave it to carry, by the provider's field names. */
+    record Refund(
+            String id, String payment, long amount, Map<String, String> references, String status, Instant madeAt) {
+
+        Refund as(String now) {
+            return new Refund(id, payment, amount, references, now, madeAt);
+        }
+
+        Refund plus(long more) {
+            return new Refund(id, payment, amount + more, references, status, madeAt);
+        }
+    }
+
+    /** The provider's own words for a refund's status: the first for one that is paid, the others for one that is not. */
+    record Words(String paid, List<String> unpaid) {}
+
+    final Map<String, Payment> payments = new HashMap<>();
+    final List<Refund> refunds = new ArrayList<>();
+    final Map<String, String> disputes = new HashMap<>();
+    final Words words;
+
+    private Duration passed = Duration.ZERO;
+
+    Records(Words words) {
+        this.words = words;
+    }
+
+    /** A payment id in the provider's form. */
+    public abstract String paymentId(long number);
+
+    abstract String refundId(int number);
+
+    /** Called under the lock whenever a refund is made or changes. */
+    abstract void changed(Refund refund);
+
+    /** The same for a payment's dispute. */
+    abstract void disputed(Payment payment, String status);
+
+    /** Adds a payment. */
+    public synchronized void capture(String payment, long captured, String currency) {
+        payments.put(payment, new Payment(payment, captured, currency.toUpperCase(Locale.ROOT)));
+    }
+
+    /** Adds a refund as if it had been made in the provider's dashboard. */
+    public synchronized void refundByHand(String payment, long amount) {
+        add(payment, amount, Map.of(), words.paid());
+    }
+
+    /** Sets the status of all of this payment's refunds, in the provider's word. */
+    public synchronized void setStatus(String payment, String status) {
+        refunds.replaceAll(refund -> refund.payment().equals(payment) ? refund.as(status) : refund);
+        of(payment).forEach(this::changed);
+    }
+
+    /** The bank returns all of this payment's refunds. */
+    public void giveBack(String payment) {
+        setStatus(payment, words.unpaid().getFirst());
+    }
+
+    /** Gives the whole payment a dispute, with the provider's word for its status. It can still be refunded here. */
+    public synchronized void dispute(String payment, String status) {
+        disputes.put(payment, status);
+        if (payments.containsKey(payment)) {
+            disputed(payment(payment), status);
+        }
+    }
+
+    /** Moves the provider's clock, by which it forgets keys and tokens. */
+    public synchronized void passTime(Duration time) {
+        passed = passed.plus(time);
+    }
+
+    /** The amounts of this payment's refunds that are paid or on their way. */
+    public synchronized List<Long> moved(String payment) {
+        return of(payment).stream().filter(this::hasMoved).map(Refund::amount).toList();
+    }
+
+    /** The amounts of this payment's refunds that have failed or come back. */
+    public synchronized List<Long> returned(String payment) {
+        return of(payment).stream()
+                .filter(refund -> !hasMoved(refund))
+                .map(Refund::amount)
+                .toList();
+    }
+
+    Refund add(String payment, long amount, Map<String, String> references, String status) {
+        var made = new Refund(refundId(refunds.size()), payment, amount, references, status, now());
+        refunds.add(made);
+        changed(made);
+        return made;
+    }
+
+    boolean hasMoved(Refund refund) {
+        return !words.unpaid().contains(refund.status());
+    }
+
+    List<Refund> of(String payment) {
+        return refunds.stream()
+                .filter(refund -> refund.payment().equals(payment))
+                .toList();
+    }
+
+    Optional<Refund> refund(String id) {
+        return refunds.stream().filter(refund -> refund.id().equals(id)).findFirst();
+    }
+
+    Payment payment(String id) {
+        return Objects.requireNonNull(payments.get(id), id);
+    }
+
+    long refunded(String payment) {
+        return moved(payment).stream().mapToLong(Long::longValue).sum();
+    }
+
+    long left(String payment) {
+        return payment(payment).captured() - refunded(payment);
+    }
+
+    synchronized Instant now() {
+        return Instant.now().plus(passed);
+    }
+
+    static int decimals(String currency) {
+        return Currency.getInstance(currency).getDefaultFractionDigits();
+    }
+}

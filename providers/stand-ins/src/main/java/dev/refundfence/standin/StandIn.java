@@ -1,0 +1,356 @@
+package dev.refundfence.standin;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A provider on this machine, written from its documentation. It keeps payments, refunds and keys, sends signed webhooks, and misbehaves on
+ * request. A test against it checks our reading of that documentation, not the provider. Thread-safe.
+ */
+public abstract class StandIn extends Records implements AutoCloseable {
+
+    /** The providers that have one. */
+    public static final List<String> NAMES = List.of("stripe", "adyen", "paypal", "mollie");
+
+    /** What goes wrong with one request for a refund. */
+    public enum Fault {
+        REQUEST_IS_LOST,
+        REPLY_IS_LOST,
+        /** A 500 after the refund was made. Stripe stores it under the key like any other reply. */
+        ERROR_AFTER_THE_REFUND,
+        /** A proxy's 502 after the refund was made; it is not stored under the key. */
+        BAD_GATEWAY,
+        /** The reply shows one minor unit more than was refunded. */
+        WRONG_AMOUNT,
+        TOO_MANY_REQUESTS,
+        KEY_IN_USE
+    }
+
+    /** A promise that the provider breaks for every request. */
+    public enum Breach {
+        REFUSES_CREDENTIALS,
+        REFUNDS_A_HUNDREDFOLD,
+        IGNORES_KEYS,
+        /** No refund shows the reference that its request gave it. */
+        DROPS_REFERENCES,
+        LISTS_NOTHING,
+        FINDS_NO_ID,
+        SIGNS_WRONGLY,
+        SENDS_NO_WEBHOOKS
+    }
+
+    /** The errors that every provider has, each in its own form. */
+    enum Refusal {
+        UNAUTHENTICATED,
+        RATE_LIMITED,
+        KEY_IN_USE,
+        KEY_OF_ANOTHER_REQUEST,
+        INTERNAL,
+        NOT_FOUND
+    }
+
+    /** A request for a refund. {@code currency}: empty if it names none. */
+    record Order(String payment, String key, long amount, String currency, Map<String, String> references) {}
+
+    private record Stored(Order order, Reply reply, Instant until) {}
+
+    private static final Duration BETWEEN_DELIVERIES = Duration.ofSeconds(1);
+
+    private final HttpServer server;
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final HttpClient client =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final Duration keyLife;
+    private final Map<String, Stored> keys = new HashMap<>();
+    private final Map<String, Deque<Fault>> faults = new HashMap<>();
+    private final Map<String, String> firstStatus = new HashMap<>();
+    private final Map<String, Integer> hidden = new HashMap<>();
+    private final Map<String, Runnable> beforeReply = new ConcurrentHashMap<>();
+    private final Set<Breach> breaches = ConcurrentHashMap.newKeySet();
+    private final List<String> events = new ArrayList<>();
+    private volatile Consumer<String> beforeRefund = payment -> {};
+    private volatile BiConsumer<Request, Reply> observer = (request, reply) -> {};
+    private @Nullable URI receiver;
+
+    StandIn(Words words, Duration keyLife) throws IOException {
+        super(words);
+        this.keyLife = keyLife;
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.setExecutor(threads);
+    }
+
+    /** Starts the stand-in of one of {@link #NAMES}. Throws {@link IllegalArgumentException} for another name. */
+    public static StandIn start(String name) throws IOException {
+        return switch (name) {
+            case "stripe" -> new StandInStripe();
+            case "adyen" -> new StandInAdyen();
+            case "paypal" -> new StandInPayPal();
+            case "mollie" -> new StandInMollie();
+            default -> throw new IllegalArgumentException("there is no stand-in for " + name + "; there are " + NAMES);
+        };
+    }
+
+    /** The settings under {@code refunds.providers.<name>} that reach it, besides {@code base-url}. */
+    public abstract Map<String, String> settings();
+
+    /** The webhook with that event's body, as it is sent now. */
+    public abstract Webhook signed(String event);
+
+    abstract boolean isAuthenticated(Request request);
+
+    /** Null if it is no request for a refund. */
+    abstract @Nullable Order order(Request request);
+
+    /** Carries the order out or refuses it. */
+    abstract Reply execute(Order order);
+
+    /** The reply to the request that has made this refund. */
+    abstract Reply accepted(Refund refund);
+
+    /** Answers any other request. */
+    abstract Reply read(Request request);
+
+    abstract Reply error(Refusal refusal);
+
+    /** Whether a repeated key gets this reply again. */
+    boolean isStored(Reply reply) {
+        return reply.status() < 300;
+    }
+
+    /** What a repeated key gets. */
+    Reply replay(Order order, Reply first) {
+        return new Reply(first.status(), first.body(), true);
+    }
+
+    String contentType() {
+        return "application/json";
+    }
+
+    /** The last step of each constructor. */
+    final void listen() {
+        server.createContext("/", this::serve);
+        server.start();
+    }
+
+    public URI address() {
+        return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+    }
+
+    /** The application's environment variables that reach it under that name, with the waits for a look-up cut from minutes and hours. */
+    public Map<String, String> environment(String name) {
+        Map<String, String> all = new HashMap<>(settings());
+        all.put("base-url", address().toString());
+        all.put("calls-per-second", "100");
+        all.put("read-timeout", "3s");
+        all.put("contract-visibility-delay", "100ms");
+        all.put("contract-not-found-times", "1");
+        all.put("contract-not-found-span", "0s");
+        all.put("contract-polling", "500ms");
+        UnaryOperator<String> variable = key ->
+                ("refunds-providers-" + name + "-" + key).replace('-', '_').toUpperCase(Locale.ROOT);
+        return all.keySet().stream().collect(Collectors.toMap(variable, all::get));
+    }
+
+    /** From now on each event is sent there, and repeated until it is acknowledged. */
+    public synchronized void sendWebhooksTo(URI address) {
+        receiver = address;
+    }
+
+    /** The bodies of all events so far, oldest first, whether or not they were sent. */
+    public synchronized List<String> events() {
+        return List.copyOf(events);
+    }
+
+    /** Queues faults for this payment's next refund requests, one per request. */
+    public synchronized void injectFaults(String payment, Fault... next) {
+        faults.computeIfAbsent(payment, any -> new ArrayDeque<>()).addAll(List.of(next));
+    }
+
+    /** From now on it breaks this promise. */
+    public void commit(Breach breach) {
+        breaches.add(breach);
+    }
+
+    /** Sets a listener that receives the payment of each refund request before the request is evaluated. */
+    public void beforeRefunding(Consumer<String> listener) {
+        beforeRefund = listener;
+    }
+
+    /** Sets a listener that receives each request with its reply. */
+    public void observe(BiConsumer<Request, Reply> listener) {
+        observer = listener;
+    }
+
+    /** New refunds of this payment start in this status, in the provider's word, and not as paid. */
+    public synchronized void setInitialStatus(String payment, String status) {
+        firstStatus.put(payment, status);
+    }
+
+    /** The next {@code lists} listings of this payment's refunds are empty. */
+    public synchronized void hideRefunds(String payment, int lists) {
+        hidden.put(payment, lists);
+    }
+
+    /** Runs the action once, just before the reply to the next refund request for this payment, or at Stripe to its next listing. */
+    public void beforeAnswering(String payment, Runnable action) {
+        beforeReply.put(payment, action);
+    }
+
+    /** Forgets all idempotency keys. */
+    public synchronized void forgetKeys() {
+        keys.clear();
+    }
+
+    /** Makes the order's refund. */
+    final Reply make(Order order) {
+        return make(order, firstStatus.getOrDefault(order.payment(), words.paid()));
+    }
+
+    final Reply make(Order order, String status) {
+        long amount = order.amount() * (breaks(Breach.REFUNDS_A_HUNDREDFOLD) ? 100 : 1);
+        return accepted(
+                add(order.payment(), amount, breaks(Breach.DROPS_REFERENCES) ? Map.of() : order.references(), status));
+    }
+
+    /** The payment's refunds as a list shows them, newest first. */
+    final List<Refund> listed(String payment) {
+        boolean hides = hidden.merge(payment, -1, Integer::sum) >= 0 || breaks(Breach.LISTS_NOTHING);
+        return hides ? List.of() : of(payment).reversed();
+    }
+
+    /** The refund as a request for its id shows it. */
+    final Optional<Refund> shown(String id) {
+        return refund(id).filter(found -> !breaks(Breach.FINDS_NO_ID));
+    }
+
+    final boolean breaks(Breach breach) {
+        return breaches.contains(breach);
+    }
+
+    /** {@code event}: makes the body from its number. */
+    final void announce(IntFunction<String> event) {
+        String body = event.apply(events.size());
+        events.add(body);
+        URI address = receiver;
+        if (address != null && !breaks(Breach.SENDS_NO_WEBHOOKS) && !threads.isShutdown()) {
+            threads.execute(() -> deliver(body, address));
+        }
+    }
+
+    private void deliver(String event, URI address) {
+        try {
+            while (signed(event).postTo(client, address) / 100 != 2) {
+                Thread.sleep(BETWEEN_DELIVERIES);
+            }
+        } catch (InterruptedException closed) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void serve(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            Request request = Request.of(exchange);
+            Reply reply = answer(request);
+            observer.accept(request, reply);
+            if (reply.status() > 0) {
+                byte[] bytes = reply.body().getBytes(StandardCharsets.UTF_8);
+                exchange.getResponseHeaders().set("Content-Type", contentType());
+                exchange.getResponseHeaders().set("Idempotent-Replayed", "" + reply.replayed());
+                exchange.sendResponseHeaders(reply.status(), bytes.length);
+                exchange.getResponseBody().write(bytes);
+            }
+        }
+    }
+
+    // Listeners run outside the lock, because they may call this server.
+    private Reply answer(Request request) {
+        if (!isAuthenticated(request)) {
+            return error(Refusal.UNAUTHENTICATED);
+        }
+        Order order = order(request);
+        if (order != null) {
+            beforeRefund.accept(order.payment());
+        }
+        Reply reply;
+        synchronized (this) {
+            reply = order == null ? read(request) : refund(order);
+        }
+        Runnable action = beforeReply.remove(order == null ? subject(request) : order.payment());
+        if (action != null) {
+            action.run();
+        }
+        return reply;
+    }
+
+    /** The name under which {@link #beforeAnswering} waits for this read. */
+    String subject(Request read) {
+        return read.path();
+    }
+
+    private Reply refund(Order order) {
+        Fault fault = faults.getOrDefault(order.payment(), new ArrayDeque<>()).poll();
+        Stored stored = breaks(Breach.IGNORES_KEYS) ? null : keys.get(order.key());
+        if (stored != null && !stored.until().isAfter(now())) {
+            stored = null;
+        }
+        if (fault == Fault.REQUEST_IS_LOST) {
+            return Reply.NONE;
+        }
+        if (fault == Fault.TOO_MANY_REQUESTS || fault == Fault.KEY_IN_USE) {
+            return error(fault == Fault.KEY_IN_USE ? Refusal.KEY_IN_USE : Refusal.RATE_LIMITED);
+        }
+        if (stored != null && !stored.order().equals(order)) {
+            return error(Refusal.KEY_OF_ANOTHER_REQUEST);
+        }
+        Reply reply = stored == null ? executeAndStore(order, fault) : replay(order, stored.reply());
+        return switch (fault) {
+            case REPLY_IS_LOST -> Reply.NONE;
+            case BAD_GATEWAY -> new Reply(502, "<html>Bad Gateway</html>");
+            case WRONG_AMOUNT -> accepted(of(order.payment()).getLast().plus(1));
+            case null, default -> reply;
+        };
+    }
+
+    private Reply executeAndStore(Order order, @Nullable Fault fault) {
+        Reply made = execute(order);
+        Reply sent = fault == Fault.ERROR_AFTER_THE_REFUND ? error(Refusal.INTERNAL) : made;
+        Reply kept = isStored(sent) ? sent : made;
+        if (isStored(kept) && !order.key().isEmpty()) {
+            keys.put(order.key(), new Stored(order, kept, now().plus(keyLife)));
+        }
+        return sent;
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+        threads.shutdownNow();
+        client.shutdownNow();
+    }
+}

@@ -1,0 +1,210 @@
+package dev.refundfence.standin;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adyen. It receives every well-formed refund, tells the result only by webhook, and can be asked nothing. The status of a refund or a
+ * dispute is the code of its last event, or {@link #REFUSED}.
+ */
+public final class StandInAdyen extends StandIn {
+
+    /** The status of a refund whose event {@code REFUND} has no success. */
+    public static final String REFUSED = "REFUSED";
+
+    private static final String MERCHANT = "ShopECOM";
+    private static final String API_KEY = "AQE-stand-in-key";
+    private static final String HMAC_KEY = "5A".repeat(32);
+    private static final String LOGIN = "adyen:stand-in-password";
+    private static final Map<String, Integer> DECIMALS = Map.of("CLP", 2, "ISK", 2, "CVE", 0, "IDR", 0);
+
+    public StandInAdyen() throws IOException {
+        super(new Words("REFUND", List.of("REFUND_FAILED", "REFUNDED_REVERSED", REFUSED)), Duration.ofDays(7));
+        listen();
+    }
+
+    @Override
+    public Map<String, String> settings() {
+        String[] login = LOGIN.split(":", 2);
+        return Map.of(
+                "account",
+                MERCHANT + "/test",
+                "api-key",
+                API_KEY,
+                "webhook-secrets",
+                HMAC_KEY,
+                "webhook-user",
+                login[0],
+                "webhook-password",
+                login[1]);
+    }
+
+    @Override
+    public String paymentId(long number) {
+        return String.format(Locale.ROOT, "P%015d", number);
+    }
+
+    /** The signatures are in the body. */
+    @Override
+    public Webhook signed(String event) {
+        String login = Base64.getEncoder().encodeToString(LOGIN.getBytes(StandardCharsets.UTF_8));
+        return new Webhook(Map.of("authorization", "Basic " + login), event);
+    }
+
+    /**
+     * The body of a webhook with one signed item.
+     *
+     * @param fields the signed ones in their order: reference, payment, merchant account, merchant reference, value, currency, code and
+     *     success; the payment may be empty
+     */
+    public String event(String... fields) {
+        byte[] key = HexFormat.of().parseHex(breaks(Breach.SIGNS_WRONGLY) ? "00" : HMAC_KEY);
+        return """
+            {"live":"false","notificationItems":[{"NotificationRequestItem":{"additionalData":{"hmacSignature":"%s"},\
+            "pspReference":"%s",%s"merchantAccountCode":"%s","merchantReference":"%s","amount":{"value":%s,"currency":"%s"},\
+            "eventCode":"%s","success":"%s","eventDate":"%s","reason":""}}]}\
+            """.formatted(
+                        Base64.getEncoder().encodeToString(Webhook.hmac(key, String.join(":", fields))),
+                        fields[0],
+                        fields[1].isEmpty() ? "" : "\"originalReference\":\"" + fields[1] + "\",",
+                        fields[2],
+                        fields[3],
+                        fields[4],
+                        fields[5],
+                        fields[6],
+                        fields[7],
+                        now());
+    }
+
+    @Override
+    String refundId(int number) {
+        return String.format(Locale.ROOT, "R%015d", number);
+    }
+
+    @Override
+    void changed(Refund refund) {
+        boolean refused = refund.status().equals(REFUSED);
+        String currency = payment(refund.payment()).currency();
+        announce(number -> event(
+                refund.id(),
+                refund.payment(),
+                MERCHANT,
+                refund.references().getOrDefault("reference", "the shop's order"),
+                wire(refund.amount(), currency),
+                currency,
+                refused ? "REFUND" : refund.status(),
+                Boolean.toString(!refused)));
+    }
+
+    /** Only a dispute's first events name its payment, as without the setting that adds it to the others. */
+    @Override
+    void disputed(Payment payment, String status) {
+        announce(number -> event(
+                "D" + payment.id().substring(1),
+                Set.of("NOTIFICATION_OF_CHARGEBACK", "CHARGEBACK").contains(status) ? payment.id() : "",
+                MERCHANT,
+                "the shop's order",
+                wire(payment.captured(), payment.currency()),
+                payment.currency(),
+                status,
+                "true"));
+    }
+
+    @Override
+    boolean isAuthenticated(Request request) {
+        return request.header("x-api-key").equals(API_KEY) && !breaks(Breach.REFUSES_CREDENTIALS);
+    }
+
+    @Override
+    @Nullable
+    Order order(Request request) {
+        if (!request.isPost() || !request.path().matches("/v72/payments/[^/]+/refunds")) {
+            return null;
+        }
+        JsonNode body = request.json();
+        String currency = body.at("/amount/currency").asText();
+        long minor = BigDecimal.valueOf(body.at("/amount/value").longValue(), written(currency))
+                .movePointRight(decimals(currency))
+                .longValueExact();
+        return new Order(
+                request.part(3),
+                request.header("idempotency-key"),
+                minor,
+                currency,
+                Map.of(
+                        "reference", body.path("reference").asText(),
+                        "merchantAccount", body.path("merchantAccount").asText()));
+    }
+
+    @Override
+    Reply execute(Order order) {
+        if (!MERCHANT.equals(order.references().get("merchantAccount"))) {
+            return error(403, "901", "security");
+        }
+        if (!payments.containsKey(order.payment())) {
+            return error(422, "167", "validation");
+        }
+        boolean fits = order.amount() <= left(order.payment())
+                && order.currency().equals(payment(order.payment()).currency());
+        return fits ? make(order) : make(order, REFUSED);
+    }
+
+    @Override
+    Reply accepted(Refund refund) {
+        String currency = payment(refund.payment()).currency();
+        return new Reply(201, """
+            {"merchantAccount":"%s","paymentPspReference":"%s","pspReference":"%s","reference":"%s","status":"received",\
+            "amount":{"currency":"%s","value":%s}}\
+            """.formatted(
+                        MERCHANT,
+                        refund.payment(),
+                        refund.id(),
+                        refund.references().getOrDefault("reference", ""),
+                        currency,
+                        wire(refund.amount(), currency)));
+    }
+
+    @Override
+    Reply read(Request request) {
+        return error(Refusal.NOT_FOUND);
+    }
+
+    @Override
+    Reply error(Refusal refusal) {
+        return switch (refusal) {
+            case UNAUTHENTICATED -> error(401, "000", "security");
+            case RATE_LIMITED -> error(503, "703", "internal");
+            case KEY_IN_USE, KEY_OF_ANOTHER_REQUEST -> error(422, "704", "validation");
+            case INTERNAL -> error(500, "903", "internal");
+            case NOT_FOUND -> error(404, "000", "validation");
+        };
+    }
+
+    private static Reply error(int status, String code, String type) {
+        return new Reply(
+                status,
+                "{\"status\":%s,\"errorCode\":\"%s\",\"message\":\"No\",\"errorType\":\"%s\"}"
+                        .formatted(status, code, type));
+    }
+
+    private static String wire(long minor, String currency) {
+        return BigDecimal.valueOf(minor, decimals(currency))
+                .movePointRight(written(currency))
+                .toBigInteger()
+                .toString();
+    }
+
+    private static int written(String currency) {
+        return DECIMALS.getOrDefault(currency, decimals(currency));
+    }
+}

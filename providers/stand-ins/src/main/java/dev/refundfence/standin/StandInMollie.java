@@ -1,0 +1,222 @@
+package dev.refundfence.standin;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Mollie. It forgets a key after an hour, refuses an equal refund within that hour, and answers that a refund is pending. A dispute's status
+ * is {@code received} or {@code reversed}.
+ */
+public final class StandInMollie extends StandIn {
+
+    private static final String API_KEY = "test_standInKeyOfThirtyCharacters";
+    private static final String WEBHOOK_SECRET = "the stand-in's webhook secret";
+    private static final Duration HOUR = Duration.ofHours(1);
+
+    public StandInMollie() throws IOException {
+        super(new Words("refunded", List.of("failed", "canceled")), HOUR);
+        listen();
+    }
+
+    @Override
+    public Map<String, String> settings() {
+        return Map.of("account", "pfl_1/test", "api-key", API_KEY, "webhook-secrets", WEBHOOK_SECRET);
+    }
+
+    @Override
+    public String paymentId(long number) {
+        return "tr_" + number;
+    }
+
+    @Override
+    public Webhook signed(String event) {
+        String signature = Webhook.hexHmac(breaks(Breach.SIGNS_WRONGLY) ? "another" : WEBHOOK_SECRET, event);
+        return new Webhook(Map.of("x-mollie-signature", "sha256=" + signature), event);
+    }
+
+    @Override
+    String refundId(int number) {
+        return "re_" + number;
+    }
+
+    @Override
+    void changed(Refund refund) {
+        announce(number -> event(number, "refund." + refund.status(), refund.id(), json(refund)));
+    }
+
+    @Override
+    void disputed(Payment payment, String status) {
+        announce(number -> event(number, "chargeback." + status, "chb_" + payment.id(), chargeback(payment)));
+    }
+
+    @Override
+    boolean isAuthenticated(Request request) {
+        return request.header("authorization").equals("Bearer " + API_KEY) && !breaks(Breach.REFUSES_CREDENTIALS);
+    }
+
+    @Override
+    @Nullable
+    Order order(Request request) {
+        if (!request.isPost() || !request.path().matches("/v2/payments/[^/]+/refunds")) {
+            return null;
+        }
+        JsonNode body = request.json();
+        String currency = body.at("/amount/currency").asText();
+        var value = new BigDecimal(body.at("/amount/value").textValue());
+        return new Order(
+                request.part(3),
+                request.header("idempotency-key"),
+                value.scale() == decimals(currency) ? value.unscaledValue().longValueExact() : 0,
+                currency,
+                Map.of("metadata", body.path("metadata").toString()));
+    }
+
+    @Override
+    Reply execute(Order order) {
+        Payment payment = payments.get(order.payment());
+        if (payment == null) {
+            return error(Refusal.NOT_FOUND);
+        }
+        if (order.amount() < 1 || !order.currency().equals(payment.currency())) {
+            return error(422, "Unprocessable Entity", "The amount has a wrong currency or number of decimals");
+        }
+        if (order.amount() > left(payment.id())) {
+            return error(422, "Unprocessable Entity", "The amount is more than remains of the payment");
+        }
+        boolean isDuplicate = of(payment.id()).stream()
+                .anyMatch(other -> other.amount() == order.amount()
+                        && other.madeAt().plus(HOUR).isAfter(now()));
+        return isDuplicate ? error(409, "Conflict", "A duplicate refund has been detected") : make(order);
+    }
+
+    @Override
+    Reply accepted(Refund refund) {
+        return new Reply(201, json(refund.status().equals("refunded") ? refund.as("pending") : refund));
+    }
+
+    @Override
+    String contentType() {
+        return "application/hal+json";
+    }
+
+    @Override
+    Reply read(Request request) {
+        if (request.path().equals("/v2/refunds")) {
+            return shown(request.query().getOrDefault("from", ""))
+                    .map(first -> page("refunds", List.of(json(first)), null))
+                    .orElse(error(400, "Bad Request", "Invalid cursor value"));
+        }
+        Payment payment = payments.get(request.part(3));
+        if (payment == null) {
+            return error(Refusal.NOT_FOUND);
+        }
+        if (!request.part(5).isEmpty()) {
+            return shown(request.part(5))
+                    .filter(refund -> refund.payment().equals(payment.id()))
+                    .map(refund -> new Reply(200, json(refund)))
+                    .orElse(error(Refusal.NOT_FOUND));
+        }
+        return switch (request.part(4)) {
+            case "refunds" -> refundsPage(payment, request);
+            case "chargebacks" ->
+                page(
+                        "chargebacks",
+                        disputes.containsKey(payment.id()) ? List.of(chargeback(payment)) : List.of(),
+                        null);
+            default -> new Reply(200, json(payment));
+        };
+    }
+
+    @Override
+    Reply error(Refusal refusal) {
+        return switch (refusal) {
+            case UNAUTHENTICATED -> error(401, "Unauthorized Request", "The key is not valid");
+            case RATE_LIMITED -> error(429, "Too Many Requests", "Try again later");
+            case KEY_IN_USE -> error(409, "Conflict", "A request with this key is in progress");
+            case KEY_OF_ANOTHER_REQUEST -> error(400, "Bad Request", "The key was used with other parameters");
+            case INTERNAL -> error(500, "Internal Server Error", "Something went wrong");
+            case NOT_FOUND -> error(404, "Not Found", "No entity exists with that token");
+        };
+    }
+
+    private Reply refundsPage(Payment payment, Request request) {
+        String from = request.query().get("from");
+        int limit = Integer.parseInt(request.query().getOrDefault("limit", "50"));
+        List<Refund> rest = listed(payment.id()).stream()
+                .dropWhile(refund -> from != null && !refund.id().equals(from))
+                .toList();
+        return page(
+                "refunds",
+                rest.stream().limit(limit).map(this::json).toList(),
+                rest.size() > limit
+                        ? request.path() + "?from=" + rest.get(limit).id() + "&limit=" + limit
+                        : null);
+    }
+
+    private static Reply page(String name, List<String> items, @Nullable String next) {
+        return new Reply(
+                200,
+                "{\"count\":%s,\"_embedded\":{\"%s\":[%s]},\"_links\":{\"previous\":null,\"next\":%s}}"
+                        .formatted(
+                                items.size(),
+                                name,
+                                String.join(",", items),
+                                next == null ? "null" : "{\"href\":\"https://api.mollie.com" + next + "\"}"));
+    }
+
+    private String json(Payment payment) {
+        String dispute = disputes.get(payment.id());
+        return """
+            {"resource":"payment","id":"%s","mode":"test","status":"paid","amount":%s,"amountRefunded":%s,%s"_links":{%s}}\
+            """.formatted(
+                payment.id(),
+                amount(payment.captured(), payment),
+                amount(refunded(payment.id()), payment),
+                "received".equals(dispute) ? "\"amountChargedBack\":" + amount(payment.captured(), payment) + "," : "",
+                dispute == null ? "" : "\"chargebacks\":{\"href\":\"https://api.mollie.com\"}");
+    }
+
+    private String json(Refund refund) {
+        return """
+            {"resource":"refund","id":"%s","mode":"test","description":"Order","amount":%s,"status":"%s","metadata":%s,\
+            "paymentId":"%s","createdAt":"%s"}\
+            """.formatted(
+                        refund.id(),
+                        amount(refund.amount(), payment(refund.payment())),
+                        refund.status(),
+                        refund.references().getOrDefault("metadata", "null"),
+                        refund.payment(),
+                        refund.madeAt().truncatedTo(ChronoUnit.SECONDS));
+    }
+
+    private String chargeback(Payment payment) {
+        return "{\"resource\":\"chargeback\",\"id\":\"chb_%1$s\",\"amount\":%2$s,\"paymentId\":\"%1$s\",\"reversedAt\":%3$s}"
+                .formatted(
+                        payment.id(),
+                        amount(payment.captured(), payment),
+                        "reversed".equals(disputes.get(payment.id())) ? "\"" + now() + "\"" : "null");
+    }
+
+    private String event(int number, String type, String entityId, String entity) {
+        return """
+            {"resource":"event","id":"event_%s","type":"%s","entityId":"%s","createdAt":"%s","_embedded":{"entity":%s}}\
+            """.formatted(number, type, entityId, now(), entity);
+    }
+
+    private static String amount(long minor, Payment payment) {
+        return "{\"currency\":\"%s\",\"value\":\"%s\"}"
+                .formatted(
+                        payment.currency(),
+                        BigDecimal.valueOf(minor, decimals(payment.currency())).toPlainString());
+    }
+
+    private static Reply error(int status, String title, String detail) {
+        return new Reply(status, "{\"status\":%s,\"title\":\"%s\",\"detail\":\"%s\"}".formatted(status, title, detail));
+    }
+}

@@ -1,0 +1,305 @@
+package dev.refundfence.standin;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Base64;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.zip.CRC32;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * PayPal. Its tokens end after nine hours and its keys after six, a repeated key gets the refund's current status, and a repeated invoice id
+ * is refused. A dispute's status is {@code OPEN} or its outcome code.
+ */
+public final class StandInPayPal extends StandIn {
+
+    /** What signs the webhooks of every instance. */
+    public static final SigningKey KEY = new SigningKey("messageverificationcerts.sandbox.paypal.com");
+
+    /** The setting {@code webhook-secrets}. */
+    public static final String WEBHOOK_ID = "8PT597110X687430L";
+
+    /** Where its certificate is, below its address. */
+    public static final String CERTIFICATE = "/v1/notifications/certs/CERT-1";
+
+    private static final String API = "https://api.sandbox.paypal.com";
+    private static final String CLIENT = "stand-in-client";
+    private static final String SECRET = "stand-in-secret";
+    private static final String TOKEN = "/v1/oauth2/token";
+    private static final Duration TOKEN_LIFE = Duration.ofHours(9);
+    private static final Set<String> WHOLE_UNITS = Set.of("HUF", "JPY", "TWD");
+    private static final String CHECK_IT =
+            "The requested action could not be performed, semantically incorrect, or failed business validation.";
+
+    private final Map<String, Instant> tokens = new ConcurrentHashMap<>();
+    private final Set<String> withoutOrder = new HashSet<>();
+
+    public StandInPayPal() throws IOException {
+        super(new Words("COMPLETED", List.of("FAILED", "CANCELLED")), Duration.ofHours(6));
+        listen();
+    }
+
+    @Override
+    public Map<String, String> settings() {
+        return Map.of(
+                "account", "MERCHANT1/test",
+                "client-id", CLIENT,
+                "client-secret", SECRET,
+                "webhook-secrets", WEBHOOK_ID,
+                "trusted-certificate", KEY.certificate());
+    }
+
+    @Override
+    public String paymentId(long number) {
+        return String.format(Locale.ROOT, "C%016d", number);
+    }
+
+    @Override
+    public Webhook signed(String event) {
+        return signed(event, breaks(Breach.SIGNS_WRONGLY) ? "ANOTHER" : WEBHOOK_ID, Instant.now());
+    }
+
+    /** The webhook as it is sent to the one with that id, at that time. */
+    public static Webhook signed(String event, String webhookId, Instant at) {
+        var checksum = new CRC32();
+        checksum.update(event.getBytes(StandardCharsets.UTF_8));
+        String id = UUID.randomUUID().toString();
+        String time = at.truncatedTo(ChronoUnit.SECONDS).toString();
+        return new Webhook(
+                Map.of(
+                        "paypal-transmission-id",
+                        id,
+                        "paypal-transmission-time",
+                        time,
+                        "paypal-transmission-sig",
+                        KEY.sign(id + "|" + time + "|" + webhookId + "|" + checksum.getValue()),
+                        "paypal-auth-algo",
+                        "SHA256withRSA",
+                        "paypal-cert-url",
+                        API + CERTIFICATE),
+                event);
+    }
+
+    /** The capture's order is gone from now on, as an old one may be. */
+    public synchronized void forgetOrder(String payment) {
+        withoutOrder.add(payment);
+    }
+
+    @Override
+    String refundId(int number) {
+        return String.format(Locale.ROOT, "R%016d", number);
+    }
+
+    @Override
+    void changed(Refund refund) {
+        String type = switch (refund.status()) {
+            case "COMPLETED" -> "PAYMENT.CAPTURE.REFUNDED";
+            case "PENDING" -> "PAYMENT.REFUND.PENDING";
+            default -> "PAYMENT.REFUND.FAILED";
+        };
+        announce(number -> event(number, type, json(refund)));
+    }
+
+    @Override
+    void disputed(Payment payment, String status) {
+        String type = status.equals("OPEN") ? "CUSTOMER.DISPUTE.CREATED" : "CUSTOMER.DISPUTE.RESOLVED";
+        announce(number -> event(number, type, dispute(payment)));
+    }
+
+    @Override
+    boolean isAuthenticated(Request request) {
+        Instant end = tokens.get(request.header("authorization"));
+        return Set.of(TOKEN, CERTIFICATE).contains(request.path()) || (end != null && end.isAfter(now()));
+    }
+
+    @Override
+    @Nullable
+    Order order(Request request) {
+        if (!request.isPost() || !request.path().matches("/v2/payments/captures/[^/]+/refund")) {
+            return null;
+        }
+        JsonNode body = request.json();
+        String currency = body.at("/amount/currency_code").asText();
+        var value = new BigDecimal(body.at("/amount/value").textValue());
+        return new Order(
+                request.part(4),
+                request.header("paypal-request-id"),
+                value.scale() > written(currency)
+                        ? 0
+                        : value.movePointRight(decimals(currency)).longValueExact(),
+                currency,
+                Map.of(
+                        "custom_id",
+                        body.path("custom_id").asText(),
+                        "invoice_id",
+                        body.path("invoice_id").asText()));
+    }
+
+    @Override
+    Reply execute(Order order) {
+        Payment payment = payments.get(order.payment());
+        if (payment == null) {
+            return error(Refusal.NOT_FOUND);
+        }
+        String issue = null;
+        if (made(order).isPresent()) {
+            issue = "DUPLICATE_INVOICE_ID";
+        } else if (!order.currency().equals(payment.currency())) {
+            issue = "REFUND_CAPTURE_CURRENCY_MISMATCH";
+        } else if (order.amount() == 0) {
+            issue = "DECIMAL_PRECISION";
+        } else if (order.amount() > left(payment.id())) {
+            issue = left(payment.id()) == 0 ? "CAPTURE_FULLY_REFUNDED" : "REFUND_AMOUNT_EXCEEDED";
+        }
+        return issue == null ? make(order) : error(422, "UNPROCESSABLE_ENTITY", CHECK_IT, issue);
+    }
+
+    @Override
+    Reply accepted(Refund refund) {
+        return new Reply(201, json(refund));
+    }
+
+    @Override
+    Reply replay(Order order, Reply first) {
+        return made(order).map(this::accepted).orElse(first);
+    }
+
+    @Override
+    Reply read(Request request) {
+        if (request.path().equals(TOKEN)) {
+            return token(request);
+        }
+        if (request.path().equals(CERTIFICATE)) {
+            return new Reply(200, KEY.certificate());
+        }
+        if (request.path().equals("/v1/customer/disputes")) {
+            String id = request.query().getOrDefault("disputed_transaction_id", "");
+            String item = disputes.containsKey(id) ? "{\"dispute_id\":\"PP-" + id + "\"}" : "";
+            return new Reply(200, "{\"items\":[" + item + "]}");
+        }
+        String id = request.part(4);
+        Optional<Payment> payment = Optional.ofNullable(payments.get(id.replaceFirst("^(O|PP-)", "")));
+        Optional<String> found = switch (request.part(3)) {
+            case "refunds" -> shown(id).map(this::json);
+            case "captures" -> Optional.ofNullable(payments.get(id)).map(this::json);
+            case "orders" ->
+                payment.filter(paid -> !withoutOrder.contains(paid.id())).map(this::order);
+            case "disputes" -> payment.map(this::dispute);
+            default -> Optional.empty();
+        };
+        return found.map(body -> new Reply(200, body)).orElse(error(Refusal.NOT_FOUND));
+    }
+
+    @Override
+    Reply error(Refusal refusal) {
+        return switch (refusal) {
+            case UNAUTHENTICATED -> new Reply(401, "{\"error\":\"invalid_token\"}");
+            case RATE_LIMITED -> new Reply(429, "{\"name\":\"RATE_LIMIT_REACHED\"}");
+            case KEY_IN_USE, KEY_OF_ANOTHER_REQUEST ->
+                error(
+                        409,
+                        "RESOURCE_CONFLICT",
+                        "The server has detected a conflict while processing this request.",
+                        "PREVIOUS_REQUEST_IN_PROGRESS");
+            case INTERNAL -> new Reply(500, "{\"name\":\"INTERNAL_SERVER_ERROR\"}");
+            case NOT_FOUND ->
+                error(404, "RESOURCE_NOT_FOUND", "The specified resource does not exist.", "INVALID_RESOURCE_ID");
+        };
+    }
+
+    private Optional<Refund> made(Order order) {
+        return of(order.payment()).stream()
+                .filter(refund -> refund.references().equals(order.references()))
+                .findFirst();
+    }
+
+    private Reply token(Request request) {
+        String login = Base64.getEncoder().encodeToString((CLIENT + ":" + SECRET).getBytes(StandardCharsets.UTF_8));
+        if (!request.header("authorization").equals("Basic " + login) || breaks(Breach.REFUSES_CREDENTIALS)) {
+            return new Reply(401, "{\"error\":\"invalid_client\"}");
+        }
+        String token = UUID.randomUUID().toString();
+        tokens.put("Bearer " + token, now().plus(TOKEN_LIFE));
+        return new Reply(200, "{\"access_token\":\"%s\",\"expires_in\":%s}".formatted(token, TOKEN_LIFE.toSeconds()));
+    }
+
+    private String json(Payment payment) {
+        long left = left(payment.id());
+        return """
+            {"id":"%1$s","status":"%2$s","amount":%3$s,"supplementary_data":{"related_ids":{"order_id":"O%1$s"}}}\
+            """.formatted(
+                        payment.id(),
+                        left <= 0 ? "REFUNDED" : left < payment.captured() ? "PARTIALLY_REFUNDED" : "COMPLETED",
+                        amount(payment.captured(), payment));
+    }
+
+    private String order(Payment payment) {
+        String listed = listed(payment.id()).stream().map(this::json).collect(Collectors.joining(","));
+        return "{\"id\":\"O%s\",\"status\":\"COMPLETED\",\"purchase_units\":[{\"payments\":{\"captures\":[%s]%s}}]}"
+                .formatted(payment.id(), json(payment), listed.isEmpty() ? "" : ",\"refunds\":[" + listed + "]");
+    }
+
+    /** A refund without references of its own shows the payment's. */
+    private String json(Refund refund) {
+        return """
+            {"id":"%s","status":"%s","amount":%s,"custom_id":"%s","invoice_id":"%s","create_time":"%s",\
+            "links":[{"href":"%s/v2/payments/captures/%s","rel":"up","method":"GET"}]}\
+            """.formatted(
+                        refund.id(),
+                        refund.status(),
+                        amount(refund.amount(), payment(refund.payment())),
+                        refund.references().getOrDefault("custom_id", "7f9c24e8-3b12-4fef-91e0-56a2b9d1c0aa"),
+                        refund.references().getOrDefault("invoice_id", "invoice-1"),
+                        refund.madeAt().truncatedTo(ChronoUnit.SECONDS),
+                        API,
+                        refund.payment());
+    }
+
+    private String dispute(Payment payment) {
+        String status = disputes.get(payment.id());
+        return """
+            {"dispute_id":"PP-%1$s","disputed_transactions":[{"seller_transaction_id":"%1$s"}],"dispute_amount":%2$s,\
+            "dispute_life_cycle_stage":"CHARGEBACK","status":%3$s}\
+            """.formatted(
+                        payment.id(),
+                        amount(payment.captured(), payment),
+                        "OPEN".equals(status)
+                                ? "\"OPEN\""
+                                : "\"RESOLVED\",\"dispute_outcome\":{\"outcome_code\":\"" + status + "\"}");
+    }
+
+    private static String event(int number, String type, String resource) {
+        return "{\"id\":\"WH-%s\",\"event_type\":\"%s\",\"resource\":%s}".formatted(number, type, resource);
+    }
+
+    private static String amount(long minor, Payment payment) {
+        String currency = payment.currency();
+        BigDecimal major = BigDecimal.valueOf(minor, decimals(currency)).setScale(written(currency), RoundingMode.UP);
+        return "{\"currency_code\":\"%s\",\"value\":\"%s\"}".formatted(currency, major.toPlainString());
+    }
+
+    private static int written(String currency) {
+        return WHOLE_UNITS.contains(currency) ? 0 : decimals(currency);
+    }
+
+    private static Reply error(int status, String name, String message, String issue) {
+        return new Reply(
+                status,
+                "{\"name\":\"%s\",\"message\":\"%s\",\"debug_id\":\"1\",\"details\":[{\"issue\":\"%s\"}]}"
+                        .formatted(name, message, issue));
+    }
+}

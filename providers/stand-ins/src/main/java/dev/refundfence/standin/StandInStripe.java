@@ -1,0 +1,260 @@
+package dev.refundfence.standin;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Stripe. It stores every reply under its key for a day, errors included. */
+public final class StandInStripe extends StandIn {
+
+    private static final String API_KEY = "sk_test_standin";
+    private static final String WEBHOOK_SECRET = "whsec_" + "s".repeat(32);
+    private static final String ASKS_FOR_BANK_DETAILS =
+            "\"next_action\":{\"type\":\"display_details\",\"display_details\":{\"expires_at\":1800000000}},";
+
+    private final Set<String> forSellers = new HashSet<>();
+    private final Set<String> withoutTotal = new HashSet<>();
+    private final Map<String, String> refusals = new HashMap<>();
+    private final Map<String, String> refundCurrencies = new HashMap<>();
+    private final Map<String, Long> released = new HashMap<>();
+    private final Map<String, Long> overstated = new HashMap<>();
+
+    public StandInStripe() throws IOException {
+        super(new Words("succeeded", List.of("failed", "canceled")), Duration.ofDays(1));
+        listen();
+    }
+
+    @Override
+    public Map<String, String> settings() {
+        return Map.of("account", "acct_1/test", "api-key", API_KEY, "webhook-secrets", WEBHOOK_SECRET);
+    }
+
+    @Override
+    public String paymentId(long number) {
+        return "pi_" + number;
+    }
+
+    @Override
+    public Webhook signed(String event) {
+        long now = Instant.now().getEpochSecond();
+        String signature =
+                Webhook.hexHmac(breaks(Breach.SIGNS_WRONGLY) ? "another" : WEBHOOK_SECRET, now + "." + event);
+        return new Webhook(Map.of("stripe-signature", "t=" + now + ",v1=" + signature), event);
+    }
+
+    /** Adds a partial capture whose released rest is its first refund, as before API version 2025-03-31. */
+    public synchronized void capturePart(String payment, long captured, long rest, String currency) {
+        capture(payment, captured, currency);
+        released.put(payment, rest);
+        refundByHand(payment, rest);
+    }
+
+    /** Adds a Connect destination charge, whose money went to a seller. */
+    public synchronized void captureForSeller(String payment, long captured, String currency) {
+        capture(payment, captured, currency);
+        forSellers.add(payment);
+    }
+
+    /** This payment's refunds are shown in another currency than the payment. */
+    public synchronized void refundIn(String payment, String currency) {
+        refundCurrencies.put(payment, currency);
+    }
+
+    /** Every reply and event shows this payment's refunds with this many minor units more than was refunded. */
+    public synchronized void overstate(String payment, long more) {
+        overstated.put(payment, more);
+    }
+
+    /** The payment's total shows no refund from now on. */
+    public synchronized void hideTotal(String payment) {
+        withoutTotal.add(payment);
+    }
+
+    /** Runs the action once, after the next read of this payment was evaluated and before its reply. */
+    public void afterReading(String payment, Runnable action) {
+        beforeAnswering("/v1/payment_intents/" + payment, action);
+    }
+
+    /** The next request for a refund of that payment that is executed gets a 400 with these fields. */
+    public synchronized void refuseNext(String payment, String errorFields) {
+        refusals.put(payment, errorFields);
+    }
+
+    /** The JSON of a Stripe event with this id about the payment's last refund. */
+    public synchronized String event(String id, String type, String payment) {
+        return eventOf(id, type, json(of(payment).getLast()));
+    }
+
+    @Override
+    public synchronized List<Long> moved(String payment) {
+        return super.moved(payment).stream()
+                .skip(released.containsKey(payment) ? 1 : 0)
+                .toList();
+    }
+
+    @Override
+    String refundId(int number) {
+        return "re_" + number;
+    }
+
+    @Override
+    void changed(Refund refund) {
+        announce(number -> eventOf("evt_" + number, "refund.updated", json(refund)));
+    }
+
+    @Override
+    void disputed(Payment payment, String status) {
+        announce(number -> eventOf("evt_" + number, "charge.dispute.updated", dispute(payment)));
+    }
+
+    @Override
+    boolean isAuthenticated(Request request) {
+        return request.header("authorization").startsWith("Bearer sk_test_") && !breaks(Breach.REFUSES_CREDENTIALS);
+    }
+
+    @Override
+    @Nullable
+    Order order(Request request) {
+        if (!request.isPost()) {
+            return null;
+        }
+        Map<String, String> fields = Request.form(request.body());
+        return new Order(
+                fields.getOrDefault("payment_intent", ""),
+                request.header("idempotency-key"),
+                Long.parseLong(fields.getOrDefault("amount", "0")),
+                "",
+                fields);
+    }
+
+    @Override
+    Reply execute(Order order) {
+        String refusal = refusals.remove(order.payment());
+        if (refusal != null) {
+            return error(400, "invalid_request_error", refusal);
+        }
+        if (!payments.containsKey(order.payment())) {
+            return error(Refusal.NOT_FOUND);
+        }
+        long left = left(order.payment());
+        if (left == 0) {
+            return error(400, "invalid_request_error", "\"code\":\"charge_already_refunded\"");
+        }
+        return order.amount() > left ? error(400, "invalid_request_error", "\"param\":\"amount\"") : make(order);
+    }
+
+    @Override
+    Reply accepted(Refund refund) {
+        return new Reply(200, json(refund));
+    }
+
+    @Override
+    boolean isStored(Reply reply) {
+        return true;
+    }
+
+    @Override
+    String subject(Request read) {
+        return read.path().equals("/v1/refunds") ? read.query().getOrDefault("payment_intent", "") : read.path();
+    }
+
+    @Override
+    Reply read(Request request) {
+        String named = request.query().getOrDefault("payment_intent", "");
+        if (request.part(2).equals("refunds")) {
+            return request.part(3).isEmpty()
+                    ? list(listed(named).stream().map(this::json).toList())
+                    : shown(request.part(3)).map(this::accepted).orElse(error(Refusal.NOT_FOUND));
+        }
+        Payment payment = payments.get(named + request.part(3));
+        if (payment == null) {
+            return error(Refusal.NOT_FOUND);
+        }
+        return request.part(2).equals("disputes")
+                ? list(List.of(dispute(payment)))
+                : intent(payment, "latest_charge".equals(request.query().get("expand[]")));
+    }
+
+    @Override
+    Reply error(Refusal refusal) {
+        return switch (refusal) {
+            case UNAUTHENTICATED -> error(401, "invalid_request_error", "\"message\":\"Invalid API Key provided\"");
+            case RATE_LIMITED -> error(429, "invalid_request_error", "\"code\":\"rate_limit\"");
+            case KEY_IN_USE -> error(409, "idempotency_error", "\"code\":\"idempotency_key_in_use\"");
+            case KEY_OF_ANOTHER_REQUEST -> error(400, "idempotency_error", "\"param\":\"\"");
+            case INTERNAL -> error(500, "api_error", "\"param\":\"\"");
+            case NOT_FOUND -> error(404, "invalid_request_error", "\"code\":\"resource_missing\"");
+        };
+    }
+
+    private Reply intent(Payment payment, boolean withCharge) {
+        String id = payment.id();
+        long rest = released.getOrDefault(id, 0L);
+        String charge = """
+            {"id":"ch_1","object":"charge","amount":%s,"amount_captured":%s,"amount_refunded":%s,"disputed":%s}\
+            """.formatted(
+                        payment.captured() + rest,
+                        payment.captured(),
+                        withoutTotal.contains(id) ? 0 : rest + refunded(id),
+                        disputes.containsKey(id));
+        return new Reply(200, """
+            {"id":"%s","object":"payment_intent","amount_received":%s,"currency":"%s",%s"latest_charge":%s}\
+            """.formatted(
+                        id,
+                        payment.captured(),
+                        currency(id),
+                        forSellers.contains(id) ? "\"transfer_data\":{\"destination\":\"acct_seller\"}," : "",
+                        withCharge ? charge : "\"ch_1\""));
+    }
+
+    private String dispute(Payment payment) {
+        return """
+            {"id":"dp_%1$s","object":"dispute","amount":%2$s,"currency":"%3$s","created":1700000000,\
+            "payment_intent":"%1$s","status":"%4$s"}\
+            """.formatted(payment.id(), payment.captured(), currency(payment.id()), disputes.get(payment.id()));
+    }
+
+    private String json(Refund refund) {
+        String metadata = Stream.of("provider_key", "operation_key")
+                .filter(name -> refund.references().containsKey("metadata[" + name + "]"))
+                .map(name -> "\"" + name + "\":\"" + refund.references().get("metadata[" + name + "]") + "\"")
+                .collect(Collectors.joining(",", "{", "}"));
+        return """
+            {"id":"%s","object":"refund","amount":%s,"currency":"%s","payment_intent":"%s","charge":"ch_1","metadata":%s,\
+            %s"status":"%s"}\
+            """.formatted(
+                        refund.id(),
+                        refund.amount() + overstated.getOrDefault(refund.payment(), 0L),
+                        refundCurrencies.getOrDefault(refund.payment(), currency(refund.payment())),
+                        refund.payment(),
+                        metadata,
+                        refund.status().equals("requires_action") ? ASKS_FOR_BANK_DETAILS : "",
+                        refund.status());
+    }
+
+    private String currency(String payment) {
+        return payment(payment).currency().toLowerCase(Locale.ROOT);
+    }
+
+    private static String eventOf(String id, String type, String object) {
+        return "{\"id\":\"" + id + "\",\"object\":\"event\",\"type\":\"" + type + "\",\"data\":{\"object\":" + object
+                + "}}";
+    }
+
+    private static Reply list(List<String> items) {
+        return new Reply(200, "{\"object\":\"list\",\"has_more\":false,\"data\":[" + String.join(",", items) + "]}");
+    }
+
+    private static Reply error(int status, String type, String more) {
+        return new Reply(status, "{\"error\":{\"type\":\"" + type + "\"," + more + "}}");
+    }
+}

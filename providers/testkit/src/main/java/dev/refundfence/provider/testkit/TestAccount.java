@@ -1,0 +1,87 @@
+package dev.refundfence.provider.testkit;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.ProviderKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Scope;
+import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ProviderGateway.PaymentResult;
+import dev.refundfence.provider.ProviderSettings;
+import dev.refundfence.provider.ProviderType;
+import dev.refundfence.provider.WebhookMessage;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Currency;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/** An adapter and a webhook reader for one account at a stand-in, for a provider's own tests. */
+public final class TestAccount {
+
+    /** So long that a slow machine loses no reply. */
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    private final ProviderType type;
+    private final ProviderSettings settings;
+    private final ProviderGateway gateway;
+
+    /** {@code values}: the settings by key, with {@code account} and one of {@code webhook-secrets}. */
+    public TestAccount(ProviderType type, URI address, Map<String, String> values) {
+        this.type = type;
+        this.settings = new ProviderSettings(
+                address,
+                values.getOrDefault("account", ProviderSettings.NO_ACCOUNT),
+                type.contract().with(new ProviderContract.Wire(PATIENCE, PATIENCE, 1)),
+                Stream.ofNullable(values.get("webhook-secrets")).toList(),
+                values);
+        this.gateway = type.open(settings);
+    }
+
+    public ProviderSettings settings() {
+        return settings;
+    }
+
+    public ProviderGateway gateway() {
+        return gateway;
+    }
+
+    /** A rendered order under a new key. */
+    public CallOrder order(String payment, Money amount) {
+        var key = new RefundKey(
+                new Scope("shop"), new OperationKey(UUID.randomUUID().toString()));
+        ProviderKey ours = type.contract().key().keyOf(key);
+        String request = gateway.render(new CallOrder(key, type.name(), ours, payment, amount, null, null, null));
+        return new CallOrder(key, type.name(), ours, payment, amount, null, request, null);
+    }
+
+    /** Reads the order's payment as before its send, with nothing in our books. */
+    public PaymentResult read(CallOrder order) {
+        return gateway.readPayment(new PaymentQuery(
+                type.name(), settings.account(), order.providerPaymentId(), order.amount(), order.providerKey(), 0L));
+    }
+
+    /** Reads a webhook with a new reader, and returns the messages of a batch one by one. {@code headers}: by name in lower case. */
+    public List<WebhookMessage> hear(Map<String, String> headers, String body) {
+        Map<String, List<String>> lists = new HashMap<>();
+        headers.forEach((name, value) -> lists.put(name, List.of(value)));
+        WebhookMessage message = type.webhooks(settings).read(lists, body.getBytes(StandardCharsets.UTF_8));
+        return message instanceof WebhookMessage.Batch batch ? batch.messages() : List.of(message);
+    }
+
+    /** Every currency that a country uses today. */
+    public static List<String> currencies() {
+        return Currency.getAvailableCurrencies().stream()
+                .map(Currency::getCurrencyCode)
+                .filter(Money::isInUse)
+                .sorted()
+                .toList();
+    }
+}

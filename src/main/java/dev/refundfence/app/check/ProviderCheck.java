@@ -1,0 +1,341 @@
+package dev.refundfence.app.check;
+
+import static dev.refundfence.app.check.Finding.Verdict.BROKEN;
+import static dev.refundfence.app.check.Finding.Verdict.HELD;
+import static dev.refundfence.app.check.Finding.Verdict.NOT_CHECKABLE;
+
+import dev.refundfence.app.check.Finding.Promise;
+import dev.refundfence.app.check.Finding.Verdict;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Scope;
+import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ProviderGateway.PaymentResult;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.Declined;
+import dev.refundfence.provider.ProviderOutcome.Failed;
+import dev.refundfence.provider.ProviderOutcome.NotFound;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.StopReason;
+import dev.refundfence.provider.WebhookMessage;
+import dev.refundfence.provider.WebhookMessage.Authentic;
+import dev.refundfence.provider.WebhookMessage.Forged;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes two tiny refunds of a test payment through the real adapter, and compares what happens with the provider's contract. It uses no
+ * database. For one run on one thread.
+ */
+public final class ProviderCheck {
+
+    private static final Duration BETWEEN_LOOK_UPS = Duration.ofSeconds(2);
+    private static final String TAKE_ANOTHER = "Take a payment that is captured and has money left.";
+    private static final String REPORT_IT = "Do not go live; report it, with the output of --json.";
+
+    private final ProviderGateway gateway;
+    private final ProviderContract contract;
+    private final Subject subject;
+    private final Consumer<String> progress;
+    private final Map<Promise, Finding> findings = new EnumMap<>(Promise.class);
+
+    /**
+     * What is checked.
+     *
+     * @param currency the payment's; null to read it from the provider
+     * @param patience the longest wait for a refund to show, and for a webhook
+     */
+    public record Subject(
+            String provider, String payment, @Nullable String currency, Duration patience) {}
+
+    /** {@code progress}: takes a line before each step. */
+    public ProviderCheck(ProviderGateway gateway, Subject subject, Consumer<String> progress) {
+        this.gateway = gateway;
+        this.contract = gateway.contract();
+        this.subject = subject;
+        this.progress = progress;
+    }
+
+    /**
+     * Runs it, and returns a finding for each promise.
+     *
+     * @param listener null if no webhook can reach this process
+     * @throws IllegalArgumentException for a malformed payment id, or a currency that is missing or is not the payment's
+     */
+    public List<Finding> run(@Nullable WebhookListener listener) throws InterruptedException {
+        Money smallest = readPayment();
+        CallOrder first = smallest == null ? null : order(smallest, 1);
+        String id = first == null ? null : sendFirst(first);
+        if (first != null && smallest != null && id != null) {
+            sendAgain(first, id);
+            CallOrder second = order(smallest, 2);
+            loseReply(second);
+            findById(id);
+            awaitWebhook(listener, first, id);
+        }
+        return Stream.of(Promise.values())
+                .map(promise -> findings.getOrDefault(
+                        promise, new Finding(promise, NOT_CHECKABLE, "It needs what failed above.")))
+                .toList();
+    }
+
+    /** The amount of the first refund; null if the payment cannot be read. */
+    private @Nullable Money readPayment() {
+        String currency = subject.currency();
+        int earlier = 0;
+        if (contract.terms().readsPayment()) {
+            progress.accept("reading the payment");
+            PaymentResult result = gateway.readPayment(new PaymentQuery(
+                    subject.provider(), gateway.account(), subject.payment(), new Money(0, "EUR"), null, null));
+            if (!(result.read() instanceof PaymentRead.Shown shown)) {
+                refused(((PaymentRead.NoAnswer) result.read()).notSent());
+                return null;
+            }
+            if (currency != null && !currency.equals(shown.captured().currency())) {
+                throw new IllegalArgumentException("--currency must be that of the payment, " + shown.captured());
+            }
+            currency = shown.captured().currency();
+            earlier = result.refunds().size();
+        }
+        if (currency == null || !Money.isCurrency(currency)) {
+            throw new IllegalArgumentException("--currency must name the payment's currency, such as EUR, because "
+                    + subject.provider() + " is not asked for it");
+        }
+        // Some providers refuse a second refund of one amount, so each run on a payment takes new amounts.
+        return new Money(unit(currency) * (earlier + 1), currency);
+    }
+
+    private long unit(String currency) {
+        int decimals = Money.decimals(currency);
+        return BigDecimal.ONE
+                .movePointRight(decimals - contract.terms().exponents().getOrDefault(currency, decimals))
+                .longValueExact();
+    }
+
+    private CallOrder order(Money smallest, int number) {
+        var key = new RefundKey(
+                new Scope("provider-check"), new OperationKey(UUID.randomUUID().toString()));
+        var amount = new Money(smallest.minor() + (number - 1) * unit(smallest.currency()), smallest.currency());
+        Function<@Nullable String, CallOrder> with = request -> new CallOrder(
+                key,
+                subject.provider(),
+                contract.key().keyOf(key),
+                subject.payment(),
+                amount,
+                null,
+                request,
+                Instant.now());
+        return with.apply(gateway.render(with.apply(null)));
+    }
+
+    /** The refund's id; null if none was made as ordered. */
+    private @Nullable String sendFirst(CallOrder order) {
+        progress.accept("refunding " + order.amount());
+        ProviderOutcome outcome = gateway.send(order).outcome();
+        if (outcome instanceof NotSent notSent) {
+            refused(notSent);
+            return null;
+        }
+        if (outcome instanceof Unknown) {
+            note(Promise.CREDENTIALS, NOT_CHECKABLE, "The refund's result is " + outcome.text() + ". Check base-url.");
+            return null;
+        }
+        note(Promise.CREDENTIALS, HELD, "Every request that a refund needs was allowed.");
+        if (outcome instanceof ProviderOutcome.Mismatch) {
+            note(Promise.AMOUNTS, BROKEN, "We asked for " + order.amount() + "; " + outcome.text() + ". " + REPORT_IT);
+        } else if (outcome instanceof Declined || outcome instanceof Failed || outcome.namedRefundId() == null) {
+            note(Promise.AMOUNTS, NOT_CHECKABLE, "The refund's result is " + outcome.text() + ". " + TAKE_ANOTHER);
+        } else {
+            note(Promise.AMOUNTS, HELD, "The reply repeats it. The dashboard must show " + order.amount() + " too.");
+            return outcome.namedRefundId();
+        }
+        return null;
+    }
+
+    private void refused(NotSent notSent) {
+        boolean isRefused = notSent.reason() == StopReason.CREDENTIALS_REFUSED;
+        note(
+                Promise.CREDENTIALS,
+                isRefused ? BROKEN : NOT_CHECKABLE,
+                notSent.text() + (isRefused ? ". Check the key and its rights." : ". Check --payment and base-url."));
+    }
+
+    private void sendAgain(CallOrder order, String id) {
+        if (!contract.key().resend().isAllowed()) {
+            note(Promise.KEY, NOT_CHECKABLE, "The contract promises nothing, so no refund is ever sent twice.");
+            return;
+        }
+        progress.accept("sending the same request again");
+        ProviderResult again = gateway.send(order);
+        if (id.equals(again.outcome().namedRefundId())) {
+            note(Promise.KEY, HELD, "Both requests gave " + id + ". How long the key is kept was not checked.");
+        } else if (isUnanswered(again)) {
+            note(
+                    Promise.KEY,
+                    NOT_CHECKABLE,
+                    "The second request's result is " + again.outcome().text() + ". Try again.");
+        } else {
+            String named = again.outcome().namedRefundId();
+            note(
+                    Promise.KEY,
+                    BROKEN,
+                    "The first request gave " + id + ", the second "
+                            + (named == null ? again.outcome().text() : named)
+                            + ". Set contract.key-life to 0s, which ends all resends.");
+        }
+    }
+
+    private static boolean isUnanswered(ProviderResult result) {
+        Reply reply = result.reply();
+        return reply == null
+                || reply.statusWord().startsWith("http_5")
+                || (result.outcome() instanceof NotSent notSent && notSent.reason() == StopReason.UNREACHABLE);
+    }
+
+    private void loseReply(CallOrder order) throws InterruptedException {
+        progress.accept("refunding " + order.amount() + ", and dropping the reply");
+        long sentAt = System.nanoTime();
+        // The dropped reply only judges what is found.
+        ProviderOutcome dropped = gateway.send(order).outcome();
+        String id = dropped.namedRefundId();
+        Optional<Way> way = contract.lookup().way(false);
+        if (id == null) {
+            note(Promise.LOST_REPLY, NOT_CHECKABLE, "The second refund's result is " + dropped.text() + ". Try again.");
+        } else if (way.isPresent()) {
+            lookUp(order, way.get(), id, sentAt);
+        } else {
+            note(Promise.DELAY, NOT_CHECKABLE, "This provider has no look-up.");
+            if (!contract.key().resend().isAllowed()) {
+                note(Promise.LOST_REPLY, NOT_CHECKABLE, "Without a look-up or a key, a webhook or a person must tell.");
+            } else if (id.equals(gateway.send(order).outcome().namedRefundId())) {
+                note(Promise.LOST_REPLY, HELD, "The resend gave the same refund, " + id + ".");
+            } else {
+                note(Promise.LOST_REPLY, BROKEN, "The resend did not give " + id + ". " + REPORT_IT);
+            }
+        }
+    }
+
+    private void lookUp(CallOrder order, Way way, String id, long sentAt) throws InterruptedException {
+        Duration promised = contract.lookup().visibilityDelay();
+        long repliedAt = System.nanoTime();
+        while (true) {
+            progress.accept("looking for that refund without its id");
+            Duration before = Duration.ofNanos(System.nanoTime() - repliedAt);
+            ProviderOutcome found = gateway.lookUp(order, way).outcome();
+            boolean shows = id.equals(found.namedRefundId());
+            if (shows || found instanceof ProviderOutcome.Ambiguous) {
+                long seconds = Duration.ofNanos(System.nanoTime() - sentAt).toSeconds() + 1;
+                note(
+                        Promise.DELAY,
+                        HELD,
+                        "It showed within " + seconds + " s; " + promised.toSeconds() + " s are allowed.");
+                note(
+                        Promise.LOST_REPLY,
+                        shows ? HELD : BROKEN,
+                        shows ? "Our key found " + id + "." : "It is listed without our key. " + REPORT_IT);
+                return;
+            }
+            boolean isLate = found instanceof NotFound && before.compareTo(promised) >= 0;
+            if (isLate || before.compareTo(subject.patience()) >= 0) {
+                String seen = "After " + before.toSeconds() + " s the result is: " + found.text() + ". ";
+                note(
+                        Promise.DELAY,
+                        isLate ? BROKEN : NOT_CHECKABLE,
+                        seen
+                                + (isLate
+                                        ? "Raise contract.visibility-delay."
+                                        : "Give a --wait above " + promised.toSeconds() + "."));
+                return;
+            }
+            Thread.sleep(Collections.min(List.of(BETWEEN_LOOK_UPS, subject.patience())));
+        }
+    }
+
+    private void findById(String id) {
+        if (!contract.lookup().ways().contains(Way.PROVIDER_ID)) {
+            note(Promise.BY_ID, NOT_CHECKABLE, "This provider has no look-up by id.");
+            return;
+        }
+        progress.accept("looking the first refund up by its id");
+        ProviderResult found = gateway.find(id);
+        if (!found.reports().isEmpty()) {
+            note(Promise.BY_ID, HELD, "So a refund from the dashboard can be confirmed.");
+        } else {
+            note(
+                    Promise.BY_ID,
+                    BROKEN,
+                    id + ": " + found.outcome().text() + ". Each refund from the dashboard would need two operators. "
+                            + REPORT_IT);
+        }
+    }
+
+    private void awaitWebhook(@Nullable WebhookListener listener, CallOrder order, String id)
+            throws InterruptedException {
+        if (listener == null) {
+            note(Promise.WEBHOOK, NOT_CHECKABLE, "Give --listen PORT, and let a tunnel bring the test webhooks there.");
+            return;
+        }
+        progress.accept("waiting for the first refund's webhook");
+        note(
+                Promise.WEBHOOK,
+                BROKEN,
+                "None came for " + id + ". Check its address and events, or give a longer --wait.");
+        long end = System.nanoTime() + subject.patience().toNanos();
+        WebhookMessage message = listener.next(subject.patience());
+        for (; message != null; message = listener.next(Duration.ofNanos(end - System.nanoTime()))) {
+            if (message instanceof Forged(String why)) {
+                note(Promise.WEBHOOK, BROKEN, "One was refused: " + why + ". Check webhook-secrets.");
+            } else if (message instanceof WebhookMessage.Unverifiable(String why)) {
+                note(Promise.WEBHOOK, BROKEN, "One could not be verified: " + why + ". " + REPORT_IT);
+            } else if (message instanceof Authentic(ProviderEvent event)
+                    && id.equals(event.about().providerRefundId())) {
+                judge(event, order);
+                return;
+            }
+        }
+    }
+
+    private void judge(ProviderEvent event, CallOrder order) {
+        ProviderOutcome told = event.meaning().apply(order);
+        note(
+                Promise.WEBHOOK,
+                HELD,
+                "It is authentic" + (event.onlyNamesItsRefund() ? "." : ", and says " + told.text() + "."));
+        if (told instanceof ProviderOutcome.Mismatch) {
+            note(Promise.AMOUNTS, BROKEN, "The webhook says " + told.text() + ". " + REPORT_IT);
+        }
+        if (told instanceof Failed) {
+            note(Promise.AMOUNTS, NOT_CHECKABLE, "The refund has " + told.text() + ". " + TAKE_ANOTHER);
+        }
+        // Where nothing can be looked up, our key in the webhook is what finds a refund whose reply was lost.
+        if (!contract.lookup().findsWithoutId()
+                && !order.providerKey().value().equals(event.about().providerKey())) {
+            note(Promise.LOST_REPLY, BROKEN, "The webhook lacks our key. " + REPORT_IT);
+        }
+    }
+
+    private void note(Promise promise, Verdict verdict, String text) {
+        findings.put(promise, new Finding(promise, verdict, text));
+    }
+}

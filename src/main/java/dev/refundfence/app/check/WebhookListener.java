@@ -1,0 +1,73 @@
+package dev.refundfence.app.check;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import dev.refundfence.provider.WebhookMessage;
+import dev.refundfence.provider.WebhookMessage.Forged;
+import dev.refundfence.provider.WebhookReader;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Takes a provider's webhooks on this machine while a check runs, and stores nothing. Thread-safe. */
+public final class WebhookListener implements AutoCloseable {
+
+    private static final int MAX_BODY_BYTES = 256 * 1024;
+    private static final int MOST_KEPT = 1_000;
+
+    private final HttpServer server;
+    private final WebhookReader reader;
+    private final BlockingQueue<WebhookMessage> heard = new LinkedBlockingQueue<>(MOST_KEPT);
+
+    /** Listens on the loopback address, at any path. {@code port}: zero for a free one. */
+    public WebhookListener(WebhookReader reader, int port) throws IOException {
+        this.reader = reader;
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
+        server.createContext("/", this::take);
+        server.start();
+    }
+
+    public URI address() {
+        return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+    }
+
+    /** The next message, which is no batch; null if none comes in that time. */
+    @Nullable
+    WebhookMessage next(Duration wait) throws InterruptedException {
+        return heard.poll(wait.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    private void take(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            Map<String, List<String>> headers = new HashMap<>();
+            exchange.getRequestHeaders().forEach((name, values) -> headers.put(name.toLowerCase(Locale.ROOT), values));
+            WebhookMessage message =
+                    reader.read(headers, exchange.getRequestBody().readNBytes(MAX_BODY_BYTES));
+            List<WebhookMessage> messages =
+                    message instanceof WebhookMessage.Batch batch ? batch.messages() : List.of(message);
+            boolean taken = messages.stream().allMatch(heard::offer)
+                    && !(message instanceof Forged || message instanceof WebhookMessage.Unverifiable);
+            byte[] reply =
+                    Objects.requireNonNullElse(reader.acknowledgement(), "").getBytes(StandardCharsets.UTF_8);
+            exchange.sendResponseHeaders(taken ? 200 : 503, 0);
+            exchange.getResponseBody().write(taken ? reply : new byte[0]);
+        }
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+    }
+}

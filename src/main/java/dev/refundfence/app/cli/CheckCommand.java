@@ -1,0 +1,152 @@
+package dev.refundfence.app.cli;
+
+import dev.refundfence.app.check.Finding;
+import dev.refundfence.app.check.ProviderCheck;
+import dev.refundfence.app.check.ProviderCheck.Subject;
+import dev.refundfence.app.check.WebhookListener;
+import dev.refundfence.app.settings.ProviderProperties;
+import dev.refundfence.app.settings.SettingsCheck;
+import dev.refundfence.app.text.Cells;
+import dev.refundfence.provider.Json;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ProviderSettings;
+import dev.refundfence.provider.ProviderType;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcessor;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.StandardEnvironment;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code provider check}: reads the provider's settings as the application would, and needs no running service. */
+@Command(
+        name = "check",
+        mixinStandardHelpOptions = true,
+        description = "Makes two tiny refunds of a test payment, and says which of the provider's promises hold.",
+        footer = {
+            "It takes the provider's settings as ./refunds serve does, such as REFUNDS_PROVIDERS_MOLLIE_API_KEY,",
+            "and refuses those of a live account. The output has no secret. Exit status 1 if a promise is broken,",
+            "or if no refund could be made."
+        })
+final class CheckCommand extends PrintingCommand {
+
+    /** The parent of {@code check}. */
+    @Command(
+            name = "provider",
+            mixinStandardHelpOptions = true,
+            description = "Checks a provider against your own test account.",
+            subcommands = CheckCommand.class)
+    static final class Parent {}
+
+    private static final int LAST_PORT = 65_535;
+
+    @Parameters(paramLabel = "NAME", description = "The provider's configured name, such as stripe.")
+    private String name;
+
+    @Option(
+            names = "--payment",
+            required = true,
+            paramLabel = "ID",
+            description = "The provider's id of a captured test payment.")
+    private String payment;
+
+    @Option(
+            names = "--currency",
+            paramLabel = "CODE",
+            description = "Its currency, where the provider cannot be asked (Adyen).")
+    private @Nullable String currency;
+
+    @Option(
+            names = "--listen",
+            paramLabel = "PORT",
+            description = "Take the webhooks on this port of 127.0.0.1, at any path.")
+    private @Nullable Integer port;
+
+    @Option(
+            names = "--wait",
+            paramLabel = "SECONDS",
+            description = "For a refund to show, and for its webhook (${DEFAULT-VALUE}).")
+    private int waitSeconds = 25;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        ProviderProperties provider = provider();
+        ProviderType type = provider.installedType();
+        ProviderSettings settings = provider.settings();
+        if (!type.isTest(settings)) {
+            throw new IllegalArgumentException(
+                    "the check makes refunds, and the settings of " + name + " are not those of a test account");
+        }
+        if (waitSeconds < 1) {
+            throw new IllegalArgumentException("--wait must be at least 1");
+        }
+        ProviderGateway gateway = type.open(settings);
+        try {
+            gateway.requirePaymentId(payment);
+        } catch (IllegalArgumentException malformed) {
+            throw new IllegalArgumentException("--payment " + malformed.getMessage(), malformed);
+        }
+        say("This makes two refunds of a few of the smallest coins of %s, in the test account %s at %s."
+                .formatted(payment, settings.account(), settings.baseUrl()));
+        List<Finding> findings;
+        try (WebhookListener listener = listen(type, settings)) {
+            var subject = new Subject(name, payment, currency, Duration.ofSeconds(waitSeconds));
+            findings = new ProviderCheck(gateway, subject, step -> say("  " + step)).run(listener);
+        }
+        print(
+                json(type, findings),
+                () -> findings.forEach(finding -> out().printf(
+                                "%-31s %-14s %s%n",
+                                finding.promise().title(), finding.verdict().word(), Cells.clean(finding.text()))));
+        boolean failed = findings.stream()
+                .anyMatch(finding -> finding.promise() == Finding.Promise.AMOUNTS
+                        ? finding.verdict() != Finding.Verdict.HELD
+                        : finding.verdict() == Finding.Verdict.BROKEN);
+        return failed ? ExitStatus.WRONG : ExitStatus.DONE;
+    }
+
+    private ProviderProperties provider() {
+        var environment = new StandardEnvironment();
+        ConfigDataEnvironmentPostProcessor.applyTo(environment);
+        return SettingsCheck.provider(Binder.get(environment), name);
+    }
+
+    private @Nullable WebhookListener listen(ProviderType type, ProviderSettings settings) {
+        if (port == null) {
+            return null;
+        }
+        if (port < 1 || port > LAST_PORT || settings.webhookSecrets().isEmpty()) {
+            throw new IllegalArgumentException(
+                    "--listen needs a port from 1 to 65535, and the setting webhook-secrets");
+        }
+        try {
+            return new WebhookListener(type.webhooks(settings), port);
+        } catch (IOException taken) {
+            throw new IllegalArgumentException("--listen needs a free port, which " + port + " is not", taken);
+        }
+    }
+
+    private static String json(ProviderType type, List<Finding> findings) {
+        return findings.stream()
+                .map(finding -> "{\"promise\":\"%s\",\"verdict\":\"%s\",\"text\":%s}"
+                        .formatted(
+                                finding.promise().name().toLowerCase(Locale.ROOT),
+                                finding.verdict().name().toLowerCase(Locale.ROOT),
+                                Json.quoted(finding.text())))
+                .collect(Collectors.joining(",", "{\"type\":" + Json.quoted(type.name()) + ",\"findings\":[", "]}"));
+    }
+
+    // Not on standard output, which may be read as JSON.
+    private void say(String line) {
+        PrintWriter err = spec.commandLine().getErr();
+        err.println(Cells.clean(line));
+        err.flush();
+    }
+}

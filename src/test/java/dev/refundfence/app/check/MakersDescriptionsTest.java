@@ -1,0 +1,269 @@
+package dev.refundfence.app.check;
+
+import static dev.refundfence.provider.testkit.RawServer.answering;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.networknt.schema.InputFormat;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
+import dev.refundfence.app.settings.InstalledProviders;
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderOutcome.Declined;
+import dev.refundfence.provider.ProviderOutcome.Pending;
+import dev.refundfence.provider.WebhookMessage;
+import dev.refundfence.provider.WebhookMessage.Authentic;
+import dev.refundfence.provider.WebhookMessage.Forged;
+import dev.refundfence.provider.WebhookMessage.Ignored;
+import dev.refundfence.provider.testkit.RawServer;
+import dev.refundfence.provider.testkit.TestAccount;
+import dev.refundfence.standin.Reply;
+import dev.refundfence.standin.Request;
+import dev.refundfence.standin.StandIn;
+import dev.refundfence.standin.StandInAdyen;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Validates what the adapters send and the stand-ins answer against the makers' own API descriptions, and reads the makers' samples and
+ * vectors. These are not in this repository; {@code docs/testing.md} says which files {@code -Dproviders.specs=FOLDER} needs.
+ */
+@Tag("long")
+@Tag("providers")
+@EnabledIfSystemProperty(named = "providers.specs", matches = ".+", disabledReason = "-Dproviders.specs is not set")
+class MakersDescriptionsTest {
+
+    private static final JsonMapper JSON = new JsonMapper();
+    private static final Money TEN = new Money(1_000, "EUR");
+
+    private final List<String> faults = new CopyOnWriteArrayList<>();
+    private final Set<String> validated = new ConcurrentSkipListSet<>();
+    private final Set<String> undescribed = new ConcurrentSkipListSet<>();
+
+    @Test
+    void adyens_requests_replies_and_events() throws IOException {
+        JsonNode webhooks = file("adyen/webhooks-v1.json");
+        try (StandIn adyen = StandIn.start("adyen")) {
+            exercise("adyen", adyen, List.of(file("adyen/checkout-v72.json")));
+            for (String status : List.of("REFUNDED_REVERSED", "POSTPONED_REFUND", StandInAdyen.REFUSED)) {
+                adyen.setStatus(adyen.paymentId(1), status);
+            }
+            Stream.of("CHARGEBACK", "CHARGEBACK_REVERSED", "SECOND_CHARGEBACK")
+                    .forEach(status -> adyen.dispute(adyen.paymentId(1), status));
+            for (String event : adyen.events()) {
+                String code = JSON.readTree(event).findValue("eventCode").asString();
+                validate(
+                        "event " + code,
+                        webhooks,
+                        content(webhooks.findValue("/" + code).at("/post/requestBody")),
+                        event);
+            }
+        }
+        // Adyen signs every item, but its description of this one event allows no signature.
+        assertThat(faults.removeIf(
+                        fault -> fault.matches("event POSTPONED_REFUND: .*'hmacSignature' is not defined.*")))
+                .isTrue();
+        report(10);
+    }
+
+    @Test
+    void adyens_vectors_are_authentic_and_each_of_its_samples_is_understood() throws IOException {
+        try (var adyen = new StandInAdyen()) {
+            for (JsonNode vector : file("adyen/hmac-vectors.json")) {
+                Map<String, String> settings = new HashMap<>(adyen.settings());
+                settings.put("webhook-secrets", vector.path("hmacKey").asString());
+                var account = new TestAccount(InstalledProviders.types().get("adyen"), adyen.address(), settings);
+                String body = "{\"notificationItems\":[{\"NotificationRequestItem\":" + vector.path("item") + "}]}";
+
+                assertThat(account.hear(adyen.signed(body).headers(), body)).containsExactly(new Ignored());
+                assertThat(account.hear(adyen.signed(body).headers(), body.replace("\"true\"", "\"false\"")))
+                        .hasOnlyElementsOfType(Forged.class);
+            }
+            List<String> kept = new ArrayList<>();
+            for (JsonNode sample : file("adyen/webhooks-v1.json").at("/components/examples")) {
+                ObjectNode item = (ObjectNode) sample.findValue("NotificationRequestItem");
+                if (hearSignedAnew(adyen, item) instanceof Authentic(ProviderEvent event) && event.refund() == null) {
+                    kept.add(item.path("eventCode").asString());
+                }
+            }
+            assertThat(kept).containsExactly("VOID_PENDING_REFUND");
+        }
+    }
+
+    /** The samples' signatures are placeholders. */
+    private static WebhookMessage hearSignedAnew(StandInAdyen adyen, ObjectNode item) {
+        item.put("merchantAccountCode", "ShopECOM");
+        String[] fields = Stream.of(("pspReference originalReference merchantAccountCode merchantReference amount/value"
+                                + " amount/currency eventCode success")
+                        .split(" "))
+                .map(field -> item.at("/" + field).asString(""))
+                .toArray(String[]::new);
+        item.withObjectProperty("additionalData")
+                .set("hmacSignature", JSON.readTree(adyen.event(fields)).findValue("hmacSignature"));
+        String body = "{\"live\":\"false\",\"notificationItems\":[{\"NotificationRequestItem\":" + item + "}]}";
+        WebhookMessage message =
+                account("adyen", adyen).hear(adyen.signed(body).headers(), body).getFirst();
+        assertThat(message).isNotInstanceOf(Forged.class);
+        return message;
+    }
+
+    @Test
+    void paypals_requests_replies_and_events() throws IOException {
+        JsonNode webhooks = file("paypal/webhooks-v1.json");
+        try (StandIn paypal = StandIn.start("paypal")) {
+            paypal.capture(paypal.paymentId(1), 1_500, "EUR");
+            paypal.dispute(paypal.paymentId(1), "RESOLVED_SELLER_FAVOUR");
+            exercise(
+                    "paypal",
+                    paypal,
+                    List.of(
+                            file("paypal/payments-v2.json"),
+                            file("paypal/orders-v2.json"),
+                            file("paypal/disputes-v1.json")));
+            JsonNode schema = JSON.createObjectNode().put("$ref", "#/components/schemas/event");
+            paypal.events().forEach(event -> validate("event", webhooks, schema, event));
+        }
+        report(10);
+    }
+
+    @Test
+    void mollies_samples_are_read() throws IOException {
+        try (StandIn mollie = StandIn.start("mollie");
+                var samples = new RawServer(
+                        sample(201, "refund", "re_1"),
+                        sample(422, "unprocessable-entity", ""),
+                        sample(200, "refund-list", ""),
+                        sample(200, "payment", "tr_7UhSN1zuXS"),
+                        sample(200, "chargeback-list", ""))) {
+            var account =
+                    new TestAccount(InstalledProviders.types().get("mollie"), samples.address(), mollie.settings());
+            CallOrder order = account.order("tr_7UhSN1zuXS", new Money(595, "EUR"));
+
+            assertThat(account.gateway().send(order).outcome()).isEqualTo(new Pending("re_1", "pending"));
+            assertThat(account.gateway().send(order).outcome()).isInstanceOf(Declined.class);
+            assertThat(account.gateway().find("re_4qqhO89gsT").reports()).hasSize(1);
+            assertThat(account.gateway()
+                            .readPayment(new PaymentQuery("mollie", "", "tr_7UhSN1zuXS", TEN, null, null))
+                            .disputes())
+                    .hasSize(2);
+            ObjectNode event = (ObjectNode) JSON.readTree(
+                    text("mollie/event-blueprint.json", "chb_1").replace("{{ TYPE }}", "chargeback.received"));
+            event.putObject("_embedded").set("entity", JSON.readTree(text("mollie/chargeback.json", "chb_1")));
+            assertThat(account.hear(mollie.signed("" + event).headers(), "" + event))
+                    .hasOnlyElementsOfType(WebhookMessage.Disputed.class);
+            String other = text("mollie/webhook-event.json", "");
+            assertThat(account.hear(mollie.signed(other).headers(), other)).containsExactly(new Ignored());
+        }
+    }
+
+    private static RawServer.Reaction sample(int status, String name, String id) throws IOException {
+        return answering(status, text("mollie/" + name + ".json", id), "Content-Type: application/hal+json");
+    }
+
+    /** Makes every request that the adapter has, and meets every error of the stand-in. */
+    private void exercise(String name, StandIn standIn, List<JsonNode> descriptions) {
+        standIn.observe((request, reply) -> validate(descriptions, request, reply));
+        TestAccount account = account(name, standIn);
+        String payment = standIn.paymentId(1);
+        standIn.capture(payment, 1_500, "EUR");
+        CallOrder order = account.order(payment, TEN);
+        account.read(order);
+        standIn.injectFaults(
+                payment,
+                StandIn.Fault.KEY_IN_USE,
+                StandIn.Fault.TOO_MANY_REQUESTS,
+                StandIn.Fault.ERROR_AFTER_THE_REFUND);
+        IntStream.range(0, 3).forEach(any -> account.gateway().send(order));
+        account.gateway().find(account.gateway().send(order).outcome().namedRefundId());
+        account.gateway().find("UNKNOWN");
+        account.gateway().lookUp(order, Way.LIST_BY_PAYMENT);
+        account.gateway().send(account.order(payment, TEN));
+        account.gateway().send(account.order(standIn.paymentId(2), TEN));
+        standIn.giveBack(payment);
+    }
+
+    private void validate(List<JsonNode> descriptions, Request request, Reply reply) {
+        String method = request.method().toLowerCase(Locale.ROOT);
+        for (JsonNode description : descriptions) {
+            for (Map.Entry<String, JsonNode> path : description.path("paths").properties()) {
+                if (request.path().matches("(/v72)?" + path.getKey().replaceAll("\\{\\w+}", "[^/]+"))) {
+                    JsonNode operation = path.getValue().path(method);
+                    String name = request.method() + " " + path.getKey();
+                    if (!request.body().isEmpty()) {
+                        JsonNode schema = content(operation.path("requestBody"));
+                        validate(name, description, schema, request.body());
+                        JsonNode known =
+                                description.at(schema.path("$ref").asString().substring(1) + "/properties");
+                        JSON.readTree(request.body()).propertyNames().stream()
+                                .filter(field -> !known.has(field))
+                                .forEach(field -> faults.add(name + " has no field " + field));
+                    }
+                    validate(
+                            name + " " + reply.status(),
+                            description,
+                            content(operation.path("responses").path("" + reply.status())),
+                            reply.body());
+                    return;
+                }
+            }
+        }
+        undescribed.add(request.method() + " " + request.path());
+    }
+
+    private void validate(String name, JsonNode description, JsonNode schema, String body) {
+        if (schema.isMissingNode()) {
+            undescribed.add(name);
+            return;
+        }
+        ObjectNode whole = (ObjectNode) schema.deepCopy();
+        whole.set("components", description.path("components"));
+        SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
+                .getSchema(whole.toString(), InputFormat.JSON)
+                .validate(body, InputFormat.JSON)
+                .forEach(error -> faults.add(name + ": " + error));
+        validated.add(name);
+    }
+
+    private void report(int least) {
+        System.out.println("validated: " + validated + "\nnot in the description: " + undescribed);
+        assertThat(faults).isEmpty();
+        assertThat(validated).hasSizeGreaterThanOrEqualTo(least);
+    }
+
+    private static JsonNode content(JsonNode message) {
+        return message.at("/content/application~1json/schema");
+    }
+
+    private static TestAccount account(String name, StandIn standIn) {
+        return new TestAccount(InstalledProviders.types().get(name), standIn.address(), standIn.settings());
+    }
+
+    private static JsonNode file(String name) throws IOException {
+        return JSON.readTree(text(name, ""));
+    }
+
+    private static String text(String name, String id) throws IOException {
+        return Files.readString(Path.of(System.getProperty("providers.specs"), name))
+                .replace("{{ RESOURCE_ID }}", id);
+    }
+}

@@ -1,0 +1,141 @@
+package dev.refundfence.app.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.check.Finding.Promise;
+import dev.refundfence.app.check.Finding.Verdict;
+import dev.refundfence.app.cli.Commands;
+import dev.refundfence.app.settings.InstalledProviders;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderSettings;
+import dev.refundfence.provider.ProviderType;
+import dev.refundfence.provider.testkit.TestAccount;
+import dev.refundfence.standin.StandIn;
+import dev.refundfence.standin.StandIn.Breach;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The check against each stand-in, and against stand-ins that break one promise. */
+class ProviderCheckTest {
+
+    @ParameterizedTest
+    @ValueSource(strings = {"stripe", "adyen", "paypal", "mollie"})
+    void an_honest_provider_breaks_nothing(String name) throws Exception {
+        List<Finding> findings = check(name, null);
+
+        assertThat(with(Verdict.BROKEN, findings)).isEmpty();
+        assertThat(with(Verdict.NOT_CHECKABLE, findings))
+                .isEqualTo(name.equals("adyen") ? List.of(Promise.DELAY, Promise.BY_ID) : List.of());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "stripe, REFUSES_CREDENTIALS, CREDENTIALS",
+        "adyen, REFUSES_CREDENTIALS, CREDENTIALS",
+        "paypal, REFUSES_CREDENTIALS, CREDENTIALS",
+        "mollie, REFUSES_CREDENTIALS, CREDENTIALS",
+        "stripe, REFUNDS_A_HUNDREDFOLD, AMOUNTS",
+        "adyen, REFUNDS_A_HUNDREDFOLD, AMOUNTS",
+        "paypal, REFUNDS_A_HUNDREDFOLD, AMOUNTS",
+        "mollie, REFUNDS_A_HUNDREDFOLD, AMOUNTS",
+        "stripe, IGNORES_KEYS, KEY",
+        "adyen, IGNORES_KEYS, KEY LOST_REPLY",
+        "paypal, IGNORES_KEYS, KEY",
+        "mollie, IGNORES_KEYS, KEY",
+        "stripe, DROPS_REFERENCES, LOST_REPLY",
+        "adyen, DROPS_REFERENCES, LOST_REPLY",
+        "paypal, DROPS_REFERENCES, LOST_REPLY",
+        "mollie, DROPS_REFERENCES, LOST_REPLY",
+        "stripe, LISTS_NOTHING, DELAY",
+        "paypal, LISTS_NOTHING, DELAY",
+        "mollie, LISTS_NOTHING, DELAY",
+        "stripe, FINDS_NO_ID, BY_ID",
+        "paypal, FINDS_NO_ID, BY_ID",
+        "mollie, FINDS_NO_ID, BY_ID",
+        "stripe, SIGNS_WRONGLY, WEBHOOK",
+        "adyen, SIGNS_WRONGLY, WEBHOOK",
+        "paypal, SIGNS_WRONGLY, WEBHOOK",
+        "mollie, SIGNS_WRONGLY, WEBHOOK",
+        "adyen, SENDS_NO_WEBHOOKS, WEBHOOK"
+    })
+    void each_broken_promise_shows_in_its_own_row(String name, Breach breach, String broken) throws Exception {
+        assertThat(with(Verdict.BROKEN, check(name, breach)))
+                .isEqualTo(Stream.of(broken.split(" ")).map(Promise::valueOf).toList());
+    }
+
+    @Test
+    void the_command_says_what_it_does_prints_no_secret_and_refuses_a_live_key(@TempDir Path folder) throws Exception {
+        try (StandIn mollie = StandIn.start("mollie")) {
+            mollie.capture("tr_1", 10_000, "EUR");
+            String key = mollie.settings().get("api-key");
+
+            assertThat(command(folder, mollie, key, "test"))
+                    .startsWith("This makes two refunds")
+                    .contains("{\"promise\":\"key\",\"verdict\":\"held\"")
+                    .doesNotContain(key)
+                    .endsWith("exit 0");
+            assertThat(command(folder, mollie, key.replace("test_", "live_"), "live"))
+                    .contains("not those of a test account")
+                    .endsWith("exit 2");
+            assertThat(mollie.moved("tr_1")).containsExactly(1L, 2L);
+        }
+    }
+
+    private static String command(Path folder, StandIn mollie, String key, String mode) throws Exception {
+        Path output = folder.resolve(mode);
+        Map<String, String> environment = Map.of(
+                "REFUNDS_PROVIDERS_MOLLIE_BASE_URL",
+                mollie.address().toString(),
+                "REFUNDS_PROVIDERS_MOLLIE_ACCOUNT",
+                "pfl_1/" + mode,
+                "REFUNDS_PROVIDERS_MOLLIE_API_KEY",
+                key);
+        int status = Commands.start(environment, output, "provider", "check", "mollie", "--payment", "tr_1", "--json")
+                .waitFor();
+        return Files.readString(output) + "exit " + status;
+    }
+
+    private static List<Promise> with(Verdict verdict, List<Finding> findings) {
+        return findings.stream()
+                .filter(finding -> finding.verdict() == verdict)
+                .map(Finding::promise)
+                .toList();
+    }
+
+    private static List<Finding> check(String name, Breach breach) throws Exception {
+        ProviderType type = InstalledProviders.types().get(name);
+        try (StandIn standIn = StandIn.start(name)) {
+            ProviderSettings usual = new TestAccount(type, standIn.address(), standIn.settings()).settings();
+            // A stand-in lists at once.
+            var atOnce = new ProviderContract.LookupPromise(
+                    usual.contract().lookup().ways(), Duration.ZERO, 1, Duration.ZERO, 3);
+            var settings = new ProviderSettings(
+                    usual.baseUrl(),
+                    usual.account(),
+                    usual.contract().with(atOnce),
+                    usual.webhookSecrets(),
+                    usual.values());
+            Stream.ofNullable(breach).forEach(standIn::commit);
+            standIn.capture(standIn.paymentId(1), 10_000, "EUR");
+            // Only a webhook that never comes uses its time up.
+            boolean waitsInVain = breach == Breach.SIGNS_WRONGLY || breach == Breach.SENDS_NO_WEBHOOKS;
+            var subject = new ProviderCheck.Subject(
+                    name, standIn.paymentId(1), "EUR", waitsInVain ? Duration.ofMillis(500) : Duration.ofMinutes(1));
+            try (var listener = new WebhookListener(type.webhooks(settings), 0)) {
+                standIn.sendWebhooksTo(listener.address());
+                List<Finding> findings = new ProviderCheck(type.open(settings), subject, step -> {}).run(listener);
+                System.out.println(name + " " + breach + ": " + findings);
+                return findings;
+            }
+        }
+    }
+}

@@ -1,0 +1,365 @@
+package dev.refundfence.app.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.client.Acceptance;
+import dev.refundfence.client.Cancellation;
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.ProviderKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Scope;
+import dev.refundfence.standin.StandIn;
+import dev.refundfence.standin.StandInAdyen;
+import dev.refundfence.standin.Webhook;
+import dev.refundfence.store.payment.Payment;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What Adyen, PayPal and Mollie ask of the engine, through the running application. The stand-ins judge, and webhooks are sent by hand. */
+@Tag("service")
+@Tag("shared-stack")
+class OtherProvidersIT {
+
+    private static final String SCOPE = "others";
+    private static final AtomicLong PAYMENTS = new AtomicLong();
+
+    private static Shop shop;
+    private static HttpClient http;
+
+    /** A payment of 100.00 EUR, and its first refund, which has its name. */
+    private record Scene(String provider, String name, String id) {
+
+        static Scene at(String provider, String name) {
+            StandIn standIn = SharedStack.OTHERS.get(provider);
+            var scene = new Scene(provider, name, standIn.paymentId(PAYMENTS.incrementAndGet()));
+            standIn.capture(scene.id, 10_000, "EUR");
+            shop.register(
+                    name,
+                    new Payment.At(provider, standIn.settings().get("account"), scene.id),
+                    new Money(10_000, "EUR"));
+            return scene;
+        }
+
+        StandIn standIn() {
+            return SharedStack.OTHERS.get(provider);
+        }
+
+        Acceptance ask(String key) {
+            return shop.refunds().request(new NewRefund(key, name, new Money(3_000, "EUR")));
+        }
+
+        String lastEvent() {
+            return standIn().events().getLast();
+        }
+
+        void tell(String event) throws InterruptedException {
+            assertThat(post(standIn().signed(event))).isBetween(200, 204);
+        }
+
+        int post(Webhook webhook) throws InterruptedException {
+            return webhook.postTo(http, URI.create(SharedStack.STACK.applicationUrl() + "/webhooks/" + provider));
+        }
+
+        /** The payment's outflows, each as its kind and state. */
+        List<String> outflows() {
+            return shop.updates
+                    .sql("SELECT CONCAT(kind, ' ', state) FROM outflows WHERE scope = ? AND payment_id = ?")
+                    .params(SCOPE, name)
+                    .query(String.class)
+                    .list();
+        }
+
+        /** What left the payment besides its refunds. */
+        long outside() {
+            return shop.updates
+                    .sql("SELECT outside_minor FROM payments WHERE scope = ? AND payment_id = ?")
+                    .params(SCOPE, name)
+                    .query(Long.class)
+                    .single();
+        }
+    }
+
+    @BeforeAll
+    static void start() {
+        shop = Shop.at(SharedStack.STACK, SCOPE);
+        http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    }
+
+    @AfterAll
+    static void stop() {
+        shop.close();
+        http.close();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"REQUEST_IS_LOST", "REPLY_IS_LOST"})
+    void at_adyen_the_resend_is_the_question(StandIn.Fault fault) throws InterruptedException {
+        Scene scene = Scene.at("adyen", "asks-" + fault);
+        scene.standIn().injectFaults(scene.id, fault);
+
+        scene.ask(scene.name);
+        shop.awaitAttempt(scene.name, "send pending");
+        scene.tell(scene.lastEvent());
+
+        shop.awaitState(scene.name, "succeeded");
+        assertThat(shop.attempts(scene.name)).startsWith("send unknown");
+        assertThat(scene.standIn().moved(scene.id)).containsExactly(3_000L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"in-order", "reversed", "both-unread"})
+    void at_adyen_a_success_and_its_failure_end_alike_in_any_order(String order) throws InterruptedException {
+        Scene scene = Scene.at("adyen", order);
+        scene.ask(order);
+        shop.awaitAttempt(order, "send pending");
+        String success = scene.lastEvent();
+        scene.standIn().giveBack(scene.id);
+        String failure = scene.lastEvent();
+
+        if (order.equals("both-unread")) {
+            scene.tell(
+                    success.substring(0, success.lastIndexOf(']')) + "," + failure.substring(failure.indexOf('[') + 1));
+        } else {
+            scene.tell(order.equals("in-order") ? success : failure);
+            shop.awaitState(order, order.equals("in-order") ? "succeeded" : "failed");
+            scene.tell(order.equals("in-order") ? failure : success);
+        }
+
+        shop.await("its end", order, () -> Set.of("failed", "returned").contains(shop.state(order)));
+        assertThat(shop.booked(order)).isEqualTo("0, reserved 0");
+        assertThat(scene.outside()).isZero();
+        assertThat(shop.events(order)).doesNotContain("refund.manual_review");
+        assertThat(shop.differences()).isEmpty();
+    }
+
+    @Test
+    void at_adyen_a_rejected_refund_is_not_paid_again_unseen_because_adyen_may_pay_it_after_all()
+            throws InterruptedException {
+        Scene scene = Scene.at("adyen", "fixed");
+        scene.ask(scene.name);
+        shop.awaitAttempt(scene.name, "send pending");
+        String success = scene.lastEvent();
+        scene.tell(success);
+        shop.awaitState(scene.name, "succeeded");
+        scene.standIn().giveBack(scene.id);
+        scene.tell(scene.lastEvent());
+        shop.awaitState(scene.name, "returned");
+
+        scene.ask("fixed-2");
+        String stopped = "SELECT COUNT(*) FROM refund_attempts a JOIN refund_jobs j ON j.id = a.job_id"
+                + " WHERE j.scope = ? AND j.operation_key = 'fixed-2' AND a.stop_reason = 'outside_reported'";
+        shop.await(
+                "a stopped send",
+                "fixed-2",
+                () -> shop.updates.sql(stopped).param(SCOPE).query(Long.class).single() > 0);
+        scene.tell(success.replace("\"reason\":\"\"", "\"reason\":\"Transaction Auto-recaptured\""));
+
+        assertThat(scene.outflows())
+                .containsExactlyInAnyOrder("refund reversed", "unexplained reported", "refund confirmed");
+        shop.await("its cancellation", "fixed-2", () -> shop.refunds().cancel("fixed-2") == Cancellation.CANCELLED);
+        assertThat(scene.standIn().moved(scene.id)).isEmpty();
+    }
+
+    @Test
+    void at_adyen_a_rejection_before_the_registration_and_a_partial_win_stop_sends_too() throws InterruptedException {
+        var adyen = (StandInAdyen) SharedStack.OTHERS.get("adyen");
+        var early = new Scene("adyen", "early", adyen.paymentId(PAYMENTS.incrementAndGet()));
+        early.tell(adyen.event("EARLY", early.id, "ShopECOM", "", "3000", "EUR", "REFUND_FAILED", "true"));
+        shop.register(early.name, new Payment.At("adyen", "ShopECOM/test", early.id), new Money(10_000, "EUR"));
+        Scene partly = Scene.at("adyen", "partly");
+        partly.tell(adyen.event("PARTLY", partly.id, "ShopECOM", "", "4000", "EUR", "CHARGEBACK", "true"));
+        partly.tell(adyen.event("PARTLY", partly.id, "ShopECOM", "", "1000", "EUR", "CHARGEBACK_REVERSED", "true"));
+
+        assertThat(List.of(early, partly))
+                .allSatisfy(scene -> assertThat(scene.outflows()).contains("unexplained reported"));
+    }
+
+    @Test
+    void at_adyen_a_success_that_is_dated_after_the_failure_stops_sends() throws InterruptedException {
+        var adyen = (StandInAdyen) SharedStack.OTHERS.get("adyen");
+        Scene scene = Scene.at("adyen", "after-all");
+        scene.tell(adyen.event("AFTERALL", scene.id, "ShopECOM", "", "3000", "EUR", "REFUND", "false"));
+        assertThat(scene.outflows()).containsExactly("refund reversed");
+
+        scene.tell(adyen.event("AFTERALL", scene.id, "ShopECOM", "", "3000", "EUR", "REFUND", "true"));
+
+        assertThat(scene.outflows()).contains("unexplained reported");
+    }
+
+    @Test
+    void at_paypal_no_earlier_refund_or_won_dispute_explains_money_that_a_bank_has_taken_back()
+            throws InterruptedException {
+        Scene scene = Scene.at("paypal", "taken");
+        scene.ask(scene.name);
+        shop.awaitState(scene.name, "succeeded");
+
+        String reversal = scene.lastEvent().replace("CAPTURE.REFUNDED", "CAPTURE.REVERSED");
+        scene.standIn().dispute(scene.id, "CANCELED_BY_BUYER");
+        scene.tell(reversal);
+        String lookedUp =
+                "SELECT MAX(attempt) FROM outflows WHERE scope = ? AND payment_id = 'taken' AND kind = 'unexplained'";
+        shop.await(
+                "two reads",
+                scene.name,
+                () -> shop.updates.sql(lookedUp).param(SCOPE).query(Long.class).single() > 1);
+        assertThat(scene.outflows()).contains("unexplained reported");
+
+        scene.standIn().dispute(scene.id, "RESOLVED_BUYER_FAVOUR");
+        shop.await("its explanation", scene.name, () -> scene.outflows().contains("unexplained reversed"));
+    }
+
+    @Test
+    void at_adyen_a_reversal_under_another_reference_returns_the_refund() throws InterruptedException {
+        Scene scene = Scene.at("adyen", "reversal");
+        scene.ask(scene.name);
+        shop.awaitAttempt(scene.name, "send pending");
+        scene.tell(scene.lastEvent());
+        shop.awaitState(scene.name, "succeeded");
+        String key = ProviderKey.of(new RefundKey(new Scope(SCOPE), new OperationKey(scene.name)), 52)
+                .value();
+
+        scene.tell(((StandInAdyen) scene.standIn())
+                .event("ANOTHERREFERENCE", scene.id, "ShopECOM", key, "3000", "EUR", "REFUNDED_REVERSED", "true"));
+
+        shop.awaitState(scene.name, "returned");
+        assertThat(shop.booked(scene.name)).isEqualTo("0, reserved 0");
+    }
+
+    @Test
+    void at_adyen_webhooks_alone_settle_a_refund_from_the_dashboard() throws InterruptedException {
+        Scene scene = Scene.at("adyen", "by-hand");
+
+        scene.standIn().refundByHand(scene.id, 2_000);
+        scene.tell(scene.lastEvent());
+        assertThat(scene.outside()).isEqualTo(2_000);
+
+        scene.standIn().giveBack(scene.id);
+        scene.tell(scene.lastEvent());
+        assertThat(scene.outside()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"012", "210", "120", "201"})
+    void at_adyen_a_second_chargeback_that_names_no_payment_counts_in_any_order(String order)
+            throws InterruptedException {
+        Scene scene = Scene.at("adyen", "chargeback-" + order);
+        List<String> events = new ArrayList<>();
+        for (String code : List.of("CHARGEBACK", "CHARGEBACK_REVERSED", "SECOND_CHARGEBACK")) {
+            scene.standIn().dispute(scene.id, code);
+            events.add(scene.lastEvent());
+        }
+
+        for (char index : order.toCharArray()) {
+            scene.tell(events.get(index - '0'));
+        }
+
+        assertThat(scene.outside()).isEqualTo(10_000);
+        assertThat(scene.ask(scene.name)).isNotInstanceOf(Acceptance.Accepted.class);
+    }
+
+    @Test
+    void at_paypal_a_forged_body_under_a_genuine_signature_moves_nothing() throws InterruptedException {
+        Scene scene = Scene.at("paypal", "forged");
+        scene.standIn().setInitialStatus(scene.id, "PENDING");
+        scene.ask(scene.name);
+        shop.awaitAttempt(scene.name, "send pending");
+        Webhook genuine = scene.standIn().signed(scene.lastEvent());
+        String paid = genuine.body().replace("PENDING", "COMPLETED");
+
+        for (String lie : List.of(paid, paid.replace("COMPLETED", "FAILED"))) {
+            assertThat(scene.post(new Webhook(genuine.headers(), Checksums.fitted(lie, genuine.body()))))
+                    .isEqualTo(204);
+        }
+        int lookUps = shop.attempts(scene.name).size();
+        shop.await(
+                "two more look-ups", scene.name, () -> shop.attempts(scene.name).size() > lookUps + 1);
+
+        assertThat(shop.booked(scene.name)).isEqualTo("0, reserved 3000");
+        assertThat(scene.outside()).isZero();
+        scene.standIn().setStatus(scene.id, "COMPLETED");
+        shop.awaitState(scene.name, "succeeded");
+    }
+
+    @Test
+    void at_paypal_an_expired_token_is_renewed_and_a_dispute_is_read() throws InterruptedException {
+        Scene scene = Scene.at("paypal", "token");
+        scene.ask(scene.name);
+        shop.awaitState(scene.name, "succeeded");
+        scene.standIn().passTime(Duration.ofHours(10));
+        scene.ask("token-2");
+        shop.awaitState("token-2", "succeeded");
+
+        scene.standIn().dispute(scene.id, "RESOLVED_BUYER_FAVOUR");
+        scene.tell(scene.lastEvent());
+
+        shop.await(
+                "the loss",
+                scene.name,
+                () -> shop.updates
+                        .sql("SELECT state FROM outflows WHERE reference = ?")
+                        .param("PP-" + scene.id)
+                        .query(String.class)
+                        .list()
+                        .equals(List.of("confirmed")));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"REQUEST_IS_LOST", "REPLY_IS_LOST"})
+    void at_mollie_a_worker_that_resumes_after_61_minutes_sends_nothing(StandIn.Fault fault) {
+        Scene scene = Scene.at("mollie", "late-" + fault);
+        StandIn mollie = scene.standIn();
+        mollie.injectFaults(scene.id, fault);
+        mollie.beforeAnswering(scene.id, () -> {
+            // The worst case: no list shows the refund, and Mollie has forgotten both the key and the duplicate.
+            mollie.hideRefunds(scene.id, Integer.MAX_VALUE);
+            mollie.passTime(Duration.ofMinutes(61));
+            shop.backdateFirstSend(scene.name, "61 MINUTE");
+        });
+
+        scene.ask(scene.name);
+
+        shop.awaitState(scene.name, "manual_review");
+        assertThat(shop.stateAndReason(scene.name)).endsWith("no_resend_guarantee");
+        assertThat(shop.attempts(scene.name)).containsOnly("send unknown", "reconcile not_found");
+        assertThat(mollie.moved(scene.id)).hasSize(fault == StandIn.Fault.REPLY_IS_LOST ? 1 : 0);
+    }
+
+    @Test
+    void at_mollie_an_equal_refund_waits_an_hour_by_itself() {
+        Scene scene = Scene.at("mollie", "equal");
+        scene.ask(scene.name);
+        shop.awaitState(scene.name, "succeeded");
+
+        scene.ask("equal-2");
+
+        String due =
+                "SELECT COUNT(*) FROM refund_jobs WHERE scope = ? AND operation_key = 'equal-2' AND state = 'ready'"
+                        + " AND next_action = 'send' AND next_run_at > UTC_TIMESTAMP() + INTERVAL 50 MINUTE";
+        shop.await(
+                "a wait of an hour",
+                "equal-2",
+                () -> shop.updates.sql(due).param(SCOPE).query(Long.class).single() == 1);
+        scene.standIn().passTime(Duration.ofHours(1));
+        shop.updates
+                .sql("UPDATE refund_jobs SET next_run_at = UTC_TIMESTAMP(), not_before = NULL"
+                        + " WHERE scope = ? AND operation_key = 'equal-2'")
+                .param(SCOPE)
+                .update();
+        shop.awaitState("equal-2", "succeeded");
+        assertThat(scene.standIn().moved(scene.id)).containsExactly(3_000L, 3_000L);
+    }
+}
