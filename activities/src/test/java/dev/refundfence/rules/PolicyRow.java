@@ -188,7 +188,7 @@ enum PolicyRow {
             """),
     UNKNOWN_LOOK_UP(
             "Unknown",
-            "after a look-up, within `unknown-for`: look up again with backoff",
+            "after a look-up, within `unknown-for`, unless only a resend can ask: look up again with backoff",
             "reschedule reconcile",
             """
             after a look-up                       | send 0 unknown, look-up 60 unknown                                   | unknown | usual | 61           | reschedule reconcile 1.0s

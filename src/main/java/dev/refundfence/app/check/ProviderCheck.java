@@ -258,6 +258,7 @@ public final class ProviderCheck {
             }
             boolean isLate = found instanceof NotFound && before.compareTo(promised) >= 0;
             if (isLate || before.compareTo(subject.patience()) >= 0) {
+                note(Promise.LOST_REPLY, NOT_CHECKABLE, "The refund has not shown; see the next row.");
                 String seen = "After " + before.toSeconds() + " s the result is: " + found.text() + ". ";
                 note(
                         Promise.DELAY,

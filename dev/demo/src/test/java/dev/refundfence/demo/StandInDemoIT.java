@@ -85,11 +85,14 @@ class StandInDemoIT {
                     .toList();
             var lost = new Scenario(List.of(Map.of("do", "cut_reply", "every", 5)), "replies lost at " + provider, "");
 
-            boolean clean =
-                    new Demonstration(stack, shop, false, System.out).run(orders, payments, any -> List.of(lost));
+            var said = new ByteArrayOutputStream();
+            boolean clean = new Demonstration(stack, shop, false, new PrintStream(said, true, StandardCharsets.UTF_8))
+                    .run(orders, payments, any -> List.of(lost));
 
-            System.out.println("needed a person: " + books.everInReview());
-            assertThat(clean).isTrue();
+            String text = said.toString(StandardCharsets.UTF_8);
+            System.out.println(text + "needed a person: " + books.everInReview());
+            assertThat(clean).as(text).isTrue();
+            assertThat(text).containsPattern("[1-9]\\d* +replies lost at");
             assertThat(shop.movedByPayment(payments).values()).containsOnly(new Sum(1, 3_000));
             assertThat(books.everInReview()).isZero();
         }
