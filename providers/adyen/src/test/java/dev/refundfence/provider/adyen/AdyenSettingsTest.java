@@ -1,0 +1,40 @@
+package dev.refundfence.provider.adyen;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.provider.ProviderSettings;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The settings without which no result could be trusted, or the check could move real money. */
+class AdyenSettingsTest {
+
+    private final AdyenProvider adyen = new AdyenProvider();
+
+    @Test
+    void the_webhooks_key_and_its_password_are_both_required() {
+        assertThat(adyen.faults(settings("https://checkout-test.adyen.com", "test")))
+                .extracting(fault -> fault.substring(0, fault.indexOf(' ')))
+                .containsExactly("webhook-secrets", "webhook-user");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "https://checkout-test.adyen.com, test, true",
+        "https://a-checkout-live.adyenpayments.com/checkout, test, false",
+        "https://proxy.example, test, false",
+        "http://127.0.0.1:9, live, false"
+    })
+    void only_a_certain_test_account_may_be_checked(String address, String mode, boolean isTest) {
+        assertThat(adyen.isTest(settings(address, mode))).isEqualTo(isTest);
+    }
+
+    private ProviderSettings settings(String address, String mode) {
+        return new ProviderSettings(
+                URI.create(address), "ShopECOM/" + mode, adyen.contract(), List.of(), Map.of("api-key", "an-api-key"));
+    }
+}
