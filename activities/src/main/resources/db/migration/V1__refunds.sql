@@ -54,6 +54,10 @@ CREATE TABLE refund_jobs (
     -- What happened. A resend repeats sent_request byte for byte.
     first_sent_at      DATETIME(6)  NULL,
     sent_request       MEDIUMTEXT   NULL,
+    -- The newest epoch of database_identity whose lost commits are known not to concern this refund.
+    cleared_epoch      BIGINT       NOT NULL DEFAULT 0,
+    -- Its caller has tried to cancel it while a send may have been lost.
+    cancel_in_doubt    BOOLEAN      NOT NULL DEFAULT FALSE,
     provider_refund_id VARCHAR(255) NULL,
     pending_reason     VARCHAR(255) NULL,
     review_reason      VARCHAR(64)  NULL,
@@ -633,13 +637,32 @@ CREATE TABLE database_id (
 INSERT INTO database_id VALUES (UUID());
 /* [jooq ignore stop] */
 
--- One row: the server that these tables live on. On another server, commits may have been lost.
+-- One row: the server that these tables live on, and what they may have lost (docs/failover.md).
 CREATE TABLE database_identity (
-    id          INT         NOT NULL,
-    server_uuid VARCHAR(64) NOT NULL,
-    noted_at    DATETIME(6) NOT NULL,
-    -- When an operator last said that these tables may have lost commits; null if never.
-    adopted_at  DATETIME(6) NULL,
+    id              INT          NOT NULL,
+    server          VARCHAR(64)  NOT NULL,
+    -- The replication group of that server, as it was last bootstrapped; null if there is none, or it cannot be read.
+    server_group    VARCHAR(128) NULL,
+    -- How often an operator has adopted the database.
+    epoch           BIGINT       NOT NULL DEFAULT 0,
+    -- Whether commits may have been lost since the last adoption. Nothing is sent meanwhile.
+    unadopted       BOOLEAN      NOT NULL DEFAULT FALSE,
+    -- The heartbeat in Temporal when it was last read. If it changes while this database is unadopted, another one is in use.
+    owner_heartbeat VARCHAR(64)  NULL,
+    -- No lost send began before lost_from (null if no heartbeat has survived), or after lost_until.
+    lost_from       DATETIME(6)  NULL,
+    lost_until      DATETIME(6)  NULL,
+    -- A refund that was accepted before old_before may have lost a cancel or a decision; before doubt_until, a send.
+    old_before      DATETIME(6)  NULL,
+    doubt_until     DATETIME(6)  NULL,
     CONSTRAINT pk_database_identity PRIMARY KEY (id),
     CONSTRAINT ck_database_identity_one_row CHECK (id = 1)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+-- One row for each start of the application. Only that process raises its beat, so a lower one proves that commits were lost.
+CREATE TABLE heartbeats (
+    instance CHAR(36)    NOT NULL,
+    beat     BIGINT      NOT NULL,
+    at       DATETIME(6) NOT NULL,
+    CONSTRAINT pk_heartbeats PRIMARY KEY (instance)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;

@@ -20,12 +20,14 @@ import org.jspecify.annotations.Nullable;
  * @param firstSentAt when the first send began; null if none has
  * @param calls all claims, oldest first; the last is the current one, with its call's outcome already recorded
  * @param pauseChangedAt when sends to the provider were last paused or resumed; null if never
+ * @param doubt what the database may have lost about it; null if nothing
  */
 public record RefundFacts(
         NextAction action,
         @Nullable Instant firstSentAt,
         List<Call> calls,
-        @Nullable Instant pauseChangedAt) {
+        @Nullable Instant pauseChangedAt,
+        @Nullable Doubt doubt) {
 
     /** Takes a copy. */
     public RefundFacts {
@@ -37,17 +39,28 @@ public record RefundFacts(
         return calls.stream().filter(Call::isOpenSend).toList();
     }
 
-    /** When the latest send began, whatever its outcome; empty if none has. */
+    /** When the latest send began or may have begun, whatever its outcome; empty if none has. */
     public Optional<Instant> lastSendBegunAt() {
-        return begunSends().map(Call::begun).max(Comparator.naturalOrder());
+        return latestOrLost(begunSends());
     }
 
-    /** When the latest send began that has got no answer; empty if there is none. */
+    /** When the latest send began or may have begun that has got no answer; empty if there is none. */
     public Optional<Instant> lastUnansweredSendAt() {
-        return openSends().stream()
-                .filter(send -> send.outcome() == null || send.outcome().equals(new ProviderOutcome.Unknown("").word()))
-                .map(Call::begun)
+        return latestOrLost(openSends().stream()
+                .filter(send ->
+                        send.outcome() == null || send.outcome().equals(new ProviderOutcome.Unknown("").word())));
+    }
+
+    private Optional<Instant> latestOrLost(Stream<Call> sends) {
+        return Stream.concat(sends.map(Call::begun), Stream.ofNullable(doubt).map(Doubt::until))
                 .max(Comparator.naturalOrder());
+    }
+
+    /** From when a look-up shows every send that has arrived, and every lost one. */
+    public Instant visibleFrom(ProviderContract contract) {
+        Instant recorded =
+                lastSendBegunAt().orElse(Instant.EPOCH).plus(contract.lookup().visibilityDelay());
+        return doubt == null || recorded.isAfter(doubt.visibleFrom(contract)) ? recorded : doubt.visibleFrom(contract);
     }
 
     /** Whether a look-up began at this time or later. */

@@ -2,7 +2,6 @@ package dev.refundfence.rules;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.provider.ProviderContract;
-import dev.refundfence.provider.ProviderContract.LookupPromise;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Ambiguous;
 import dev.refundfence.provider.ProviderOutcome.Declined;
@@ -22,8 +21,8 @@ import dev.refundfence.rules.Decision.Review;
 import dev.refundfence.rules.Decision.Why;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides what happens to an open refund after a call. It is a pure function that runs under the row lock, in the transaction
@@ -43,7 +42,7 @@ public final class RefundPolicy {
         this.facts = facts;
         this.contract = contract;
         this.now = now;
-        this.absence = new AbsenceCheck(facts, contract.lookup());
+        this.absence = new AbsenceCheck(facts, contract);
     }
 
     /**
@@ -55,6 +54,12 @@ public final class RefundPolicy {
      */
     public static Decision decide(RefundFacts facts, ProviderOutcome outcome, ProviderContract contract, Instant now) {
         return new RefundPolicy(facts, contract, now).decideOn(outcome);
+    }
+
+    /** Whether the look-ups have ruled out a lost send, and nothing else about the refund can have been lost. */
+    public static boolean endsDoubt(RefundFacts facts, ProviderContract contract) {
+        Doubt doubt = facts.doubt();
+        return doubt != null && !doubt.mayBeUnwanted() && new AbsenceCheck(facts, contract).isConfirmed();
     }
 
     private Decision decideOn(ProviderOutcome outcome) {
@@ -88,7 +93,7 @@ public final class RefundPolicy {
     private Decision onFailed(Failed failed) {
         // With one open send, that send failed. With several, a provider that executes failed refunds again may still
         // pay when another arrives, so wait until none can arrive any more.
-        boolean another = facts.openSends().size() > 1;
+        boolean another = facts.openSends().size() > 1 || facts.doubt() != null;
         if (!another || contract.key().resend().leavesFailedAlone() || isFailureFinal()) {
             return new Fail(failed.code());
         }
@@ -105,6 +110,10 @@ public final class RefundPolicy {
         String text = "declined (" + declined.code() + ")";
         if (contract.key().resend().storesRefusals() && facts.hasDeclinedSend()) {
             return new Fail(declined.code());
+        }
+        Decision inDoubt = inDoubt(text);
+        if (inDoubt != null) {
+            return inDoubt;
         }
         if (!facts.everySendWasDeclined()) {
             return onDeclinedAfterUnknown(text);
@@ -123,6 +132,27 @@ public final class RefundPolicy {
                     Why.because(text + "; sent again until the provider has forgotten its old answer"));
         }
         return review(temporary, text + "; nothing moved; resolve with send_again when the cause is fixed");
+    }
+
+    /** For an outcome that says "not paid" while commits may be lost; null if it can be taken at its word. */
+    private @Nullable Decision inDoubt(String text) {
+        Doubt doubt = facts.doubt();
+        if (doubt == null || endsDoubt(facts, contract)) {
+            return null;
+        }
+        if (absence.isConfirmed() || !contract.lookup().findsWithoutId()) {
+            return review(
+                    ReviewReason.LOST_COMMITS, text + "; the database may have lost a cancel, a decision or a send");
+        }
+        String why = text + "; a send that the database has lost may not show yet";
+        // An old decline hides that the look-ups get no answer.
+        Optional<Instant> askingSince = facts.trailingInconclusive().stream()
+                .map(RefundFacts.Call::claimedAt)
+                .filter(doubt.visibleFrom(contract)::isBefore)
+                .findFirst();
+        return hasExpired(contract.timeLimits().unknownFor(), askingSince)
+                ? review(ReviewReason.OUTCOME_UNKNOWN, why)
+                : reconcile(Backoff.longer(absence.untilNext(now), lookUpBackoff()), why);
     }
 
     private Decision onDeclinedAfterUnknown(String refusal) {
@@ -219,6 +249,10 @@ public final class RefundPolicy {
 
     private Decision onNotFound(NotFound notFound) {
         String text = "the provider knows nothing of it (" + notFound.how() + ")";
+        Decision inDoubt = contract.lookup().findsWithoutId() ? inDoubt(text) : null;
+        if (inDoubt != null) {
+            return inDoubt;
+        }
         if (facts.openSends().isEmpty()) {
             return sendNow();
         }
@@ -322,52 +356,5 @@ public final class RefundPolicy {
 
     private static Decision review(ReviewReason reason, String text) {
         return new Review(reason, Why.because(text));
-    }
-
-    /**
-     * Evaluates the look-ups that found nothing. Only those begun after the latest send's visibility delay count, so every send
-     * restarts the count and the span.
-     */
-    private static final class AbsenceCheck {
-
-        private final LookupPromise promise;
-        private final Instant visibleFrom;
-        private final List<Instant> counted;
-
-        AbsenceCheck(RefundFacts facts, LookupPromise promise) {
-            this.promise = promise;
-            this.visibleFrom = facts.lastSendBegunAt().orElse(Instant.EPOCH).plus(promise.visibilityDelay());
-            this.counted = facts.calls().stream()
-                    .filter(call -> call.isNotFoundBegunAfter(visibleFrom))
-                    .map(RefundFacts.Call::begun)
-                    .sorted()
-                    .toList();
-        }
-
-        /** Whether there are enough not-founds, spread as widely as the contract requires. */
-        boolean isConfirmed() {
-            return promise.findsWithoutId()
-                    && counted.size() >= promise.notFoundTimes()
-                    && spread().compareTo(promise.notFoundSpan()) >= 0;
-        }
-
-        /** The wait until the next look-up: not before the send can be visible, and with the remaining look-ups spread over the span. */
-        Duration untilNext(Instant now) {
-            Duration invisible = Duration.between(now, visibleFrom);
-            return Backoff.longer(Backoff.FIRST, Backoff.longer(invisible, spacing()));
-        }
-
-        private Duration spacing() {
-            if (counted.isEmpty()) {
-                // The next look-up starts the span.
-                return Duration.ZERO;
-            }
-            int missing = Math.max(1, promise.notFoundTimes() - counted.size());
-            return promise.notFoundSpan().minus(spread()).dividedBy(missing);
-        }
-
-        private Duration spread() {
-            return counted.isEmpty() ? Duration.ZERO : Duration.between(counted.getFirst(), counted.getLast());
-        }
     }
 }

@@ -30,10 +30,12 @@ public final class SendRules {
      * What stands between us and the provider.
      *
      * @param pause an operator's words for why sends are paused; null if they are not
-     * @param serverChanged whether the database is on a server that no operator has adopted
+     * @param database why the state of the database stops the send; null if it does not
+     * @param sendMayBeLost whether the database may have lost a send, although the key allows another
      * @param keyTooOld whether an earlier send is in doubt and the provider may have forgotten its key
      */
-    public record Route(@Nullable String pause, boolean serverChanged, boolean keyTooOld) {}
+    public record Route(
+            @Nullable String pause, @Nullable StopReason database, boolean sendMayBeLost, boolean keyTooOld) {}
 
     /** The refund that would be sent. {@code lacksApproval}: whether it needs an approval and has none. */
     public record Refund(long id, long amountMinor, boolean lacksApproval) {}
@@ -100,7 +102,7 @@ public final class SendRules {
     /** Why a send that needs a read of its payment may not begin; null if it may. */
     public static @Nullable Refused refusal(Route route, Refund refund, Payment payment, Read read) {
         Refused refusal = refusal(route, refund, payment);
-        if (route.pause() != null || route.serverChanged()) {
+        if (route.pause() != null || route.database() != null) {
             return refusal;
         }
         return switch (read.answer()) {
@@ -153,10 +155,17 @@ public final class SendRules {
             return new Refused(StopReason.PAUSED, "paused: " + route.pause());
         }
         // Before anything that ends the refund: its send may be among the lost commits.
-        if (route.serverChanged()) {
-            return new Refused(StopReason.DATABASE_CHANGED);
+        if (route.database() != null) {
+            return new Refused(route.database());
         }
         Refused refusal = refusalByBooks(refund, payment);
+        // Only the reply to a send could tell whether it is paid, so it can neither fail nor be held for a rejection.
+        if (refusal != null
+                && route.sendMayBeLost()
+                && (refusal.reason().effect() == StopReason.Effect.FAIL || hold(refund, payment) != null)) {
+            return new Refused(
+                    StopReason.LOST_COMMITS, "a send may be lost, and another is stopped: " + refusal.note());
+        }
         return refusal == null && route.keyTooOld() ? new Refused(StopReason.KEY_TOO_OLD) : refusal;
     }
 

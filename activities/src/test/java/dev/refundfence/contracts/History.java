@@ -41,7 +41,7 @@ final class History {
                 .map(Call::calledAt)
                 .findFirst()
                 .orElse(null);
-        return new RefundFacts(calls.getLast().kind(), firstSentAt, calls, null);
+        return new RefundFacts(calls.getLast().kind(), firstSentAt, calls, null, null);
     }
 
     private Attempt next() {

@@ -84,6 +84,6 @@ record CallHistory(List<Call> calls) {
                 .map(Call::calledAt)
                 .findFirst()
                 .orElse(null);
-        return new RefundFacts(calls.getLast().kind(), firstSentAt, calls, pauseChangedAt);
+        return new RefundFacts(calls.getLast().kind(), firstSentAt, calls, pauseChangedAt, null);
     }
 }

@@ -102,6 +102,7 @@ class RefundPolicyTest {
             case "for_now" -> new Declined("wrong_account", ReviewReason.REFUSED_FOR_NOW, false);
             case "declined" -> new Declined("card_closed");
             case "not_sent" -> new NotSent("connect_refused");
+            case "lost_commits" -> new NotSent(StopReason.LOST_COMMITS);
             case "altered" -> new NotSent(StopReason.REQUEST_ALTERED);
             case "disputed" -> new NotSent(StopReason.DISPUTED);
             case "transfer" -> new NotSent(StopReason.TRANSFER_UNAPPROVED);

@@ -52,12 +52,17 @@ class SendRulesTest {
             our other 30 after                      |                     |
             our other 30 after, another ended unpaid | REFUNDED_OUTSIDE   |
             old key                                 | KEY_TOO_OLD         |
+            send lost                               |                     |
+            send lost, lost after                   | LOST_COMMITS        |
+            send lost, unapproved                   | LOST_COMMITS        | APPROVAL
+            send lost, disputed                     | LOST_COMMITS        | DISPUTED
             """)
     void first_rule_that_applies_decides(String known, StopReason reason, Hold hold) {
         List<String> facts = List.of(known.split(", "));
         var route = new SendRules.Route(
                 facts.contains("paused") ? "dispute_lost" : null,
-                facts.contains("new server"),
+                facts.contains("new server") ? StopReason.DATABASE_CHANGED : null,
+                facts.contains("send lost"),
                 facts.contains("old key"));
         var refund = new SendRules.Refund(REFUND, 30, facts.contains("unapproved"));
         var payment = new SendRules.Payment(facts.contains("disputed"), facts.contains("exceeded"), null, books(facts));
@@ -106,7 +111,11 @@ class SendRulesTest {
                         refunds);
 
         Refused refusal = SendRules.refusal(
-                new SendRules.Route(facts.contains("paused") ? "why" : null, facts.contains("new server"), false),
+                new SendRules.Route(
+                        facts.contains("paused") ? "why" : null,
+                        facts.contains("new server") ? StopReason.DATABASE_CHANGED : null,
+                        false,
+                        false),
                 new SendRules.Refund(REFUND, 30, false),
                 new SendRules.Payment(facts.contains("disputed"), false, null, null),
                 new SendRules.Read(answer, new Money(100, "EUR"), overruled == null ? Set.of() : Set.of(overruled)));

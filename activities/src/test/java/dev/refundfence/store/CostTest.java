@@ -10,7 +10,6 @@ import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.rules.CallResult;
 import dev.refundfence.services.DatabaseServer;
-import dev.refundfence.store.database.DatabaseChecks;
 import dev.refundfence.store.job.RateLimitedClaims;
 import dev.refundfence.store.job.RefundHistory;
 import java.io.IOException;
@@ -32,10 +31,12 @@ import org.junit.jupiter.api.Test;
 @Tag("service")
 class CostTest {
     /** The statement of {@link RefundHistory}, which the page calls "history". */
-    private static final String HISTORY = "outflows, payments, provider_controls, database_identity, refund_attempts,"
-            + " provider_observations, observation_matches, unread_evidence";
+    private static final String HISTORY =
+            "heartbeats, refund_attempts, outflows, payments, provider_controls, database_identity,"
+                    + " provider_observations, observation_matches, unread_evidence";
 
-    private static final String WITH_DOUBTS = HISTORY.replace("outflows", "refund_jobs, outflows, review_resolutions");
+    private static final String WITH_SIGNS =
+            "refund_jobs, outflows, review_resolutions, " + HISTORY.replace("outflows, ", "");
 
     private static final Path PAGE = Path.of(System.getProperty("refunds.home", ".."), "docs", "fencing.md");
     private static final Pattern ROW = Pattern.compile("(?m)^\\| ([a-z-]+) \\| `(.+)` \\|");
@@ -48,7 +49,7 @@ class CostTest {
     static void migrate() {
         store = StoreFixture.shared();
         // Records the server's identity, as every start does; each send then checks it.
-        new DatabaseChecks(store.transactions, store.login()).run();
+        store.watch().check();
         line = new MysqlLine(store.server.where());
         far = store.over(line);
     }
@@ -97,7 +98,7 @@ class CostTest {
                         + Spoken.name(statement)
                                 .orElse(statement)
                                 .replace(HISTORY, "history")
-                                .replace(WITH_DOUBTS, "history, doubts"))
+                                .replace(WITH_SIGNS, "history, signs"))
                 .toList();
     }
 

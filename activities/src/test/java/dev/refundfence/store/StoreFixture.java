@@ -45,6 +45,8 @@ import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
 import dev.refundfence.store.job.ForcedDecisions;
+import dev.refundfence.store.operations.DatabaseWatch;
+import dev.refundfence.store.operations.Owner;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.review.Proposal;
@@ -158,6 +160,12 @@ public final class StoreFixture implements AutoCloseable {
 
     private static DatabaseLogin login(SchemaAccess access) {
         return new DatabaseLogin(access.url(), access.user(), access.password());
+    }
+
+    /** With a registry of its own, and a lease that no slow machine outlasts. */
+    public DatabaseWatch watch() {
+        return new DatabaseWatch(
+                transactions, new Owner.InMemory(), new DatabaseWatch.Times(Duration.ofHours(1), Duration.ofDays(30)));
     }
 
     public Claims claims(Duration lease) {

@@ -63,8 +63,8 @@ abstract class ProviderCommand extends PrintingCommand {
 
         @Option(
                 names = "--new-database",
-                description = "Adopts the new database server after a failover or a move. Refunds that were about to"
-                        + " be sent are looked up first. Read docs/operating.md before you use it.")
+                description = "Adopts the database after a failover, a move or a restore. Each refund then counts"
+                        + " as possibly sent: see docs/failover.md.")
         private boolean newDatabase;
 
         @Override

@@ -9,7 +9,6 @@ import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.store.operations.ProviderControls;
-import dev.refundfence.store.operations.ServerIdentity;
 import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.store.query.RefundQueries.Background;
@@ -31,7 +30,6 @@ final class Stories {
     private final Resolutions resolutions;
     private final WorkList work;
     private final ProviderControls controls;
-    private final ServerIdentity server;
     private final RefundsProperties properties;
 
     Stories(
@@ -39,10 +37,8 @@ final class Stories {
             Resolutions resolutions,
             WorkList work,
             ProviderControls controls,
-            ServerIdentity server,
             RefundsProperties properties) {
         this.properties = properties;
-        this.server = server;
         this.refunds = refunds;
         this.resolutions = resolutions;
         this.work = work;
@@ -64,8 +60,7 @@ final class Stories {
                 details,
                 refunds.paidOrOpen(key.scope(), refund.paymentId(), refund.amountMinor(), MOST_OTHERS),
                 reader);
-        boolean mayHaveLostSend =
-                !RefundState.of(refund.state()).isClosed() && (server.isNew() || refunds.mayHaveLostSend(key));
+        boolean mayHaveLostSend = !RefundState.of(refund.state()).isClosed() && refunds.mayHaveLostSend(key);
         return new Story(
                 details,
                 standing,

@@ -35,7 +35,7 @@ public final class RequestPools implements WebMvcConfigurer, HandlerInterceptor,
         return writes;
     }
 
-    public DataSource reads() {
+    public HikariDataSource reads() {
         return reads;
     }
 

@@ -5,9 +5,10 @@ import dev.refundfence.app.limits.RateLimits;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.StrictJson;
+import dev.refundfence.store.operations.DatabaseWatch;
+import dev.refundfence.store.operations.Owner;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl;
-import dev.refundfence.store.operations.ServerIdentity;
 import java.time.Instant;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,14 +20,14 @@ public final class ProviderService {
 
     private final Providers providers;
     private final ProviderControls controls;
-    private final ServerIdentity server;
+    private final DatabaseWatch database;
     private final RateLimits rateLimits;
 
     public ProviderService(
-            Providers providers, ProviderControls controls, ServerIdentity server, RateLimits rateLimits) {
+            Providers providers, ProviderControls controls, DatabaseWatch database, RateLimits rateLimits) {
         this.providers = providers;
         this.controls = controls;
-        this.server = server;
+        this.database = database;
         this.rateLimits = rateLimits;
     }
 
@@ -34,7 +35,7 @@ public final class ProviderService {
         change(provider, new ControlsBody(true, null, null, null, reason), operator);
     }
 
-    /** Lifts the pause whose {@code changedAt} is {@code seen}. Does not resume on a new database server. */
+    /** Lifts the pause whose {@code changedAt} is {@code seen}. Does not adopt a database. */
     public void resume(String provider, Instant seen, String reason, String operator) {
         change(provider, new ControlsBody(false, null, null, seen.toString(), reason), operator);
     }
@@ -55,25 +56,38 @@ public final class ProviderService {
         return changed;
     }
 
-    // On a new server, begin-call refuses sends anyway. Adopting it confirms that an operator has checked what the
-    // failover lost.
+    // Begin-call refuses sends on an unadopted database anyway.
     private void settleServer(ProviderControl before, ControlsBody body, ProviderControl.By by) {
         if (body.adoptsServer()) {
-            // A restore on the same server cannot be detected, so the operator must have paused sends first.
-            if (!server.isNew() && !before.sendsPaused()) {
-                throw StrictJson.invalid("new_database: sends go on, and the database is on the server that we know;"
-                        + " if an older state was restored, pause sends first");
-            }
             // An adoption lifts pauses too, and cannot be undone.
             if (before.hasUnseenPause(body.seen())) {
                 throw pauseChanged();
             }
-            LOG.warn("the database is adopted; {} refunds are looked up before they are sent", server.adopt(by));
-        } else if (server.isNew()) {
+            adopt(by);
+        } else if (database.isUnadopted()) {
             throw new ProblemException(
                     OperatorProblem.DATABASE_CHANGED,
-                    "the database is on another server, which may lack what was committed last: resume with"
-                            + " new_database (--new-database) once that is settled");
+                    "the database may lack what was committed last: resume with new_database (--new-database)"
+                            + " if it is the one to go on with");
+        }
+    }
+
+    private void adopt(ProviderControl.By by) {
+        try {
+            switch (database.adopt(by)) {
+                case UNADOPTED -> LOG.warn("the database is adopted by {}", by.who());
+                case INTACT ->
+                    throw StrictJson.invalid(
+                            "new_database: the database is adopted already, or no loss was noticed; resume"
+                                    + " without it, or see docs/failover.md, What cannot be noticed");
+                case OTHER_TABLES, REPLACED, ORIGINAL_IN_USE ->
+                    throw new ProblemException(
+                            OperatorProblem.DATABASE_CHANGED, "another database is in use: stop its instances first");
+            }
+        } catch (Owner.UnavailableException e) {
+            throw new ProblemException(
+                    OperatorProblem.TEMPORAL_UNAVAILABLE,
+                    "an adoption is recorded in Temporal first; try again: " + e.getMessage());
         }
     }
 

@@ -82,6 +82,8 @@ public record RefundsProperties(
      * @param migrationPassword must be empty: only {@code ./refunds migrate} may have it
      * @param requestTimeout how long an HTTP request waits for the database before it gets a 503, and behind its
      *     sender's other requests before it gets a 429
+     * @param checkEvery how often each instance checks that the database has lost nothing and is still its namespace's
+     * @param doubtFor the longest time for which a caller may repeat a request that a failover has lost
      */
     public record Db(
             @Nullable String url,
@@ -101,13 +103,31 @@ public record RefundsProperties(
             @DefaultValue("2s")
             @DurationMin(seconds = 2, message = "must be 2s to 20s")
             @DurationMax(seconds = 20, message = "must be 2s to 20s")
-            Duration requestTimeout) {
+            Duration requestTimeout,
+
+            @DefaultValue("5s") @DurationMin(seconds = 1, message = "must be 1s or more")
+            Duration checkEvery,
+
+            @DefaultValue("30d")
+            @DurationMin(hours = 1, message = "must be 1h or more")
+            @DurationMax(days = 3650, message = "must be 3650d or less")
+            Duration doubtFor) {
 
         public static final String URL_RULE =
-                "refunds.db.url (REFUNDS_DB_URL) must be set, like jdbc:mysql://host:3306/schema (for MariaDB too)";
+                "refunds.db.url (REFUNDS_DB_URL) must be set, like jdbc:mysql://host:3306/schema (for MariaDB too), with one host"
+                        + " that always leads to the primary, such as a router: the driver's own failover does not find it";
 
         public static boolean isUrl(@Nullable String url) {
-            return url != null && url.matches("jdbc:mysql[a-z+:]*://[^/]*/[^?]+(\\?.*)?");
+            return url != null && url.matches("jdbc:mysql://[^/]*/[^?]+(\\?.*)?") && !hasSeveralHosts(url);
+        }
+
+        // A comma between brackets separates the settings of one host.
+        private static boolean hasSeveralHosts(String url) {
+            return url.split("/", -1)[2]
+                            .replaceAll("\\([^)]*\\)", "")
+                            .replaceFirst(".*@", "")
+                            .contains(",")
+                    || url.contains("dnsSrv=true");
         }
 
         /** The URL for messages and logs, without the user and parameters, which may contain a password. */

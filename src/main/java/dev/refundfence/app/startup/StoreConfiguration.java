@@ -23,7 +23,6 @@ import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.operations.DeskSessions;
 import dev.refundfence.store.operations.OverdueRefunds;
 import dev.refundfence.store.operations.ProviderControls;
-import dev.refundfence.store.operations.ServerIdentity;
 import dev.refundfence.store.outbox.Outbox;
 import dev.refundfence.store.outbox.UndeliveredEvents;
 import dev.refundfence.store.payment.Payments;
@@ -69,8 +68,7 @@ import org.springframework.context.annotation.Import;
     Outbox.class,
     UndeliveredEvents.class,
     SeenNonces.class,
-    ProviderControls.class,
-    ServerIdentity.class
+    ProviderControls.class
 })
 class StoreConfiguration {
 

@@ -1,87 +1,97 @@
 package dev.refundfence.app.temporal;
 
 import dev.refundfence.app.settings.StartRefusedException;
+import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
-import dev.refundfence.store.operations.ServerIdentity.DatabaseName;
-import io.grpc.Status;
-import io.temporal.client.WorkflowOptions;
-import io.temporal.client.schedules.Schedule;
-import io.temporal.client.schedules.ScheduleActionStartWorkflow;
-import io.temporal.client.schedules.ScheduleAlreadyRunningException;
-import io.temporal.client.schedules.ScheduleClient;
-import io.temporal.client.schedules.ScheduleClientOptions;
-import io.temporal.client.schedules.ScheduleException;
-import io.temporal.client.schedules.ScheduleOptions;
-import io.temporal.client.schedules.ScheduleSpec;
-import io.temporal.client.schedules.ScheduleState;
-import io.temporal.client.schedules.ScheduleUpdate;
-import io.temporal.serviceclient.WorkflowServiceStubs;
-import java.util.HashSet;
+import dev.refundfence.store.operations.DatabaseWatch;
+import dev.refundfence.store.operations.DatabaseWatch.Finding;
+import dev.refundfence.store.operations.DatabaseWatch.State;
+import dev.refundfence.store.operations.Owner;
+import java.time.Duration;
+import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
+import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.scheduling.annotation.Scheduled;
 
 /**
- * Binds a Temporal namespace to one database (docs/operating.md). Two databases in one namespace would process each
- * other's tasks.
- *
- * <p>The owner's name is stored in a paused schedule. Creating one is atomic and needs no administrator rights; it
- * outlasts retention and does not appear in the workflow list. Thread-safe.
+ * Runs the {@link DatabaseWatch} at start-up and regularly, and ends a process whose database is not that of its namespace. Two databases
+ * in one namespace would process each other's tasks. Thread-safe.
  */
 final class NamespaceOwner {
     private static final Logger LOG = LoggerFactory.getLogger(NamespaceOwner.class);
-    private static final String ID = "refund-fence-database";
 
-    private final ScheduleClient schedules;
+    /** The lease of an instance, in intervals between two checks. Three in a row may fail before its sends stop. */
+    static final int CHECKS_PER_LEASE = 4;
+
+    private final DatabaseWatch watch;
     private final String namespace;
-    private final Supplier<DatabaseName> database;
+    private final Set<String> providers;
+    private final Semaphore checking = new Semaphore(1);
 
-    /** The names that this process's database has had; more than one after a failover. */
-    private final Set<DatabaseName> ownNames = new HashSet<>();
-
-    /** {@code database}: reads the name of the database that this process is connected to. */
-    NamespaceOwner(WorkflowServiceStubs stubs, String namespace, Supplier<DatabaseName> database) {
-        this.schedules = ScheduleClient.newInstance(
-                stubs,
-                ScheduleClientOptions.newBuilder().setNamespace(namespace).build());
+    NamespaceOwner(DatabaseWatch watch, String namespace, Set<String> providers) {
+        this.watch = watch;
         this.namespace = namespace;
-        this.database = database;
-    }
-
-    /** Takes the namespace if it is free. Refuses the start if another database owns it or the owner cannot be read. */
-    void requireOurs() {
-        try {
-            claim();
-        } catch (ScheduleException e) {
-            Status status = Status.fromThrowable(e);
-            throw StartRefusedException.serviceMissing(
-                    "Cannot read from Temporal which database uses namespace '" + namespace + "': " + status.getCode()
-                            + " " + status.getDescription()
-                            + "\nAllow this client to create, describe and update the schedule " + ID
-                            + ", and check that Temporal's own worker service runs.",
-                    e);
-        }
-    }
-
-    @Scheduled(fixedRate = 15, initialDelay = 15, timeUnit = TimeUnit.SECONDS)
-    void stopIfTaken() {
-        if (!isStillOurs()) {
-            // A graceful shutdown would keep polling the other database's tasks. A crash loses nothing.
-            Runtime.getRuntime().halt(StartRefusedException.SERVICE_MISSING);
-        }
+        this.providers = Set.copyOf(providers);
     }
 
     /**
-     * Checks again, because Temporal can lose its data. False only if another database is known to own the namespace.
+     * Takes the namespace if it is free. A database that may have lost commits is watched for one lease, because only the heartbeats of the
+     * original tell a copy from a failover.
+     *
+     * @throws StartRefusedException if another database owns the namespace, or its owner cannot be read
      */
+    void requireOurs(Duration checkEvery) throws InterruptedException {
+        for (int checks = 0; checkAtStart() == State.UNADOPTED && checks < CHECKS_PER_LEASE; checks++) {
+            LOG.info("waiting to see whether instances run on another copy of this database");
+            Thread.sleep(checkEvery);
+        }
+    }
+
+    private State checkAtStart() {
+        for (int tries = 1; ; tries++) {
+            try {
+                return ours(watch.check());
+            } catch (Owner.UnavailableException e) {
+                // Another instance may have created the record first, or the server may be starting its own workers.
+                if (tries == CHECKS_PER_LEASE) {
+                    throw StartRefusedException.serviceMissing(
+                            "Cannot read from Temporal which database uses namespace '" + namespace + "': "
+                                    + e.getMessage()
+                                    + "\nAllow this client to create, describe and update that schedule, and check that"
+                                    + " Temporal's own worker service runs.",
+                            e);
+                }
+            }
+        }
+    }
+
+    // At a fixed rate, because all tasks with a fixed delay share one thread.
+    @Scheduled(fixedRateString = "${refunds.db.check-every:5s}")
+    void stopIfTaken() {
+        if (!checking.tryAcquire()) {
+            return;
+        }
+        try {
+            if (!isStillOurs()) {
+                // A graceful shutdown would keep polling the other database's tasks. A crash loses nothing.
+                Runtime.getRuntime().halt(StartRefusedException.SERVICE_MISSING);
+            }
+        } finally {
+            checking.release();
+        }
+    }
+
+    /** False only if another database is known to own the namespace. */
     boolean isStillOurs() {
         try {
-            claim();
-        } catch (ScheduleException | DatabaseFailedException e) {
-            LOG.warn("the namespace's owner could not be checked, will retry: {}", e.getMessage());
+            if (ours(watch.check()) == State.UNADOPTED) {
+                providers.forEach(this::pause);
+            }
+        } catch (Owner.UnavailableException | DatabaseFailedException | CommitUnknownException e) {
+            LOG.warn(
+                    "the database could not be checked against Temporal; sends stop if that lasts: {}", e.getMessage());
         } catch (StartRefusedException taken) {
             LOG.error("namespace_taken: this instance stops. {}", taken.getMessage());
             return false;
@@ -89,61 +99,41 @@ final class NamespaceOwner {
         return true;
     }
 
-    private synchronized void claim() {
-        DatabaseName now = database.get();
-        ownNames.add(now);
-        String ours = now.toString();
-        String owner = recordUnlessOwned(ours);
-        if (ownNames.stream()
-                .noneMatch(name -> name.hasSameTables(now) && name.toString().equals(owner))) {
-            throw StartRefusedException.serviceMissing(
-                    "Temporal's namespace '" + namespace + "' belongs to another database."
-                            + "\n  its database: " + owner + "\n  this one:     " + ours
-                            + "\nGive this one a namespace of its own and set TEMPORAL_NAMESPACE."
-                            + "\nOnly if it replaces the other for good: stop the other's instances, then run"
-                            + "\n  temporal schedule delete --namespace " + namespace + " --schedule-id " + ID,
-                    null);
-        }
-        if (!owner.equals(ours)) {
-            LOG.warn("namespace {} follows its database from {} to {}", namespace, owner, ours);
-            schedules.getHandle(ID).update(old -> new ScheduleUpdate(schedule(ours)));
+    private void pause(String provider) {
+        if (watch.pauseIfUnadopted(provider)) {
+            LOG.error(
+                    "database_changed: the database may have lost commits, so sends to {} are paused; see the runbook,"
+                            + " then ./refunds resume {} --new-database",
+                    provider,
+                    provider);
         }
     }
 
-    /** Returns the owner. */
-    private String recordUnlessOwned(String ours) {
-        try {
-            schedules.createSchedule(
-                    ID, schedule(ours), ScheduleOptions.newBuilder().build());
-        } catch (ScheduleAlreadyRunningException owned) {
-            // The owner is read from the workflow id, because pausing the schedule in the UI overwrites the note.
-            return schedules.getHandle(ID).describe().getSchedule().getAction()
-                            instanceof ScheduleActionStartWorkflow action
-                    ? action.getOptions().getWorkflowId()
-                    : "unknown";
-        } catch (ScheduleException e) {
-            // The embedded test server has no schedules, and serves only one stack.
-            if (Status.fromThrowable(e).getCode() != Status.Code.UNIMPLEMENTED) {
-                throw e;
-            }
+    private State ours(Finding found) {
+        String advice = switch (found.state()) {
+            case INTACT, UNADOPTED -> null;
+            case OTHER_TABLES ->
+                "Give this one a namespace of its own and set TEMPORAL_NAMESPACE."
+                        + "\nOnly if it replaces the other for good: stop the other's instances, then run"
+                        + "\n  temporal schedule delete --namespace " + namespace + " --schedule-id "
+                        + ScheduleRegistry.ID;
+            case REPLACED ->
+                "This is an old primary: an operator has adopted the other after a failover. Point REFUNDS_DB_URL at that one."
+                        + "\nOnly if the other is gone for good: give this server a new identity (delete auto.cnf in its data"
+                        + " folder; on MariaDB, change server_id), and adopt it.";
+            case ORIGINAL_IN_USE ->
+                "Id and schema are the same, but instances are still writing to the other."
+                        + "\nAfter a failover, stop the old server or its instances first."
+                        + "\nIf this is a copy for tests, give it a namespace of its own and set TEMPORAL_NAMESPACE.";
+        };
+        if (advice == null) {
+            return found.state();
         }
-        return ours;
-    }
-
-    private static Schedule schedule(String owner) {
-        return Schedule.newBuilder()
-                .setAction(ScheduleActionStartWorkflow.newBuilder()
-                        .setWorkflowType("NeverStarted")
-                        .setOptions(WorkflowOptions.newBuilder()
-                                .setWorkflowId(owner)
-                                .setTaskQueue(ID)
-                                .build())
-                        .build())
-                .setSpec(ScheduleSpec.newBuilder().build())
-                .setState(ScheduleState.newBuilder()
-                        .setPaused(true)
-                        .setNote("Do not delete: the refunds of this namespace are in " + owner)
-                        .build())
-                .build();
+        throw StartRefusedException.serviceMissing(
+                "Temporal's namespace '" + namespace + "' belongs to another database."
+                        + "\n  its database: "
+                        + Objects.requireNonNull(found.owner()).database()
+                        + "\n  this one:     " + found.ours().database() + "\n" + advice,
+                null);
     }
 }

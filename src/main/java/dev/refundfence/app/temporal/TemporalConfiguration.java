@@ -4,12 +4,14 @@ import dev.refundfence.activity.ProviderCall;
 import dev.refundfence.activity.Providers;
 import dev.refundfence.activity.RefundActivitiesImpl;
 import dev.refundfence.app.limits.RateLimits;
+import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.settings.StartRefusedException;
 import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.RateLimitedClaims;
+import dev.refundfence.store.operations.DatabaseWatch;
 import dev.refundfence.store.operations.ProviderControls;
-import dev.refundfence.store.operations.ServerIdentity;
 import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.workflow.contract.RefundDataConverter;
 import dev.refundfence.workflow.contract.RefundStarts;
@@ -28,6 +30,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -89,13 +92,25 @@ class TemporalConfiguration {
                 (provider, rate, why) -> queues.apply(provider, rate / providers.permitsPerCall(provider), why));
     }
 
+    @Bean
+    DatabaseWatch databaseWatch(Transactions transactions, WorkflowClient client, RefundsProperties properties) {
+        return new DatabaseWatch(
+                transactions,
+                new ScheduleRegistry(
+                        client.getWorkflowServiceStubs(), client.getOptions().getNamespace()),
+                new DatabaseWatch.Times(
+                        properties.db().checkEvery().multipliedBy(NamespaceOwner.CHECKS_PER_LEASE),
+                        properties.db().doubtFor()));
+    }
+
     /** Runs after the gates, whose check reports an unreachable server better, and before any polling or serving. */
     @Bean
     @DependsOn("gateWorkers")
-    NamespaceOwner namespaceOwner(WorkflowClient client, ServerIdentity database) {
-        NamespaceOwner owner = new NamespaceOwner(
-                client.getWorkflowServiceStubs(), client.getOptions().getNamespace(), database::databaseName);
-        owner.requireOurs();
+    NamespaceOwner namespaceOwner(
+            WorkflowClient client, DatabaseWatch watch, Providers providers, RefundsProperties properties)
+            throws InterruptedException {
+        var owner = new NamespaceOwner(watch, client.getOptions().getNamespace(), Set.copyOf(providers.names()));
+        owner.requireOurs(properties.db().checkEvery());
         return owner;
     }
 

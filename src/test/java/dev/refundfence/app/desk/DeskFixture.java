@@ -13,9 +13,9 @@ import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.intake.RefundIntake;
+import dev.refundfence.store.operations.DatabaseWatch;
 import dev.refundfence.store.operations.DeskSessions;
 import dev.refundfence.store.operations.ProviderControls;
-import dev.refundfence.store.operations.ServerIdentity;
 import dev.refundfence.store.outbox.UndeliveredEvents;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.query.PaymentQueries;
@@ -95,13 +95,13 @@ final class DeskFixture {
         beans.registerBean(
                 Approvals.class, () -> new Approvals(transactions, new DailyLimits(Map.of()), StoreFixture.STAFF));
         beans.registerBean(WorkflowWaker.class, () -> new WorkflowWaker(refund -> {}, refund -> {}, refunds));
+        beans.registerBean(DatabaseWatch.class, () -> store.watch());
         List.of(
                         Reviews.class,
                         PaymentQueries.class,
                         DeskSessions.class,
                         UndeliveredEvents.class,
-                        ProviderControls.class,
-                        ServerIdentity.class)
+                        ProviderControls.class)
                 .forEach(type -> beans.registerBean(type));
     }
 

@@ -1,10 +1,8 @@
 package dev.refundfence.app.reviews;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.refundfence.app.reviews.Caller.Response;
-import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.SchemaAccess;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -41,8 +39,7 @@ class ProvidersApiTest {
     @AfterEach
     void serverIsTheOldOne() {
         fixture.sql
-                .sql("UPDATE database_identity SET adopted_at = NULL"
-                        + (DatabaseServer.shared().isMariaDb() ? "" : ", server_uuid = @@server_uuid"))
+                .sql("UPDATE database_identity SET unadopted = FALSE, lost_until = NULL")
                 .update();
     }
 
@@ -69,7 +66,7 @@ class ProvidersApiTest {
 
         assertThat(fixture.as("vera").get(LEDGER).body()).isEqualTo(paused.body());
         assertThat(fixture.sql
-                        .sql("SELECT COUNT(adopted_at) FROM database_identity")
+                        .sql("SELECT COUNT(lost_until) FROM database_identity")
                         .query(Integer.class)
                         .single())
                 .isZero();
@@ -140,19 +137,19 @@ class ProvidersApiTest {
     }
 
     @Test
-    void known_server_is_adopted_anew_only_while_sends_are_paused() {
+    void database_that_has_lost_nothing_is_not_adopted() {
         assertThat(put("ann", resume(LEDGER, true)).brief()).isEqualTo("400 body_invalid");
         assertThat(put("ann", "{\"sends_paused\":true,\"reason\":\"r\"}").status())
                 .isEqualTo(200);
-        assertThat(put("ann", resume(LEDGER, true)).status()).isEqualTo(200);
+        assertThat(put("ann", resume(LEDGER, true)).brief()).isEqualTo("400 body_invalid");
     }
 
     @Test
     void resume_on_a_new_server_needs_new_database() {
-        assumeFalse(DatabaseServer.shared().isMariaDb(), "MariaDB has no server identity");
         fixture.sql
-                .sql("INSERT INTO database_identity (id, server_uuid, noted_at) VALUES (1, 'another', UTC_TIMESTAMP(6))"
-                        + " ON DUPLICATE KEY UPDATE server_uuid = 'another'")
+                .sql(
+                        "INSERT INTO database_identity (id, server, unadopted, old_before) VALUES (1, 'another', TRUE, UTC_TIMESTAMP(6))"
+                                + " ON DUPLICATE KEY UPDATE server = 'another', unadopted = TRUE, old_before = UTC_TIMESTAMP(6)")
                 .update();
         assertThat(put("ann", "{\"sends_paused\":false,\"reason\":\"r\"}").brief())
                 .isEqualTo("409 database_changed");

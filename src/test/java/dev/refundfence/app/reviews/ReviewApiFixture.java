@@ -44,8 +44,9 @@ import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
 import dev.refundfence.store.job.ForcedWrites;
+import dev.refundfence.store.operations.DatabaseWatch;
+import dev.refundfence.store.operations.Owner;
 import dev.refundfence.store.operations.ProviderControls;
-import dev.refundfence.store.operations.ServerIdentity;
 import dev.refundfence.store.outbox.UndeliveredEvents;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments;
@@ -175,7 +176,12 @@ final class ReviewApiFixture implements AutoCloseable {
                     beans.registerBean(UndeliveredEvents.class, () -> new UndeliveredEvents(transactions));
                     ProviderControls controls = new ProviderControls(transactions);
                     beans.registerBean(ProviderControls.class, () -> controls);
-                    beans.registerBean(ServerIdentity.class, () -> new ServerIdentity(transactions));
+                    beans.registerBean(
+                            DatabaseWatch.class,
+                            () -> new DatabaseWatch(
+                                    transactions,
+                                    new Owner.InMemory(),
+                                    new DatabaseWatch.Times(Duration.ofHours(1), Duration.ZERO)));
                     beans.registerBean(
                             RateLimits.class, () -> new RateLimits(Map.of("ledger", 100.0), controls, this::holds));
                     beans.registerBean(Transactions.class, () -> transactions);

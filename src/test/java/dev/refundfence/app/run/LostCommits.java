@@ -4,8 +4,10 @@ import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.store.database.DatabaseLogin;
 import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.operations.DatabaseWatch;
+import dev.refundfence.store.operations.Owner;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl;
-import dev.refundfence.store.operations.ServerIdentity;
+import java.time.Duration;
 import java.util.List;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
@@ -40,15 +42,22 @@ record LostCommits(SchemaAccess schema) {
 
     /** An operator adopts the database as it is. */
     void adopt() {
+        JdbcClient.create(Invariants.asOwner(schema))
+                .sql("UPDATE database_identity SET server = 'restored'")
+                .update();
         try (var pool = Databases.pool(new DatabaseLogin(schema.url(), schema.user(), schema.password()), "adopt", 1)) {
-            new ServerIdentity(new Transactions(pool)).adopt(new ProviderControl.By("ann", "the replica was behind"));
+            new DatabaseWatch(
+                            new Transactions(pool),
+                            new Owner.InMemory(),
+                            new DatabaseWatch.Times(Duration.ZERO, Duration.ofDays(30)))
+                    .adopt(new ProviderControl.By("ann", "the replica was behind"));
         }
     }
 
-    /** Moves the adoption 30 days into the past. */
-    void backdateAdoption() {
+    /** Ends the doubt about all refunds. */
+    void endDoubt() {
         JdbcClient.create(Invariants.asOwner(schema))
-                .sql("UPDATE database_identity SET adopted_at = adopted_at - INTERVAL 30 DAY")
+                .sql("UPDATE database_identity SET lost_until = NULL, doubt_until = NULL")
                 .update();
     }
 }

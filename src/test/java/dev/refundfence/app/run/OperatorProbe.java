@@ -22,6 +22,12 @@ record OperatorProbe(Stack stack) {
         return OrdersCaller.send(request(stack.operators().first(), path));
     }
 
+    Response put(String path, String body) {
+        return OrdersCaller.send(request(stack.operators().first(), path)
+                .header("Content-Type", "application/json")
+                .PUT(HttpRequest.BodyPublishers.ofString(body)));
+    }
+
     Response post(Operator operator, String path, String body) {
         return OrdersCaller.send(request(operator, path)
                 .header("Content-Type", "application/json")

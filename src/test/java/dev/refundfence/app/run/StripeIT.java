@@ -54,7 +54,7 @@ class StripeIT {
 
     @AfterEach
     void our_books_never_contradict_themselves() {
-        lost.backdateAdoption();
+        lost.endDoubt();
         assertThat(shop.differences()).isEmpty();
     }
 
@@ -152,7 +152,7 @@ class StripeIT {
                 .isEqualTo(201);
 
         assertThat(end("lost")).isEqualTo(PAID_ONCE);
-        assertThat(shop.attempts("lost")).containsExactly("reconcile succeeded");
+        assertThat(shop.attempts("lost")).endsWith("reconcile succeeded");
     }
 
     @Test

@@ -63,6 +63,8 @@ class RefundsPropertiesTest {
                 "refunds.db.request-timeout|1s",
                 "refunds.db.url|mysql://h/refunds",
                 "refunds.db.url|jdbc:mysql://h:3306",
+                "refunds.db.url|jdbc:mysql://a:3306,b:3306/refunds",
+                "refunds.db.url|jdbc:mysql:replication://a/refunds",
                 "refunds.db.migration-password|any",
                 "refunds.sweep-every|0s",
                 "refunds.sweep-after|-1s",
@@ -251,6 +253,8 @@ class RefundsPropertiesTest {
                 "app",
                 "secret",
                 "secret",
+                Duration.ZERO,
+                Duration.ZERO,
                 Duration.ZERO);
 
         assertThat(db.where()).isEqualTo("jdbc:mysql://h:3306/refunds");

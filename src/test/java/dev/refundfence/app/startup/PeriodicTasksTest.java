@@ -2,11 +2,9 @@ package dev.refundfence.app.startup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.activity.Providers;
 import dev.refundfence.app.limits.RateLimits;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.operations.ProviderControls;
-import dev.refundfence.store.operations.ServerIdentity;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -63,9 +61,9 @@ class PeriodicTasksTest {
     }
 
     private static PeriodicTasks periodicTasks(Transactions transactions) {
-        RateLimits rateLimits =
-                new RateLimits(Map.of(), new ProviderControls(transactions), (provider, rate, why) -> true);
-        return new PeriodicTasks(rateLimits, new ServerIdentity(transactions), new Providers(Map.of()));
+        RateLimits rateLimits = new RateLimits(
+                Map.of("ledger", 1.0), new ProviderControls(transactions), (provider, rate, why) -> true);
+        return new PeriodicTasks(rateLimits);
     }
 
     private static void sweep(CountDownLatch sweeping, CountDownLatch swept) {

@@ -1,11 +1,9 @@
 package dev.refundfence.store.database;
 
-import static dev.refundfence.schema.Tables.DATABASE_IDENTITY;
 import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.PROVIDER_CONTROLS;
 import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 
-import dev.refundfence.sql.DuplicateKeyException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +23,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DatabaseChecks {
 
-    private static final int ONLY_ROW = 1;
     private static final int COMMAND_DENIED = 1142;
     private static final int NO_SUCH_TABLE = 1146;
     private static final int COLUMN_DENIED = 1143;
@@ -42,7 +39,7 @@ public final class DatabaseChecks {
     }
 
     /**
-     * Runs all checks, and records the server's identity if none is recorded.
+     * Runs all checks.
      *
      * @return warnings for the operator, one line each; may be empty
      * @throws DatabaseRefusedException with all faults at once
@@ -57,10 +54,13 @@ public final class DatabaseChecks {
             faults.add("changed rows are counted instead of matched ones, so that a repeated write looks fenced out:"
                     + " set useAffectedRows=false, also in any proxy between us and the server");
         }
+        if (faults.isEmpty()) {
+            faults.addAll(new EngineProbe(transactions).faults());
+        }
         if (!faults.isEmpty()) {
             throw new DatabaseRefusedException(faults);
         }
-        return identityWarnings();
+        return transactions.read(DatabaseChecks::durabilityWarnings);
     }
 
     /** Whether the user is denied changes to the evidence log. If not, it owns the schema and can migrate it. */
@@ -118,39 +118,23 @@ public final class DatabaseChecks {
         return rows == 1;
     }
 
-    private List<String> identityWarnings() {
-        String server = transactions.read(DatabaseChecks::serverUuid);
-        if (server == null) {
-            return List.of("the server has no server_uuid (MariaDB): a change of the server is not watched");
+    private static List<String> durabilityWarnings(DSLContext sql) {
+        Record server = sql.fetchSingle("SELECT @@innodb_flush_log_at_trx_commit, @@sync_binlog, @@log_bin");
+        List<String> warnings = new ArrayList<>();
+        if (server.get(0, Integer.class) != 1) {
+            warnings.add(
+                    "a crash of the database's machine can lose confirmed commits: set innodb_flush_log_at_trx_commit=1");
         }
-        String recorded = recorded(server);
-        return recorded.equals(server)
-                ? List.of()
-                : List.of("the server is not the one that these tables were first used on (" + recorded + " then, "
-                        + server + " now): sends are paused until an operator resumes with --new-database");
-    }
-
-    private String recorded(String server) {
-        try {
-            return transactions.write(sql -> {
-                sql.insertInto(DATABASE_IDENTITY)
-                        .set(DATABASE_IDENTITY.ID, ONLY_ROW)
-                        .set(DATABASE_IDENTITY.SERVER_UUID, server)
-                        .set(DATABASE_IDENTITY.NOTED_AT, DatabaseClock.NOW)
-                        .execute(); // MySQL only.
-                return server;
-            });
-        } catch (DuplicateKeyException recordedBefore) {
-            return transactions.read(sql -> sql.select(DATABASE_IDENTITY.SERVER_UUID)
-                    .from(DATABASE_IDENTITY)
-                    .fetchSingle(DATABASE_IDENTITY.SERVER_UUID)); // MySQL only.
+        if (server.get(2, Boolean.class) && server.get(1, Integer.class) != 1) {
+            warnings.add(
+                    "a crash of the database's machine can keep confirmed commits from its replicas: set sync_binlog=1");
         }
-    }
-
-    /** The server's UUID; null on MariaDB, which has none. */
-    public static @Nullable String serverUuid(DSLContext sql) {
-        Record row = sql.fetchOne(DSL.resultQuery("SHOW VARIABLES LIKE 'server_uuid'"));
-        return row == null ? null : row.get(1, String.class);
+        String obstacle = ReplicationGroup.read(sql).obstacle();
+        if (obstacle != null) {
+            warnings.add(
+                    "each failover of the replication group will pause sends until an operator adopts it: " + obstacle);
+        }
+        return warnings;
     }
 
     /**

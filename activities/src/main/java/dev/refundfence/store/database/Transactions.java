@@ -25,6 +25,7 @@ public final class Transactions extends TransactionRunner {
 
     private final DataSource dataSource;
     private final MetricListener listener;
+    private final Witnesses witnesses = new Witnesses();
 
     @SuppressWarnings("ThreadLocalUsage") // Per instance, so that it cannot redirect another database's transactions.
     private final ThreadLocal<@Nullable DataSource> requestPool = new ThreadLocal<>();
@@ -50,9 +51,19 @@ public final class Transactions extends TransactionRunner {
         requestPool.remove();
     }
 
+    /** What this process remembers of the commits that it has made here. */
+    public Witnesses witnesses() {
+        return witnesses;
+    }
+
+    /** Those that run the transaction of {@code sql}. */
+    public static Transactions of(DSLContext sql) {
+        return (Transactions) Objects.requireNonNull(sql.data(Transactions.class));
+    }
+
     /** Reports the event if the transaction of {@code sql} commits. */
     public static void reportAfterCommit(DSLContext sql, MetricEvent event) {
-        Transactions transactions = (Transactions) Objects.requireNonNull(sql.data(Transactions.class));
+        Transactions transactions = of(sql);
         afterCommit(sql, () -> transactions.report(event));
     }
 

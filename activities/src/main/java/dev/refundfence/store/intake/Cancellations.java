@@ -1,6 +1,5 @@
 package dev.refundfence.store.intake;
 
-import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.CancelAnswer.AlreadyBegun;
@@ -40,7 +39,12 @@ public final class Cancellations {
                 return TransactionResult.rollBack(new NotFound());
             }
             if (!isCancellable(refund)) {
-                return TransactionResult.rollBack(notCancellable(refund));
+                CancelAnswer answer = notCancellable(refund);
+                if (answer instanceof InProgress && refund.history().mayHaveLostSend(refund.row)) {
+                    LostCommits.noteCancel(refund);
+                    return TransactionResult.commit(answer);
+                }
+                return TransactionResult.rollBack(answer);
             }
             Transitions.apply(refund, Cause.CANCELLED, "caller " + key.scope(), "no send was begun");
             return TransactionResult.commit(new Cancelled(refund.status()));
@@ -49,15 +53,15 @@ public final class Cancellations {
 
     /** Whether the refund is ready and no send can have begun. */
     public static boolean isCancellable(LockedRefund refund) {
-        return refund.state() == RefundState.READY && !mayHaveBeenSent(refund);
+        return refund.state() == RefundState.READY && !mayBeSent(refund);
     }
 
-    // If commits may be lost, the next action is a send only after a look-up has found nothing.
-    private static boolean mayHaveBeenSent(LockedRefund refund) {
+    // Without the lease, another database may have taken over, and would send the refund.
+    private static boolean mayBeSent(LockedRefund refund) {
         return refund.row.getFirstSentAt() != null
-                || refund.history().serverChanged()
                 || EvidenceRule.hasUnreadProof(refund)
-                || (refund.status().nextAction() == NextAction.RECONCILE && LostCommits.isInDoubt(refund.sql));
+                || refund.history().mayHaveLostSend(refund.row)
+                || !Transactions.of(refund.sql).witnesses().holdsLease();
     }
 
     private static CancelAnswer notCancellable(LockedRefund refund) {

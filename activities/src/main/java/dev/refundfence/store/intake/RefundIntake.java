@@ -5,6 +5,7 @@ import static dev.refundfence.schema.Tables.PAYMENTS;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.AcceptAnswer.Accepted;
@@ -28,7 +29,6 @@ import dev.refundfence.store.database.PlainSql;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.Jobs;
-import dev.refundfence.store.job.LostCommits;
 import dev.refundfence.store.job.Transitions;
 import dev.refundfence.store.payment.Balances;
 import java.sql.ResultSet;
@@ -51,8 +51,8 @@ import org.slf4j.LoggerFactory;
 public final class RefundIntake {
 
     private static final Logger LOG = LoggerFactory.getLogger(RefundIntake.class);
-    private static final String FIND_PAYMENT = "SELECT " + PlainSql.columns(PAYMENTS) + ", UTC_TIMESTAMP(6) AS db_now, "
-            + LostCommits.FIRST_ACTION + " AS first_action FROM payments WHERE scope = ? AND payment_id = ?";
+    private static final String FIND_PAYMENT = "SELECT " + PlainSql.columns(PAYMENTS) + ", UTC_TIMESTAMP(6) AS db_now"
+            + " FROM payments WHERE scope = ? AND payment_id = ?";
 
     private final Transactions transactions;
     private final Function<String, @Nullable ProviderContract> contracts;
@@ -183,12 +183,11 @@ public final class RefundIntake {
         return !approvalAbove.isEmpty() && amount.minor() > approvalAbove.getOrDefault(amount.currency(), 0L);
     }
 
-    private record Found(PaymentsRecord payment, Instant now, String firstAction) {
+    private record Found(PaymentsRecord payment, Instant now) {
         static Found read(ResultSet row) throws SQLException {
             return new Found(
                     PlainSql.fill(new PaymentsRecord(), row),
-                    row.getTimestamp("db_now").toInstant(),
-                    row.getString("first_action"));
+                    row.getTimestamp("db_now").toInstant());
         }
     }
 
@@ -210,8 +209,7 @@ public final class RefundIntake {
         }
         RefundJobsRecord row = newRow(
                 (RequestValidation.Valid) validation,
-                Objects.requireNonNull(found).now(),
-                found.firstAction());
+                Objects.requireNonNull(found).now());
         if (operator != null) {
             OperatorActions.record(
                     sql,
@@ -244,7 +242,7 @@ public final class RefundIntake {
                 : TransactionResult.rollBack(overLimit);
     }
 
-    private static RefundJobsRecord newRow(RequestValidation.Valid valid, Instant now, String firstAction) {
+    private static RefundJobsRecord newRow(RequestValidation.Valid valid, Instant now) {
         RefundRequest request = valid.request();
         ObjectNode metadata = JsonNodeFactory.instance.objectNode();
         request.extras().metadata().forEach(metadata::put);
@@ -262,7 +260,7 @@ public final class RefundIntake {
         // Stored, so that a later change of the contract cannot change the key of an existing refund.
         row.setProviderKey(valid.contract().key().keyOf(request.key()).value());
         row.setAttempt(0L);
-        row.setNextAction(firstAction);
+        row.setNextAction(NextAction.SEND.word());
         row.setNextRunAt(now);
         row.setCreatedAt(now);
         row.setUpdatedAt(now);

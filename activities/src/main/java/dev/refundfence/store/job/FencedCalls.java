@@ -16,6 +16,7 @@ import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.rules.BeginAnswer.Begun;
 import dev.refundfence.rules.BeginAnswer.Refused;
 import dev.refundfence.rules.CallResult;
+import dev.refundfence.rules.Doubt;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.rules.RefundFacts;
@@ -128,6 +129,10 @@ public final class FencedCalls {
             if (rows != 1) {
                 throw new IllegalStateException("the call of " + fence + " was begun twice under its lock");
             }
+            if (refusal == null && kind == NextAction.SEND) {
+                long epoch = refund.history().database().epoch();
+                Transactions.afterCommit(sql, () -> transactions.witnesses().sendBegun(epoch, fence.claimId()));
+            }
             return TransactionResult.commit(refusal == null ? new Begun(refund.order()) : refusal);
         });
         if (!needsRead(answer)) {
@@ -174,13 +179,16 @@ public final class FencedCalls {
         return refund.now().isAfter(claim.claimedAt().plus(oldest)) ? new Refused(StopReason.CLAIM_TOO_OLD) : refusal;
     }
 
-    private static @Nullable Refused sendRefusal(LockedRefund refund, ProviderContract contract, PaymentRead read) {
+    private @Nullable Refused sendRefusal(LockedRefund refund, ProviderContract contract, PaymentRead read) {
         RefundHistory history = refund.history();
         RefundFacts facts = history.facts(refund.row);
         // The key's age is checked here, because backoff, the gate and pauses can delay a call for any time after it
         // was decided.
         var route = new SendRules.Route(
-                history.pause(), history.serverChanged(), facts.isKeyTooOld(contract, refund.now()));
+                history.pause(),
+                stoppedByDatabase(refund, facts.doubt(), contract),
+                facts.doubt() != null,
+                facts.isKeyTooOld(contract, refund.now()));
         SendRules.Payment payment = SendFacts.payment(refund, contract);
         Refused refusal = SendRules.needsRead(contract, SendFacts.mayBePaidUnseen(refund))
                 ? SendRules.refusal(route, SendFacts.refund(refund), payment, SendFacts.read(refund, read))
@@ -190,6 +198,17 @@ public final class FencedCalls {
             Outflows.hurry(refund.sql, books.awaited());
         }
         return refusal;
+    }
+
+    private @Nullable StopReason stoppedByDatabase(
+            LockedRefund refund, @Nullable Doubt doubt, ProviderContract contract) {
+        if (refund.history().database().changed()) {
+            return StopReason.DATABASE_CHANGED;
+        }
+        if (!transactions.witnesses().holdsLease()) {
+            return StopReason.DATABASE_UNCHECKED;
+        }
+        return doubt == null ? null : doubt.stopsSend(contract, refund.now());
     }
 
     /** The first send stores its request, and later sends repeat it byte for byte. */

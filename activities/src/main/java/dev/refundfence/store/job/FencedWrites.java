@@ -99,7 +99,11 @@ public final class FencedWrites {
         }
         ProviderContract contract = contract(refund);
         refund.row.setNotBefore(notBefore(refund, contract));
-        String decided = apply(refund, policy.decide(refund, contract), contract);
+        Decision decision = policy.decide(refund, contract);
+        if (RefundPolicy.endsDoubt(refund.history().facts(refund.row), contract)) {
+            refund.history().database().clear(refund.row);
+        }
+        String decided = apply(refund, decision, contract);
         return TransactionResult.commit(new WriteAnswer(WriteAnswer.Result.APPLIED, refund.status(), decided));
     }
 
@@ -130,15 +134,7 @@ public final class FencedWrites {
 
     static Decision decide(LockedRefund refund, ProviderContract contract) {
         RefundHistory history = refund.history();
-        ProviderOutcome outcome = outcome(refund, contract);
-        Decision decision = RefundPolicy.decide(history.facts(refund.row), outcome, contract, history.now());
-        // The server was adopted after this claim. An earlier run of this write and the send after it may be among the
-        // lost commits, so look up first.
-        boolean stale = history.adoptedAt() != null
-                && history.adoptedAt().isAfter(history.claims().getLast().call().claimedAt());
-        return stale && decision instanceof Decision.Reschedule next
-                ? new Decision.Reschedule(NextAction.RECONCILE, next.after(), next.why())
-                : decision;
+        return RefundPolicy.decide(history.facts(refund.row), outcome(refund, contract), contract, history.now());
     }
 
     /** All evidence in one outcome, without the hints that their outflows' look-ups have refuted. */

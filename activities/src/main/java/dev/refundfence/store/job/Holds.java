@@ -9,6 +9,7 @@ import dev.refundfence.core.Scope;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Hold;
+import dev.refundfence.rules.RefundFacts;
 import dev.refundfence.rules.SendRules;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
@@ -70,10 +71,7 @@ public final class Holds {
     public static void requireApproval(RefundJobsRecord row, @Nullable String requestedBy) {
         row.setApprovalRequired(true);
         row.setRequestedBy(requestedBy);
-        // After lost commits a look-up comes first, and the claim after it sets the hold.
-        if (NextAction.of(row.getNextAction()) == NextAction.SEND) {
-            set(row, Hold.APPROVAL);
-        }
+        set(row, Hold.APPROVAL);
     }
 
     /** Sets or lifts the hold of a ready refund, as it and its payment stand now. Returns whether the row changed. */
@@ -103,13 +101,18 @@ public final class Holds {
         row.setNextRunAt(null);
     }
 
-    // A refund with an open send is never held: its time limits must keep running, so that a person hears of it.
+    // A refund with an open send is never held: its time limits must keep running, so that a person hears of it. Nor is
+    // one whose send may be lost, which must be looked up.
     private static @Nullable Hold hold(LockedRefund refund) {
         if (NextAction.of(refund.row.getNextAction()) != NextAction.SEND) {
             return null;
         }
         Hold hold = SendRules.hold(SendFacts.refund(refund), SendFacts.payment(refund));
-        return hold == null || refund.history().facts(refund.row).openSends().isEmpty() ? hold : null;
+        if (hold == null) {
+            return null;
+        }
+        RefundFacts facts = refund.history().facts(refund.row);
+        return facts.openSends().isEmpty() && facts.doubt() == null ? hold : null;
     }
 
     /**
@@ -125,9 +128,13 @@ public final class Holds {
         return recheck(Balances.is(payment), Integer.MAX_VALUE);
     }
 
-    /** Lifts at most {@code limit} holds that outlived their dispute, because a process died between the two commits. */
+    /**
+     * Lifts at most {@code limit} holds: those that outlived their dispute, because a process died between the two commits, and those whose
+     * end and send may be among lost commits.
+     */
     public List<Long> liftLeftOver(int limit) {
-        return recheck(REFUND_JOBS.HOLD.eq(Hold.DISPUTED.word()).and(PAYMENTS.DISPUTED.isFalse()), limit);
+        Condition outlived = REFUND_JOBS.HOLD.eq(Hold.DISPUTED.word()).and(PAYMENTS.DISPUTED.isFalse());
+        return recheck(REFUND_JOBS.HOLD.isNotNull().and(outlived.or(LostCommits.IS_IN_DOUBT)), limit);
     }
 
     // Each refund has a transaction of its own, because a refund is locked before its payment and never after.

@@ -58,7 +58,7 @@ public final class LockedRefund {
                 fence.claimId().toString());
     }
 
-    /** The same, for a provider call, which also needs its {@link #doubts}. */
+    /** The same, for a provider call, which also needs its {@link #signs}. */
     static @Nullable LockedRefund lockForCall(DSLContext sql, Fence fence) {
         LockedRefund refund = lock(sql, fence);
         if (refund != null) {
@@ -88,8 +88,8 @@ public final class LockedRefund {
         return history;
     }
 
-    RefundHistory.Doubts doubts() {
-        return Objects.requireNonNull(history().doubts(), "the refund was not locked for a call");
+    RefundHistory.Signs signs() {
+        return Objects.requireNonNull(history().signs(), "the refund was not locked for a call");
     }
 
     /** Whether any outflow pays it, apart from one that its own completion adds. */

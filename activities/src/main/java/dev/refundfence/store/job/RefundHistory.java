@@ -7,6 +7,7 @@ import dev.refundfence.refund.Attempt;
 import dev.refundfence.rules.RefundFacts;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.PlainSql;
+import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.evidence.Observation;
 import dev.refundfence.store.evidence.OutcomeColumns;
 import java.sql.ResultSet;
@@ -30,11 +31,10 @@ import org.jspecify.annotations.Nullable;
  * @param exceeded whether the payment's open refunds and what was given back add up to more than was captured
  * @param irregular whether the payment has outflows that are not plain
  * @param hasOutflows whether any outflow pays this refund
- * @param doubts null unless it was read for a provider call
+ * @param signs null unless it was read for a provider call
  * @param pause why sends to the provider are paused; null if they are not
  * @param pauseChangedAt when sends were last paused or resumed; null if never
- * @param serverChanged whether the tables are on a server that no operator has adopted, so that commits may be lost
- * @param adoptedAt when an operator last adopted the server; null if never
+ * @param database what the database may have lost
  * @param claims oldest first
  * @param unread the observations that no write has evaluated, each with the time since when; updated by
  *     {@link EvidenceRule}
@@ -46,22 +46,20 @@ public record RefundHistory(
         boolean exceeded,
         boolean irregular,
         boolean hasOutflows,
-        @Nullable Doubts doubts,
+        @Nullable Signs signs,
         @Nullable String pause,
         @Nullable Instant pauseChangedAt,
-        boolean serverChanged,
-        @Nullable Instant adoptedAt,
+        LostCommits database,
         List<Claim> claims,
         List<Observation> observations,
         Map<Observation, Instant> unread) {
 
-    // One row for each claim and each observation. MariaDB has no server_uuid and skips the versioned comment.
-    private static final String COLUMNS_AND_TABLES = """
+    // One row for each claim and each observation.
+    private static final String COLUMNS_AND_TABLES = LostCommits.COLUMNS + """
             UTC_TIMESTAMP(6) AS db_now, p.provider_payment_id, p.disputed, p.excess_minor, p.irregular_outflows,
                 EXISTS (SELECT 1 FROM outflows f WHERE f.scope = p.scope AND f.payment_id = p.payment_id AND f.job_id = ?)
                     AS has_outflows, s.changed_at,
                 IF(s.sends_paused, COALESCE(s.pause_reason, 'sends_paused'), NULL) AS pause,
-                i.server_uuid <> COALESCE(/*!80000 @@server_uuid, */ '') AS server_changed, i.adopted_at,
                 a.attempt, a.claim_id, a.kind, a.claimed_at, a.called_at, a.outcome AS call_outcome, a.stop_reason, a.detail, a.retry_after_ms,
                 o.id, o.kind AS source, o.attempt AS reply_to, o.outcome, o.provider_refund_id, o.detail AS words,
                 o.temporary_reason, o.replayed, o.verified, o.received_at, u.since
@@ -79,7 +77,7 @@ public record RefundHistory(
     private static final String QUERY = "SELECT " + COLUMNS_AND_TABLES;
 
     // These subqueries make the statement half as dear again, so claims and writes go without them.
-    private static final String QUERY_WITH_DOUBTS = """
+    private static final String QUERY_WITH_SIGNS = """
             SELECT (p.first_refused_at IS NOT NULL
                     OR EXISTS (SELECT 1 FROM refund_jobs j FORCE INDEX (ix_refund_jobs_payment)
                         WHERE j.scope = p.scope AND j.payment_id = p.payment_id AND j.ended_unpaid = 1)
@@ -101,7 +99,7 @@ public record RefundHistory(
      *     refund was decided in a review
      * @param unplaced whether there are {@link UnplacedRefunds} of this amount or of an unknown one
      */
-    record Doubts(boolean mayBeSettled, boolean unplaced) {
+    record Signs(boolean mayBeSettled, boolean unplaced) {
 
         boolean any() {
             return mayBeSettled || unplaced;
@@ -121,12 +119,13 @@ public record RefundHistory(
         return read(sql, job, false);
     }
 
-    static RefundHistory read(DSLContext sql, RefundJobsRecord job, boolean withDoubts) {
+    static RefundHistory read(DSLContext sql, RefundJobsRecord job, boolean withSigns) {
         long id = job.getId();
-        List<Object> values = new ArrayList<>(withDoubts ? List.of(id, job.getAmountMinor()) : List.of());
+        List<Object> values = new ArrayList<>(withSigns ? List.of(id, job.getAmountMinor()) : List.of());
+        values.addAll(Transactions.of(sql).witnesses().values());
         values.addAll(List.of(id, id, id, id, job.getScope(), job.getPaymentId()));
         RefundHistory history = PlainSql.query(
-                sql, withDoubts ? QUERY_WITH_DOUBTS : QUERY, rows -> of(rows, withDoubts), values.toArray());
+                sql, withSigns ? QUERY_WITH_SIGNS : QUERY, rows -> of(rows, withSigns), values.toArray());
         if (history == null) {
             throw new IllegalStateException(
                     "the payment of refund " + Jobs.key(job) + " is missing: run ./refunds verify");
@@ -134,7 +133,7 @@ public record RefundHistory(
         return history;
     }
 
-    private static RefundHistory of(ResultSet rows, boolean withDoubts) throws SQLException {
+    private static RefundHistory of(ResultSet rows, boolean withSigns) throws SQLException {
         RefundHistory history = new RefundHistory(
                 rows.getTimestamp("db_now").toInstant(),
                 rows.getString("provider_payment_id"),
@@ -142,11 +141,10 @@ public record RefundHistory(
                 rows.getLong("excess_minor") > 0,
                 rows.getInt("irregular_outflows") > 0,
                 rows.getBoolean("has_outflows"),
-                withDoubts ? new Doubts(rows.getBoolean("may_be_settled"), rows.getBoolean("unplaced")) : null,
+                withSigns ? new Signs(rows.getBoolean("may_be_settled"), rows.getBoolean("unplaced")) : null,
                 rows.getString("pause"),
                 timeOrNull(rows, "changed_at"),
-                rows.getBoolean("server_changed"),
-                timeOrNull(rows, "adopted_at"),
+                LostCommits.of(rows),
                 new ArrayList<>(),
                 new ArrayList<>(),
                 new LinkedHashMap<>());
@@ -205,7 +203,7 @@ public record RefundHistory(
                 .orElseThrow();
     }
 
-    private static @Nullable Instant timeOrNull(ResultSet row, String column) throws SQLException {
+    static @Nullable Instant timeOrNull(ResultSet row, String column) throws SQLException {
         Timestamp time = row.getTimestamp(column);
         return time == null ? null : time.toInstant();
     }
@@ -215,7 +213,13 @@ public record RefundHistory(
                 NextAction.of(job.getNextAction()),
                 job.getFirstSentAt(),
                 claims.stream().map(Claim::call).toList(),
-                pauseChangedAt);
+                pauseChangedAt,
+                database.doubt(job, now));
+    }
+
+    /** Whether the database may have lost a send of this refund. */
+    public boolean mayHaveLostSend(RefundJobsRecord job) {
+        return database.changed() || database.doubt(job, now) != null;
     }
 
     /** Whether the provider may have carried out one of our sends. */

@@ -36,16 +36,18 @@ final class SendFacts {
 
     /** Whether there is a reason to think that somebody has refunded the same debt at the provider. */
     static boolean mayBePaidUnseen(LockedRefund refund) {
-        return refund.doubts().any()
+        return refund.signs().any()
                 || refund.history().irregular()
                 || refund.row.getApprovalRequired()
+                // The report of such a refund may be among lost commits.
+                || refund.row.getClearedEpoch() > 0
                 || refund.now().isAfter(refund.row.getCreatedAt().plus(SendRules.LONG_WAIT));
     }
 
     /** The same, with the wait for {@link UnplacedRefunds} and {@link UnansweredSends}. */
     static SendRules.Payment payment(LockedRefund refund, ProviderContract contract) {
         RefundHistory history = refund.history();
-        if (!refund.doubts().any()) {
+        if (!refund.signs().any()) {
             return payment(refund);
         }
         Instant claimedAt = history.claims().getLast().call().claimedAt();
@@ -90,7 +92,7 @@ final class SendFacts {
 
     /** Null while a refund is unplaced, so that the refunds are listed: an unreported return could hide it in the total. */
     private static @Nullable Long knownTotal(LockedRefund refund) {
-        if (refund.doubts().any() && UnplacedRefunds.ofSend(refund).exist()) {
+        if (refund.signs().any() && UnplacedRefunds.ofSend(refund).exist()) {
             return null;
         }
         return refund.history().irregular()

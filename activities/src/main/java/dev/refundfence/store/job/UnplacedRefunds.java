@@ -32,7 +32,7 @@ public record UnplacedRefunds(DSLContext sql, Condition which) {
     static UnplacedRefunds ofSend(LockedRefund refund) {
         UnplacedRefunds all = ofAnyAmount(refund.sql, refund.row);
         Condition alike = OUTFLOWS.AMOUNT_MINOR.eq(refund.row.getAmountMinor()).or(OUTFLOWS.AMOUNT_MINOR.isNull());
-        return refund.doubts().mayBeSettled() ? all : new UnplacedRefunds(refund.sql, all.which.and(alike));
+        return refund.signs().mayBeSettled() ? all : new UnplacedRefunds(refund.sql, all.which.and(alike));
     }
 
     boolean exist() {

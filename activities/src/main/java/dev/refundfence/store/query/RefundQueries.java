@@ -19,7 +19,7 @@ import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.evidence.ObservationLog;
 import dev.refundfence.store.job.Jobs;
-import dev.refundfence.store.job.LostCommits;
+import dev.refundfence.store.job.RefundHistory;
 import dev.refundfence.store.review.Approvals;
 import dev.refundfence.store.review.OtherRefunds;
 import dev.refundfence.store.review.Reviews;
@@ -164,10 +164,12 @@ public final class RefundQueries {
             @Nullable String handledHow,
             @Nullable Instant handledAt) {}
 
-    /** Whether a send of this stored refund may be among the commits lost with a database server that has been replaced. */
+    /** Whether a send of this stored refund may be among commits that the database has lost. */
     public boolean mayHaveLostSend(RefundKey key) {
-        return transactions.read(sql -> LostCommits.needsLookUp(
-                sql, Objects.requireNonNull(Jobs.find(sql, key)).getId()));
+        return transactions.read(sql -> {
+            RefundJobsRecord job = Objects.requireNonNull(Jobs.find(sql, key));
+            return RefundHistory.read(sql, job).mayHaveLostSend(job);
+        });
     }
 
     /** The background of a refund that is stored. */

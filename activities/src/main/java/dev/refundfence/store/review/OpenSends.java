@@ -5,8 +5,6 @@ import dev.refundfence.refund.OperatorText;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.RefundFacts;
 import dev.refundfence.store.database.DatabaseClock;
-import dev.refundfence.store.job.LostCommits;
-import dev.refundfence.store.job.RefundHistory;
 import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
 import dev.refundfence.store.review.ResolutionAnswer.Refused;
 import java.time.Duration;
@@ -15,6 +13,10 @@ import org.jspecify.annotations.Nullable;
 
 /** What a refund's sends, including those that the database may have lost, allow operators to decide. A refusal is null if nothing stops it. */
 record OpenSends(Situation situation, ProviderContract contract) {
+
+    private static final Refused UNADOPTED = new Refused(
+            Obstacle.LOOK_UP_FIRST,
+            "the database may have lost a send: once it is resumed with --new-database, use look_up_again first");
 
     /** Before a decision that takes the refund as unpaid by the provider, and ends its look-ups. */
     @Nullable
@@ -26,7 +28,10 @@ record OpenSends(Situation situation, ProviderContract contract) {
     /** Before the refund is booked as a provider's refund that did not answer our own send. */
     @Nullable
     Refused beforeOtherBooking() {
-        return facts().lastUnansweredSendAt().isPresent() ? beforeEnd() : unasked();
+        return facts().lastUnansweredSendAt().isPresent()
+                        || situation.history().database().changed()
+                ? beforeEnd()
+                : null;
     }
 
     /** Before the refund's outflow is dismissed. Some providers execute it again when an unanswered send arrives. */
@@ -46,15 +51,19 @@ record OpenSends(Situation situation, ProviderContract contract) {
                 : refused;
     }
 
-    /** Whether a send is unanswered, and no look-up since has got an answer either. */
+    /** Whether a send is unanswered and no look-up since has got an answer either, or one may be lost and cannot be looked up. */
     boolean isProviderSilent() {
         return contract.lookup().findsWithoutId()
-                && facts().lastUnansweredSendAt()
+                ? facts().lastUnansweredSendAt()
                         .filter(sent -> !facts().isAnsweredSince(arrivesBy(sent)))
-                        .isPresent();
+                        .isPresent()
+                : facts().doubt() != null;
     }
 
     private @Nullable Refused inFlight() {
+        if (situation.history().database().changed()) {
+            return UNADOPTED;
+        }
         Duration untilArrived = DatabaseClock.between(
                 situation.history().now(),
                 facts().lastSendBegunAt().map(this::arrivesBy).orElse(null));
@@ -71,12 +80,6 @@ record OpenSends(Situation situation, ProviderContract contract) {
         if (situation.refund().state() != RefundState.MANUAL_REVIEW) {
             return null;
         }
-        if (mayHaveLostSend()) {
-            return new Refused(
-                    Obstacle.LOOK_UP_FIRST,
-                    "the database changed servers and may have lost a send: once it is resumed with --new-database, use"
-                            + " look_up_again first");
-        }
         boolean unasked = contract.lookup().findsWithoutId()
                 && !situation.history().isAccountGone()
                 && facts().lastUnansweredSendAt()
@@ -89,25 +92,16 @@ record OpenSends(Situation situation, ProviderContract contract) {
                 : null;
     }
 
-    private boolean mayHaveLostSend() {
-        RefundHistory history = situation.history();
-        Instant adoptedAt = history.adoptedAt();
-        // Other refunds may never get a not-found, because the provider shows them or a refund like them. A look-up
-        // must do.
-        boolean needsNotFound = isEverySendDeclined();
-        return history.serverChanged()
-                || (adoptedAt != null
-                        && LostCommits.needsLookUp(
-                                situation.sql(), situation.row().getId())
-                        && (needsNotFound || !facts().isLookedUpSince(adoptedAt)));
-    }
-
     private boolean isEverySendDeclined() {
-        return !facts().hasSendInDoubt(contract) && facts().hasDeclinedSend();
+        return facts().doubt() == null && !facts().hasSendInDoubt(contract) && facts().hasDeclinedSend();
     }
 
+    // No row would show a lost send to the reads that come before later money, so it must have become visible too.
     private Instant arrivesBy(Instant sent) {
-        return sent.plus(contract.timeLimits().maxInFlight());
+        return facts().doubt() == null
+                ? sent.plus(contract.timeLimits().maxInFlight())
+                : sent.plus(contract.timeLimits().maxInFlight())
+                        .plus(contract.lookup().visibilityDelay());
     }
 
     private RefundFacts facts() {

@@ -5,6 +5,7 @@ import static dev.refundfence.schema.Tables.SUSPECT_ANSWERS;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.CaseReason;
 import dev.refundfence.rules.Cause;
@@ -18,7 +19,6 @@ import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.job.EvidenceRule;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.LockedRefund;
-import dev.refundfence.store.job.LostCommits;
 import dev.refundfence.store.job.Transitions;
 import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.payment.Cases;
@@ -110,9 +110,12 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
                         return;
                     }
                 }
-                // An earlier send_again and its success may be among lost commits.
-                boolean send = cause != Cause.LOOK_UP_AGAIN && !LostCommits.needsLookUp(sql(), row.getId());
-                row.setNextAction((send ? NextAction.SEND : NextAction.RECONCILE).word());
+                // A send overrules no cause that the operators were not shown.
+                if (cause == Cause.SEND_AGAIN
+                        && ReviewReason.LOST_COMMITS.word().equals(row.getReviewReason())) {
+                    refund.history().database().clear(row);
+                }
+                row.setNextAction((cause == Cause.LOOK_UP_AGAIN ? NextAction.RECONCILE : NextAction.SEND).word());
                 row.setNextRunAt(refund.now());
                 // Callers see this column, so the operator's text goes only into the transition.
                 row.setPendingReason("reviewed: " + cause.word());

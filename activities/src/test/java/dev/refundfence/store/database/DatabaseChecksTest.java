@@ -2,7 +2,6 @@ package dev.refundfence.store.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
@@ -11,7 +10,6 @@ import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.store.Rows;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.DatabaseChecks.SessionRules;
-import dev.refundfence.store.operations.ServerIdentity;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -31,35 +29,31 @@ class DatabaseChecksTest {
         store.close();
     }
 
+    /** The tests' server does not flush its commits. */
     @Test
-    void two_databases_on_one_server_have_different_names() {
-        try (StoreFixture one = StoreFixture.on(DatabaseServer.shared());
-                StoreFixture other = StoreFixture.on(DatabaseServer.shared())) {
-            var name = new ServerIdentity(one.transactions).databaseName();
-            var otherName = new ServerIdentity(other.transactions).databaseName();
+    void good_database_passes_and_weak_durability_is_reported() {
+        boolean flushes = store.transactions.read(sql ->
+                sql.fetchSingle("SELECT @@innodb_flush_log_at_trx_commit = 1").get(0, Boolean.class));
 
-            assertThat(name.server()).isNotEmpty().isEqualTo(otherName.server());
-            assertThat(name.id()).isNotEqualTo(otherName.id());
-            assertThat(one.access.url()).contains(name.schema());
+        assertThat(new DatabaseChecks(store.transactions, store.login()).run())
+                .filteredOn(warning -> warning.contains("innodb_flush_log_at_trx_commit=1"))
+                .hasSize(flushes ? 0 : 1);
+    }
+
+    @Test
+    void engine_that_ignores_locks_and_checks_is_refused() {
+        try (StoreFixture odd = StoreFixture.on(DatabaseServer.shared())) {
+            odd.asOwner("ALTER TABLE heartbeats ENGINE = MyISAM");
+            odd.asOwner("ALTER TABLE database_identity DROP CONSTRAINT ck_database_identity_one_row");
+
+            assertThatThrownBy(new DatabaseChecks(odd.transactions, odd.login())::run)
+                    .isInstanceOf(DatabaseRefusedException.class)
+                    .hasMessageContainingAll(
+                            "FOR UPDATE does not lock",
+                            "SKIP LOCKED does not lock",
+                            "SHARE MODE does not lock",
+                            "CHECK constraints");
         }
-    }
-
-    @Test
-    void good_database_passes_and_its_identity_is_noted_once() {
-        assumeFalse(DatabaseServer.shared().isMariaDb(), "MariaDB has no server identity");
-        DatabaseChecks checks = new DatabaseChecks(store.transactions, store.login());
-        assertThat(checks.run()).isEmpty();
-        assertThat(checks.run()).isEmpty();
-    }
-
-    @Test
-    void another_server_is_reported_and_not_refused() {
-        assumeFalse(DatabaseServer.shared().isMariaDb(), "MariaDB has no server identity");
-        DatabaseChecks checks = new DatabaseChecks(store.transactions, store.login());
-        checks.run();
-        store.rows.execute("UPDATE database_identity SET server_uuid = 'another'");
-        assertThat(checks.run()).singleElement().asString().contains("another").contains("paused");
-        store.rows.execute("UPDATE database_identity SET server_uuid = @@server_uuid");
     }
 
     @Test

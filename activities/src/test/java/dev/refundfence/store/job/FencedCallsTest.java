@@ -1,10 +1,8 @@
 package dev.refundfence.store.job;
 
-import static dev.refundfence.schema.Tables.DATABASE_IDENTITY;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
@@ -28,7 +26,6 @@ import dev.refundfence.store.AnswerWord;
 import dev.refundfence.store.Rows;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.Together;
-import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.workflow.contract.RefundActivities.CallLimits;
 import java.time.Duration;
 import java.util.List;
@@ -150,25 +147,6 @@ class FencedCallsTest {
         assertThat(store.begin(send, NextAction.SEND)).isEqualTo(new Refused(StopReason.DISPUTED));
         Fence taken = store.takenOver(send);
         assertThat(store.begin(taken, NextAction.RECONCILE)).isInstanceOf(Begun.class);
-    }
-
-    @Test
-    void another_server_than_at_first_use_begins_no_send_but_look_ups() {
-        assumeFalse(store.server.isMariaDb(), "MariaDB has no identity; see MariaDbTest");
-        Fence send = store.held();
-        Fence lookUp = store.takenOver(store.held());
-        store.transactions.write(sql -> sql.insertInto(DATABASE_IDENTITY)
-                .set(DATABASE_IDENTITY.ID, 1)
-                .set(DATABASE_IDENTITY.SERVER_UUID, "another")
-                .set(DATABASE_IDENTITY.NOTED_AT, DatabaseClock.NOW)
-                .execute());
-        try {
-            assertThat(store.begin(send, NextAction.SEND)).isEqualTo(new Refused(StopReason.DATABASE_CHANGED));
-            assertThat(store.begin(lookUp, NextAction.RECONCILE)).isInstanceOf(Begun.class);
-        } finally {
-            store.rows.execute("UPDATE database_identity SET server_uuid = @@server_uuid");
-        }
-        assertThat(store.begin(send, NextAction.SEND)).isInstanceOf(Begun.class);
     }
 
     @Test

@@ -28,7 +28,6 @@ import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.Resolution;
 import java.time.Duration;
 import java.util.List;
-import org.jooq.impl.DSL;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -156,17 +155,6 @@ class HoldsTest {
 
         assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancelAnswer.Cancelled.class);
         assertThat(store.rows.job(job).getHold()).isNull();
-    }
-
-    @Test
-    void held_refund_is_looked_up_after_lost_commits_and_then_held_again() {
-        report(OPEN);
-        store.transactions.write(sql -> LostCommits.lookUpBeforeSending(sql, DSL.noCondition()));
-        assertThat(sweep.overdue(10, Duration.ZERO)).hasSize(1);
-
-        store.conclude(store.claimed(job), NextAction.RECONCILE, new ProviderOutcome.NotFound("by key"));
-
-        assertThat(store.claim(job).result()).isEqualTo(Result.HELD);
     }
 
     @Test

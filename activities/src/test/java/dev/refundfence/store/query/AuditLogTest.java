@@ -17,7 +17,6 @@ import dev.refundfence.store.operations.DeskSessions;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.Change;
-import dev.refundfence.store.operations.ServerIdentity;
 import dev.refundfence.store.outbox.UndeliveredEvents;
 import dev.refundfence.store.query.AuditLog.Entry;
 import dev.refundfence.store.query.AuditLog.Filter;
@@ -60,7 +59,9 @@ class AuditLogTest {
         new WorkList(store.transactions)
                 .markHandled(List.of(store.returned(store.closedAsSucceeded().jobId())), "cy", "told her");
         new DeskSessions(store.transactions, store.transactions).start("s1", "bob");
-        new ServerIdentity(store.transactions).adopt(new By("bob", "restored"));
+        store.watch().check();
+        store.rows.execute("UPDATE database_identity SET server = 'restored'");
+        store.watch().adopt(new By("bob", "restored"));
         store.asOwner("UPDATE operator_actions SET at = (SELECT MIN(at) FROM dismissed_orphans)"
                 + " WHERE action = 'dismiss_orphan'");
     }

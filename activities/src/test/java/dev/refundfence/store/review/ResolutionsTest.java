@@ -20,8 +20,6 @@ import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.store.StoreFixture;
-import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
-import dev.refundfence.store.operations.ServerIdentity;
 import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.ResolutionAnswer.Applied;
@@ -174,22 +172,6 @@ class ResolutionsTest {
         store.rows.sendsWereBegun(job, "23 HOUR");
 
         assertThat(store.decide(desk.proposal(job, SEND_AGAIN))).isInstanceOf(Applied.class);
-    }
-
-    @ParameterizedTest
-    @EnumSource(names = {"CONFIRM_SUCCEEDED", "CONFIRM_NOTHING_MOVED", "PAID_ANOTHER_WAY"})
-    void after_lost_commits_even_a_refund_without_a_send_is_looked_up_before_it_is_closed(Resolution resolution) {
-        long job = store.toReview(store.held()).jobId();
-        new ServerIdentity(store.transactions).adopt(new By("ann", "restored from a backup"));
-        assertThat(obstacle(desk.propose(desk.proposal(job, resolution)))).isEqualTo(Obstacle.LOOK_UP_FIRST);
-
-        desk.apply(desk.proposal(job, Resolution.LOOK_UP_AGAIN));
-        Fence asker = store.claimed(job);
-        store.begin(asker, NextAction.RECONCILE);
-        store.answered(asker, NextAction.RECONCILE, new ProviderOutcome.NotFound("by key"));
-        store.toReview(asker);
-
-        assertThat(store.decide(desk.proposal(job, resolution))).isInstanceOf(Applied.class);
     }
 
     /** A refund whose first send was stopped by a refund of the same amount that was made at the provider. */

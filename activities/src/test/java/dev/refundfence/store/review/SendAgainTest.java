@@ -1,6 +1,5 @@
 package dev.refundfence.store.review;
 
-import static dev.refundfence.store.review.Resolution.CONFIRM_NOTHING_MOVED;
 import static dev.refundfence.store.review.Resolution.SEND_AGAIN;
 import static dev.refundfence.store.review.ReviewFixture.obstacle;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,18 +8,12 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
-import dev.refundfence.provider.ProviderOutcome;
-import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.stripe.StripeContract;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.BeginAnswer;
-import dev.refundfence.rules.Decision;
 import dev.refundfence.store.ExpectedVersion;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.job.FencedCalls;
-import dev.refundfence.store.operations.ProviderControls.ProviderControl;
-import dev.refundfence.store.operations.ServerIdentity;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.ResolutionAnswer.AwaitingApproval;
 import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
@@ -71,22 +64,5 @@ class SendAgainTest {
         store.rows.goesBy(review.jobId(), "3 DAY");
 
         assertThat(obstacle(sendAgain(again, CONTRACT))).isEqualTo(Obstacle.KEY_TOO_OLD);
-    }
-
-    @Test
-    void after_commits_may_have_been_lost_it_is_looked_up_first() {
-        ExpectedVersion review = store.toReview(store.refused());
-        new ServerIdentity(store.transactions).adopt(new ProviderControl.By("ann", "restored"));
-        assertThat(obstacle(decide(review, CONFIRM_NOTHING_MOVED, CONTRACT))).isEqualTo(Obstacle.LOOK_UP_FIRST);
-
-        sendAgain(review, CONTRACT);
-        assertThat(store.rows.job(review.jobId()).getNextAction()).isEqualTo("reconcile");
-
-        Fence lookUp = store.claimed(review.jobId());
-        store.begin(lookUp, NextAction.RECONCILE);
-        store.endedWithoutReply(lookUp, new ProviderOutcome.NotFound("list"));
-        store.write(lookUp, new Decision.Review(ReviewReason.INSUFFICIENT_BALANCE, Decision.Why.because("refused")));
-        sendAgain(StoreFixture.seen(lookUp, RefundState.MANUAL_REVIEW), CONTRACT);
-        assertThat(store.rows.job(review.jobId()).getNextAction()).isEqualTo("send");
     }
 }

@@ -34,6 +34,8 @@ public enum ReviewReason {
     INSUFFICIENT_BALANCE,
     /** The provider declined every send for another fixable cause, such as an API key of the wrong account. */
     REFUSED_FOR_NOW,
+    /** The database has lost commits, which may have cancelled, decided or sent this refund. */
+    LOST_COMMITS,
     /** The stored request does not match the order: the database was modified. */
     REQUEST_ALTERED;
 

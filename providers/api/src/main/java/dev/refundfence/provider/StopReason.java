@@ -18,8 +18,16 @@ public enum StopReason {
 
     /** Sends to the provider are paused, until an operator resumes them. */
     PAUSED(Effect.WAIT),
-    /** The database is on another server and may have lost commits, until an operator adopts it. */
+    /** The database may have lost commits, until an operator adopts it. */
     DATABASE_CHANGED(Effect.WAIT),
+    /** This process has not been able to check lately whether another database has replaced its own. */
+    DATABASE_UNCHECKED(Effect.WAIT),
+    /** The database may have lost a send of this refund, and look-ups have not ruled that out. */
+    SEND_MAY_BE_LOST(Effect.LOOK_UP),
+    /** The same where there is no look-up, until such a send has arrived. */
+    LOST_SEND_IN_FLIGHT(Effect.WAIT, ReviewReason.LOST_COMMITS),
+    /** The database may have lost a send, a cancel or a decision, and neither a look-up nor the key can tell. */
+    LOST_COMMITS(Effect.REVIEW, ReviewReason.LOST_COMMITS),
     /** A dispute of the payment was lost after the refund was accepted. */
     DISPUTE_LOST(Effect.FAIL, ReviewReason.PAYMENT_DISPUTED),
     /** The refund needs an approval, and has none for what would be sent. */

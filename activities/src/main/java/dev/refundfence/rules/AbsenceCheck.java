@@ -1,0 +1,54 @@
+package dev.refundfence.rules;
+
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderContract.LookupPromise;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * Evaluates the look-ups that found nothing. They count only from when every send must show, so each send
+ * restarts the count and the span.
+ */
+final class AbsenceCheck {
+
+    private final LookupPromise promise;
+    private final Instant visibleFrom;
+    private final List<Instant> counted;
+
+    AbsenceCheck(RefundFacts facts, ProviderContract contract) {
+        this.promise = contract.lookup();
+        this.visibleFrom = facts.visibleFrom(contract);
+        this.counted = facts.calls().stream()
+                .filter(call -> call.isNotFoundBegunAfter(visibleFrom))
+                .map(RefundFacts.Call::begun)
+                .sorted()
+                .toList();
+    }
+
+    /** Whether there are enough not-founds, spread as widely as the contract requires. */
+    boolean isConfirmed() {
+        return promise.findsWithoutId()
+                && counted.size() >= promise.notFoundTimes()
+                && spread().compareTo(promise.notFoundSpan()) >= 0;
+    }
+
+    /** The wait until the next look-up: not before the send can be visible, and with the remaining look-ups spread over the span. */
+    Duration untilNext(Instant now) {
+        Duration invisible = Duration.between(now, visibleFrom);
+        return Backoff.longer(Backoff.FIRST, Backoff.longer(invisible, spacing()));
+    }
+
+    private Duration spacing() {
+        if (counted.isEmpty()) {
+            // The next look-up starts the span.
+            return Duration.ZERO;
+        }
+        int missing = Math.max(1, promise.notFoundTimes() - counted.size());
+        return promise.notFoundSpan().minus(spread()).dividedBy(missing);
+    }
+
+    private Duration spread() {
+        return counted.isEmpty() ? Duration.ZERO : Duration.between(counted.getFirst(), counted.getLast());
+    }
+}

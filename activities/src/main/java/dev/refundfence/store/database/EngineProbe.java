@@ -1,0 +1,67 @@
+package dev.refundfence.store.database;
+
+import static dev.refundfence.schema.Tables.DATABASE_IDENTITY;
+import static dev.refundfence.schema.Tables.HEARTBEATS;
+
+import dev.refundfence.sql.TransactionRunner;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.jooq.DSLContext;
+import org.jooq.exception.DataAccessException;
+
+/** Tries row locks and constraints, because some engines that speak MySQL's protocol accept their syntax and ignore it. */
+record EngineProbe(Transactions transactions) {
+
+    // MySQL's number and MariaDB's.
+    private static final Set<Integer> CHECK_VIOLATED = Set.of(3819, 4025);
+
+    /** What does not work; empty if everything does. Needs two connections. */
+    List<String> faults() {
+        String probe = UUID.randomUUID().toString();
+        transactions.write(sql -> sql.insertInto(HEARTBEATS)
+                .set(HEARTBEATS.INSTANCE, probe)
+                .set(HEARTBEATS.BEAT, 0L)
+                // It must not pass for a sign of life.
+                .set(HEARTBEATS.AT, Instant.EPOCH)
+                .execute());
+        List<String> faults = new ArrayList<>();
+        for (String lock : List.of("FOR UPDATE", "FOR UPDATE SKIP LOCKED", "LOCK IN SHARE MODE")) {
+            if (!keepsOthersOut(probe, lock)) {
+                faults.add("SELECT ... " + lock
+                        + " does not lock its row, so two workers could hold one refund or one event:"
+                        + " use MySQL or MariaDB, with InnoDB");
+            }
+        }
+        if (!transactions.read(EngineProbe::enforcesChecks)) {
+            faults.add("CHECK constraints are not enforced: use MySQL or MariaDB, with check_constraint_checks on");
+        }
+        return faults;
+    }
+
+    private boolean keepsOthersOut(String probe, String lock) {
+        return transactions.read(holder -> finds(holder, probe, lock)
+                && !transactions.read(other -> finds(other, probe, "FOR UPDATE SKIP LOCKED")));
+    }
+
+    private static boolean finds(DSLContext sql, String probe, String lock) {
+        return sql.fetchOne("SELECT beat FROM heartbeats WHERE instance = ? " + lock, probe) != null;
+    }
+
+    private static boolean enforcesChecks(DSLContext sql) {
+        try {
+            sql.insertInto(DATABASE_IDENTITY)
+                    .set(DATABASE_IDENTITY.ID, 2)
+                    .set(DATABASE_IDENTITY.SERVER, "a second row")
+                    .execute();
+            return false;
+        } catch (DataAccessException e) {
+            if (CHECK_VIOLATED.contains(TransactionRunner.errorCode(e))) {
+                return true;
+            }
+            throw e;
+        }
+    }
+}

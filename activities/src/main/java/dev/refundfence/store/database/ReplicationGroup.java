@@ -1,0 +1,52 @@
+package dev.refundfence.store.database;
+
+import java.sql.SQLException;
+import java.util.Map;
+import org.jooq.DSLContext;
+import org.jooq.exception.DataAccessException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Whether the server is a member of a MySQL replication group whose elections lose no commit.
+ *
+ * @param id the group as it was last bootstrapped, because a group that is bootstrapped from a stale member keeps its name; null if the
+ *     server is in no group that can vouch for a failover
+ * @param obstacle why its group cannot vouch, with the fix; null if it can, or if there is none
+ */
+public record ReplicationGroup(
+        @Nullable String id, @Nullable String obstacle) {
+
+    private static final int COMMAND_DENIED = 1142;
+    private static final String STATISTICS = "performance_schema.replication_group_member_stats";
+    private static final ReplicationGroup NONE = new ReplicationGroup(null, null);
+
+    /** Reads it in the caller's transaction. */
+    public static ReplicationGroup read(DSLContext sql) {
+        Map<String, String> settings = sql.fetch(
+                        "SHOW VARIABLES WHERE Variable_name IN ('group_replication_group_name',"
+                                + " 'group_replication_single_primary_mode', 'group_replication_consistency')")
+                .intoMap(row -> row.get(0, String.class), row -> row.get(1, String.class));
+        String name = settings.get("group_replication_group_name");
+        if (name == null || name.isEmpty()) {
+            return NONE;
+        }
+        if (!"ON".equals(settings.get("group_replication_single_primary_mode"))) {
+            return new ReplicationGroup(null, "set group_replication_single_primary_mode=ON");
+        }
+        if ("EVENTUAL".equals(settings.get("group_replication_consistency"))) {
+            return new ReplicationGroup(null, "set group_replication_consistency=BEFORE_ON_PRIMARY_FAILOVER");
+        }
+        try {
+            // The part before the colon is drawn when the group is bootstrapped.
+            Object drawn = sql.fetchValue("SELECT SUBSTRING_INDEX(MAX(view_id), ':', 1) FROM " + STATISTICS
+                    + " WHERE member_id = @@server_uuid AND view_id <> ''");
+            return drawn == null ? NONE : new ReplicationGroup(name + ":" + drawn, null);
+        } catch (DataAccessException e) {
+            SQLException cause = e.getCause(SQLException.class);
+            if (cause == null || cause.getErrorCode() != COMMAND_DENIED) {
+                throw e;
+            }
+            return new ReplicationGroup(null, "GRANT SELECT ON " + STATISTICS + " TO the application's user");
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package dev.refundfence.store.database;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What this process remembers of its own confirmed commits: its heartbeat and its latest sends. A database that lacks one of them has lost
+ * commits, whatever its server is called (docs/failover.md). Thread-safe.
+ */
+public final class Witnesses {
+
+    // More than one, because threads do not report their commits in the order of committing.
+    private static final int SENDS = 4;
+
+    /** The name of the server in SQL. MariaDB has no UUID and skips the versioned comment. */
+    public static final String SERVER = "COALESCE(/*!80000 @@server_uuid, */ CONCAT('server_id ', @@server_id))";
+
+    /**
+     * SQL that is true if the database has every witness; {@code i} is {@code database_identity}. It takes the {@link #values}. An adoption
+     * has dealt with all that an earlier epoch lost.
+     */
+    public static final String ARE_PRESENT = """
+            (i.epoch > ? OR (i.epoch = ? AND COALESCE((SELECT beat FROM heartbeats WHERE instance = ?), 0) >= ?
+                AND (SELECT COUNT(called_at) FROM refund_attempts WHERE claim_id IN (?, ?, ?, ?)) = ?))""";
+
+    private final String instance = UUID.randomUUID().toString();
+    private final List<String> sends = new ArrayList<>();
+    private long epoch;
+    private long issued;
+    private long beat;
+    private @Nullable Long leaseEnd;
+
+    /** This process's row in {@code heartbeats}. */
+    public String instance() {
+        return instance;
+    }
+
+    /** The newest epoch in which this process has committed. */
+    public synchronized long epoch() {
+        return epoch;
+    }
+
+    /** A higher beat than any before, confirmed or not. */
+    public synchronized long nextBeat() {
+        return ++issued;
+    }
+
+    /** The parameters of {@link #ARE_PRESENT}. */
+    public synchronized List<Object> values() {
+        List<Object> values = new ArrayList<>(List.of(epoch, epoch, instance, beat));
+        Stream.concat(sends.stream(), Stream.generate(() -> "")).limit(SENDS).forEach(values::add);
+        values.add(sends.size());
+        return values;
+    }
+
+    /** Remembers a confirmed begin-call of a send. */
+    public synchronized void sendBegun(long inEpoch, UUID claimId) {
+        advance(inEpoch);
+        if (inEpoch == epoch) {
+            sends.addFirst(claimId.toString());
+            sends.subList(Math.min(SENDS, sends.size()), sends.size()).clear();
+        }
+    }
+
+    /** Remembers a confirmed heartbeat. */
+    public synchronized void beaten(long inEpoch, long confirmed) {
+        advance(inEpoch);
+        beat = confirmed;
+    }
+
+    // The beat is forgotten too: it may be among the commits that the adoption has given up.
+    private void advance(long seen) {
+        if (seen > epoch) {
+            epoch = seen;
+            sends.clear();
+            beat = 0;
+        }
+    }
+
+    /** Lets this process send and cancel for {@code lease} after {@code startedNanos}, a reading of {@link System#nanoTime}. */
+    public synchronized void renewLease(long startedNanos, Duration lease) {
+        leaseEnd = startedNanos + lease.toNanos();
+    }
+
+    /** Whether this process has lately seen that no other database has replaced its own. True if nothing watches that. */
+    public synchronized boolean holdsLease() {
+        return leaseEnd == null || leaseEnd - System.nanoTime() > 0;
+    }
+}

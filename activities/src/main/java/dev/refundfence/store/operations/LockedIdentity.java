@@ -1,0 +1,116 @@
+package dev.refundfence.store.operations;
+
+import static dev.refundfence.schema.Tables.DATABASE_ID;
+import static dev.refundfence.schema.Tables.DATABASE_IDENTITY;
+import static dev.refundfence.schema.Tables.HEARTBEATS;
+
+import dev.refundfence.schema.tables.records.DatabaseIdentityRecord;
+import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.ReplicationGroup;
+import dev.refundfence.store.database.Witnesses;
+import java.time.Duration;
+import java.time.Instant;
+import org.jooq.DSLContext;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
+
+/** The row of {@code database_identity}, locked for one transaction, beside the server that this transaction runs on. */
+final class LockedIdentity {
+
+    final DatabaseIdentityRecord row;
+    final String server;
+
+    private final DSLContext sql;
+    private final @Nullable String group;
+
+    /** The first use records the present server. Fails on a server that takes no writes, whose tables may be behind. */
+    LockedIdentity(DSLContext sql) {
+        this.sql = sql;
+        server = "" + sql.fetchValue("SELECT " + Witnesses.SERVER);
+        group = ReplicationGroup.read(sql).id();
+        sql.execute(
+                "INSERT INTO database_identity (id, server, server_group) VALUES (1, ?, ?) ON DUPLICATE KEY UPDATE id = id",
+                server,
+                group);
+        row = sql.selectFrom(DATABASE_IDENTITY).forUpdate().fetchSingle();
+    }
+
+    /** As {@link Owner#tables}. */
+    String tables() {
+        return "schema " + sql.fetchValue("SELECT DATABASE()") + " (id "
+                + sql.select(DSL.max(DATABASE_ID.ID))
+                        .from(DATABASE_ID)
+                        .fetchSingle()
+                        .value1() + ")";
+    }
+
+    /** Whether this is the recorded server, or one that its group has elected. */
+    boolean isAtHome() {
+        return server.equals(row.getServer()) || (group != null && group.equals(row.getServerGroup()));
+    }
+
+    /** Why commits may have been lost, for people; null if nothing suggests it. */
+    @Nullable
+    String signOfLoss(Witnesses witnesses, @Nullable Owner owner) {
+        if (!isAtHome()) {
+            return "it is on another server (" + row.getServer() + " then, " + server + " now)";
+        }
+        if (!sql.fetchExists(
+                DATABASE_IDENTITY.as("i"),
+                DSL.condition(Witnesses.ARE_PRESENT, witnesses.values().toArray()))) {
+            return "it lacks a commit that this instance has made";
+        }
+        boolean lacksOwners = owner != null
+                && (owner.epoch() > row.getEpoch() || (owner.epoch() == row.getEpoch() && !hasHeartbeat(owner)));
+        return lacksOwners ? "it lacks a commit that is recorded in Temporal" : null;
+    }
+
+    boolean hasHeartbeat(Owner owner) {
+        return sql.fetchExists(HEARTBEATS, HEARTBEATS.INSTANCE.eq(owner.instance()), HEARTBEATS.BEAT.ge(owner.beat()));
+    }
+
+    /** Stops all sends. */
+    void markUnadopted(Duration lease) {
+        row.setUnadopted(true);
+        // Refunds that are in doubt from an earlier loss stay so.
+        if (row.getDoubtUntil() == null || row.getDoubtUntil().isBefore(DatabaseClock.read(sql))) {
+            // Whatever was lost came after the newest heartbeat that has survived.
+            row.setLostFrom(sql.select(DSL.max(HEARTBEATS.AT))
+                    .from(HEARTBEATS)
+                    .fetchSingle()
+                    .value1());
+        }
+        otherMayCancelFor(lease);
+    }
+
+    /** An instance of the old database may confirm cancels until its lease ends. */
+    void otherMayCancelFor(Duration lease) {
+        row.setOldBefore(DatabaseClock.read(sql).plus(lease));
+    }
+
+    /** Records this server as the one that the tables live on. */
+    void moveHere() {
+        row.setServer(server);
+        row.setServerGroup(group);
+    }
+
+    void beat(String instance, long beat) {
+        sql.execute(
+                "INSERT INTO heartbeats (instance, beat, at) VALUES (?, ?, UTC_TIMESTAMP(6))"
+                        + " ON DUPLICATE KEY UPDATE beat = ?, at = UTC_TIMESTAMP(6)",
+                instance,
+                beat,
+                beat);
+    }
+
+    /** Gives the transaction something to commit that does not pass for a sign of life. */
+    void touch() {
+        sql.execute(
+                "INSERT INTO heartbeats (instance, beat, at) VALUES ('refused', 0, ?) ON DUPLICATE KEY UPDATE beat = beat + 1",
+                Instant.EPOCH);
+    }
+
+    void save() {
+        sql.update(DATABASE_IDENTITY).set(row).execute();
+    }
+}

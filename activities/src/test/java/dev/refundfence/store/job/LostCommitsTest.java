@@ -1,0 +1,284 @@
+package dev.refundfence.store.job;
+
+import static dev.refundfence.core.NextAction.RECONCILE;
+import static dev.refundfence.core.NextAction.SEND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.NotFound;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.StopReason;
+import dev.refundfence.refund.CancelAnswer;
+import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.rules.BeginAnswer;
+import dev.refundfence.rules.BeginAnswer.Begun;
+import dev.refundfence.rules.BeginAnswer.Refused;
+import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.operations.DatabaseWatch;
+import dev.refundfence.store.operations.Owner;
+import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
+import dev.refundfence.store.review.Proposal.Details;
+import dev.refundfence.store.review.Resolution;
+import dev.refundfence.store.review.ResolutionAnswer;
+import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
+import java.time.Duration;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What happens to refunds after an adoption. The lease is 10 minutes, a request is in flight for an hour, and a key lives for a day. */
+@Tag("service")
+class LostCommitsTest {
+    private static final Refused LOOK_UP_FIRST = new Refused(StopReason.SEND_MAY_BE_LOST);
+
+    @AutoClose
+    private final StoreFixture store = StoreFixture.shared();
+
+    private final DatabaseWatch watch = new DatabaseWatch(
+            store.transactions,
+            new Owner.InMemory(),
+            new DatabaseWatch.Times(Duration.ofMinutes(10), Duration.ofDays(30)));
+
+    private FencedWrites writes = store.writes;
+
+    private void failOver() {
+        watch.check();
+        store.rows.execute("UPDATE database_identity SET server = 'the old primary'");
+        watch.adopt(new By("ann", "the replica was behind"));
+    }
+
+    /** Moves the loss and these refunds into the past. */
+    private void passes(String time, long... jobs) {
+        store.rows.execute(Stream.of("lost_from", "lost_until", "old_before", "doubt_until")
+                .map(column -> column + " = " + column + " - INTERVAL " + time)
+                .collect(Collectors.joining(", ", "UPDATE database_identity SET ", "")));
+        for (long job : jobs) {
+            store.asOwner("UPDATE refund_jobs SET created_at = created_at - INTERVAL " + time + " WHERE id = " + job);
+            store.rows.goesBy(job, time);
+        }
+    }
+
+    private long acceptedAfterTheLoss() {
+        failOver();
+        passes("11 MINUTE");
+        return store.accepted();
+    }
+
+    private BeginAnswer tryToSend(long job) {
+        store.rows.isDue(job);
+        Fence fence = store.claimed(job);
+        BeginAnswer answer = store.begin(fence, SEND);
+        if (answer instanceof Refused) {
+            writes.write(fence);
+        }
+        return answer;
+    }
+
+    /** Returns the next action, or the reason of the review. */
+    private String lookUp(long job, ProviderOutcome outcome) {
+        store.rows.isDue(job);
+        Fence fence = store.claimed(job);
+        store.begin(fence, RECONCILE);
+        store.answered(fence, RECONCILE, outcome);
+        writes.write(fence);
+        var row = store.rows.job(job);
+        return row.getReviewReason() == null ? row.getNextAction() : row.getReviewReason();
+    }
+
+    private String confirmAbsence(long job) {
+        passes("2 HOUR", job);
+        assertThat(lookUp(job, new NotFound("key")))
+                .as("one not-found is no proof")
+                .isEqualTo("reconcile");
+        passes("1 MINUTE", job);
+        return lookUp(job, new NotFound("key"));
+    }
+
+    private CancelAnswer cancel(long job) {
+        return store.cancels.cancel(store.rows.key(job));
+    }
+
+    private ResolutionAnswer decide(long job, Resolution resolution) {
+        return store.decide(store.proposal(job, resolution, Details.NONE));
+    }
+
+    private Obstacle obstacle(long job, Resolution resolution) {
+        return ((ResolutionAnswer.Refused) decide(job, resolution)).obstacle();
+    }
+
+    @Test
+    void new_refund_may_be_a_lost_one_and_is_sent_only_when_it_is_absent_after_every_lost_send_must_show() {
+        long job = acceptedAfterTheLoss();
+        assertThat(tryToSend(job)).isEqualTo(LOOK_UP_FIRST);
+        for (int minutes = 0; minutes < 55; minutes += 27) {
+            assertThat(lookUp(job, new NotFound("key"))).isEqualTo("reconcile");
+            passes("27 MINUTE", job);
+        }
+
+        assertThat(confirmAbsence(job)).isEqualTo("send");
+
+        assertThat(tryToSend(job)).isInstanceOf(Begun.class);
+    }
+
+    @Test
+    void lost_send_is_booked_from_its_look_up() {
+        long job = store.accepted();
+        failOver();
+        tryToSend(job);
+
+        lookUp(job, new ProviderOutcome.Succeeded("pr-lost"));
+
+        assertThat(store.rows.job(job).getState()).isEqualTo("succeeded");
+    }
+
+    @Test
+    void claim_from_before_the_loss_begins_no_send() {
+        Fence held = store.held();
+        failOver();
+
+        assertThat(store.begin(held, SEND)).isEqualTo(LOOK_UP_FIRST);
+    }
+
+    @Test
+    void older_refund_may_have_lost_its_cancel_and_is_sent_only_by_two_operators() {
+        long job = store.accepted();
+        failOver();
+        tryToSend(job);
+
+        assertThat(confirmAbsence(job)).isEqualTo("lost_commits");
+        decide(job, Resolution.SEND_AGAIN);
+
+        assertThat(tryToSend(job)).isInstanceOf(Begun.class);
+    }
+
+    @Test
+    void a_second_loss_renews_the_doubt() {
+        long job = acceptedAfterTheLoss();
+        tryToSend(job);
+        confirmAbsence(job);
+
+        failOver();
+
+        assertThat(tryToSend(job)).isEqualTo(LOOK_UP_FIRST);
+    }
+
+    @Test
+    void doubt_about_new_refunds_ends_after_thirty_days() {
+        failOver();
+        passes("30 DAY");
+        assertThat(tryToSend(store.accepted())).isEqualTo(LOOK_UP_FIRST);
+        passes("11 MINUTE");
+        assertThat(tryToSend(store.accepted())).isInstanceOf(Begun.class);
+    }
+
+    @Test
+    void refund_is_cancelled_only_when_no_lost_send_can_have_paid_it() {
+        long job = acceptedAfterTheLoss();
+        tryToSend(job);
+        confirmAbsence(job);
+
+        assertThat(cancel(job)).isInstanceOf(CancelAnswer.Cancelled.class);
+    }
+
+    /** Its request and its cancel were both lost, and the caller repeats both. */
+    @Test
+    void cancel_that_the_doubt_prevents_keeps_the_refund_from_being_sent() {
+        long job = acceptedAfterTheLoss();
+
+        assertThat(cancel(job)).isInstanceOf(CancelAnswer.InProgress.class);
+
+        tryToSend(job);
+        assertThat(confirmAbsence(job)).isEqualTo("lost_commits");
+    }
+
+    @Test
+    void old_decline_does_not_stand_for_a_lost_send_and_operators_can_still_have_it_sent() {
+        var declined = new ProviderOutcome.Declined("no_funds", ReviewReason.INSUFFICIENT_BALANCE, false);
+        ProviderContract contract = StoreFixture.CONTRACT.with(new ProviderContract.KeyPromise(
+                ProviderContract.Alphabet.LETTERS_AND_DIGITS,
+                32,
+                Duration.ofDays(1),
+                ProviderContract.Resend.REPLAYS_ACCEPTED));
+        writes = new FencedWrites(store.transactions, "worker", any -> contract);
+        Fence sender = store.sending();
+        long job = sender.jobId();
+        store.answered(sender, SEND, declined);
+        writes.write(sender);
+        failOver();
+        passes("2 HOUR", job);
+        decide(job, Resolution.SEND_AGAIN);
+        assertThat(tryToSend(job)).isEqualTo(LOOK_UP_FIRST);
+
+        assertThat(confirmAbsence(job)).isEqualTo("lost_commits");
+        decide(job, Resolution.SEND_AGAIN);
+
+        assertThat(tryToSend(job)).isInstanceOf(Begun.class);
+    }
+
+    @Test
+    void held_refund_is_looked_up_because_its_release_and_its_send_may_be_lost() {
+        long job = store.accepted();
+        store.rows.dispute(store.rows.job(job).getPaymentId());
+        assertThat(store.claim(job).result()).isEqualTo(ClaimAnswer.Result.HELD);
+        failOver();
+
+        assertThat(new Holds(store.transactions).liftLeftOver(10)).containsExactly(job);
+
+        assertThat(tryToSend(job)).isEqualTo(LOOK_UP_FIRST);
+    }
+
+    @Test
+    void review_is_ended_unpaid_only_after_a_look_up_that_would_show_a_lost_send() {
+        long job = store.toReview(store.refused()).jobId();
+        watch.check();
+        store.rows.execute("UPDATE database_identity SET server = 'the old primary'");
+        assertThat(obstacle(job, Resolution.CONFIRM_NOTHING_MOVED)).isEqualTo(Obstacle.LOOK_UP_FIRST);
+        watch.adopt(new By("ann", "the replica was behind"));
+        assertThat(obstacle(job, Resolution.CONFIRM_NOTHING_MOVED)).isEqualTo(Obstacle.TOO_EARLY);
+        passes("2 HOUR");
+        assertThat(obstacle(job, Resolution.CONFIRM_NOTHING_MOVED)).isEqualTo(Obstacle.LOOK_UP_FIRST);
+
+        decide(job, Resolution.LOOK_UP_AGAIN);
+        confirmAbsence(job);
+
+        assertThat(decide(job, Resolution.CONFIRM_NOTHING_MOVED)).isInstanceOf(ResolutionAnswer.Applied.class);
+    }
+
+    @Test
+    void send_again_for_another_cause_does_not_overrule_the_loss() {
+        long job = store.toReview(store.held()).jobId();
+        failOver();
+        passes("2 HOUR");
+
+        assertThat(decide(job, Resolution.SEND_AGAIN)).isInstanceOf(ResolutionAnswer.Applied.class);
+
+        assertThat(tryToSend(job)).isEqualTo(LOOK_UP_FIRST);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "accepted before, 2 HOUR, LOST_COMMITS",
+        "accepted after, 11 MINUTE, LOST_SEND_IN_FLIGHT",
+        "accepted after, 2 HOUR,",
+        "accepted after, 23 HOUR, LOST_COMMITS"
+    })
+    void without_a_look_up_only_the_key_allows_a_send(String story, String since, StopReason reason) {
+        long older = store.accepted();
+        failOver();
+        passes(since, older);
+        ProviderContract blind = StoreFixture.CONTRACT.with(ProviderContract.LookupPromise.NONE);
+        var calls = new FencedCalls(store.transactions, any -> blind, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
+        Fence fence = store.claimed(story.equals("accepted before") ? older : store.accepted());
+
+        BeginAnswer answer = calls.begin(fence, NextAction.SEND, order -> "request");
+
+        assertThat(answer instanceof Refused refused ? refused.reason() : null).isEqualTo(reason);
+    }
+}

@@ -1,0 +1,217 @@
+package dev.refundfence.store.operations;
+
+import static dev.refundfence.store.operations.DatabaseWatch.State.INTACT;
+import static dev.refundfence.store.operations.DatabaseWatch.State.ORIGINAL_IN_USE;
+import static dev.refundfence.store.operations.DatabaseWatch.State.REPLACED;
+import static dev.refundfence.store.operations.DatabaseWatch.State.UNADOPTED;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.StopReason;
+import dev.refundfence.refund.CancelAnswer;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.rules.BeginAnswer;
+import dev.refundfence.rules.BeginAnswer.Begun;
+import dev.refundfence.rules.BeginAnswer.Refused;
+import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
+import dev.refundfence.store.operations.ProviderControls.ProviderControl.Change;
+import java.time.Duration;
+import java.util.Objects;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** How a loss is noticed. Rows are changed by hand here; {@code LossyFailoverIT} has real servers. */
+@Tag("service")
+class DatabaseWatchTest {
+    private static final By ADA = new By("ada", "the old primary is gone");
+    private static final Refused CHANGED = new Refused(StopReason.DATABASE_CHANGED);
+    private static final String REWIND = "UPDATE heartbeats SET beat = beat - 1";
+    private static final String PROMOTE = "UPDATE database_identity SET server = 'the old primary'";
+
+    @AutoClose
+    private final StoreFixture store = StoreFixture.shared();
+
+    private final Owner.Registry registry = new Owner.InMemory();
+    private final DatabaseWatch watch = watch(store.transactions, Duration.ofHours(1));
+
+    private DatabaseWatch watch(Transactions process, Duration lease) {
+        return new DatabaseWatch(process, registry, new DatabaseWatch.Times(lease, Duration.ofDays(30)));
+    }
+
+    private DatabaseWatch anotherInstance() {
+        return watch(new Transactions(store.pool), Duration.ofHours(1));
+    }
+
+    private BeginAnswer send() {
+        return store.begin(store.held(), NextAction.SEND);
+    }
+
+    private CancelAnswer cancel() {
+        return store.cancels.cancel(store.rows.key(store.accepted()));
+    }
+
+    private Owner owner() {
+        return Objects.requireNonNull(registry.read().owner());
+    }
+
+    @BeforeEach
+    void start() {
+        assertThat(watch.check().state()).isEqualTo(INTACT);
+    }
+
+    @Test
+    void instances_on_one_database_send_and_cancel() {
+        for (int i = 0; i < 6; i++) {
+            assertThat(send()).isInstanceOf(Begun.class);
+            assertThat(anotherInstance().check().state()).isEqualTo(INTACT);
+            assertThat(watch.check().state()).isEqualTo(INTACT);
+        }
+        assertThat(cancel()).isInstanceOf(CancelAnswer.Cancelled.class);
+        assertThat(Owner.parse(owner().toString())).isEqualTo(owner());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {PROMOTE, REWIND, "UPDATE refund_attempts SET called_at = NULL"})
+    void sign_of_a_loss_stops_sends_and_cancels_before_any_check_but_no_look_up(String loss) {
+        Fence sent = store.sending();
+        store.rows.execute(loss);
+
+        assertThat(send()).isEqualTo(CHANGED);
+        assertThat(cancel()).isInstanceOf(CancelAnswer.InProgress.class);
+        assertThat(store.begin(store.takenOver(sent), NextAction.RECONCILE)).isInstanceOf(Begun.class);
+        assertThat(watch.check().state()).isEqualTo(UNADOPTED);
+        assertThat(anotherInstance().check().state()).isEqualTo(UNADOPTED);
+    }
+
+    @Test
+    void rewind_while_no_instance_runs_is_noticed_by_the_registry() {
+        store.rows.execute(REWIND);
+
+        assertThat(anotherInstance().check().state()).isEqualTo(UNADOPTED);
+    }
+
+    @Test
+    void noticed_loss_stops_sends_although_the_next_heartbeat_has_mended_its_witness() {
+        store.rows.execute(REWIND);
+        watch.check();
+
+        assertThat(watch.check().state()).isEqualTo(UNADOPTED);
+        assertThat(send()).isEqualTo(CHANGED);
+    }
+
+    @Test
+    void adoption_by_one_instance_voids_the_witnesses_of_all() {
+        store.sending();
+        store.rows.execute("UPDATE refund_attempts SET called_at = NULL");
+        watch.check();
+
+        assertThat(anotherInstance().adopt(ADA)).isEqualTo(UNADOPTED);
+
+        assertThat(watch.check().state()).isEqualTo(INTACT);
+        assertThat(send()).isEqualTo(new Refused(StopReason.SEND_MAY_BE_LOST));
+        assertThat(owner().epoch()).isEqualTo(1);
+    }
+
+    @Test
+    void old_primary_is_refused_once_another_server_is_adopted() {
+        Object lastBeat = store.transactions.read(sql -> sql.fetchValue("SELECT MAX(at) FROM heartbeats"));
+        registry.replace(registry.read(), new Owner(owner().tables(), "the replica", 1, "other", 1));
+
+        assertThat(watch.check().state()).isEqualTo(REPLACED);
+        assertThat(send()).isEqualTo(new Refused(StopReason.DATABASE_UNCHECKED));
+        assertThat(watch.adopt(ADA)).isEqualTo(REPLACED);
+        assertThat(store.transactions.<Object>read(sql -> sql.fetchValue("SELECT MAX(at) FROM heartbeats")))
+                .as("its last sign of life")
+                .isEqualTo(lastBeat);
+        assertThat(owner().server()).isEqualTo("the replica");
+    }
+
+    @Test
+    void restore_from_before_an_adoption_is_adopted_in_a_later_epoch() {
+        store.rows.execute(PROMOTE);
+        watch.adopt(ADA);
+        assertThat(watch.adopt(ADA)).as("a repeated command").isEqualTo(INTACT);
+        store.rows.execute("UPDATE database_identity SET epoch = 0");
+        assertThat(send()).isEqualTo(CHANGED);
+        DatabaseWatch restarted = anotherInstance();
+        assertThat(restarted.check().state()).isEqualTo(UNADOPTED);
+
+        restarted.adopt(ADA);
+
+        assertThat(owner().epoch()).isEqualTo(2);
+    }
+
+    @Test
+    void copy_is_refused_while_instances_write_to_the_original() {
+        store.rows.execute(PROMOTE);
+        assertThat(watch.check().state()).isEqualTo(UNADOPTED);
+
+        originalBeats(1);
+        assertThat(watch.check().state())
+                .as("a last heartbeat of a dead server")
+                .isEqualTo(UNADOPTED);
+        assertThat(watch.check().state()).isEqualTo(UNADOPTED);
+        originalBeats(2);
+
+        assertThat(watch.check().state()).isEqualTo(ORIGINAL_IN_USE);
+        assertThat(watch.adopt(ADA)).isEqualTo(ORIGINAL_IN_USE);
+    }
+
+    private void originalBeats(long beat) {
+        registry.replace(registry.read(), new Owner(owner().tables(), "the old primary", 0, "other", beat));
+    }
+
+    @Test
+    void instance_without_a_recent_check_neither_sends_nor_cancels() {
+        watch(store.transactions, Duration.ZERO).check();
+
+        assertThat(send()).isEqualTo(new Refused(StopReason.DATABASE_UNCHECKED));
+        assertThat(cancel()).isInstanceOf(CancelAnswer.InProgress.class);
+    }
+
+    @Test
+    void adoption_that_the_registry_does_not_take_leaves_the_database_unadopted() {
+        Owner.Registry deaf = new Owner.Registry() {
+            @Override
+            public Owner.Entry read() {
+                return registry.read();
+            }
+
+            @Override
+            public void replace(Owner.Entry read, Owner owner) {}
+        };
+        var times = new DatabaseWatch.Times(Duration.ofHours(1), Duration.ofDays(30));
+        store.rows.execute(PROMOTE);
+
+        assertThatThrownBy(() -> new DatabaseWatch(store.transactions, deaf, times).adopt(ADA))
+                .isInstanceOf(Owner.UnavailableException.class);
+
+        assertThat(watch.isUnadopted()).isTrue();
+    }
+
+    @Test
+    void adoption_lifts_the_pauses_that_waited_for_it_and_no_operators() {
+        var controls = new ProviderControls(store.transactions);
+        controls.change("by-hand", Change.PAUSE, new By("ann", "database_changed"));
+        store.rows.execute(PROMOTE);
+        watch.check();
+        assertThat(watch.pauseIfUnadopted("ledger")).isTrue();
+        assertThat(watch.pauseIfUnadopted("ledger")).isFalse();
+
+        watch.adopt(ADA);
+
+        assertThat(controls.of("ledger").sendsPaused()).isFalse();
+        assertThat(controls.of("ledger").changedBy()).isEqualTo("ada");
+        assertThat(controls.of("by-hand").sendsPaused()).isTrue();
+        assertThat(watch.pauseIfUnadopted("ledger"))
+                .as("a check from before the adoption")
+                .isFalse();
+    }
+}

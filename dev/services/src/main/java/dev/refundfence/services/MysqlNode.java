@@ -1,0 +1,185 @@
+package dev.refundfence.services;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A MySQL server that can replicate, be killed and be restored, for tests of failovers. Copies share its password. Not thread-safe. */
+public final class MysqlNode implements AutoCloseable {
+    /** Has all rights. */
+    public static final String USER = "node_admin";
+
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
+
+    private final Path mysqld;
+    private final Path folder;
+    private final String password;
+    private final int port = Ports.free();
+    private List<String> options = List.of();
+    private @Nullable Child child;
+
+    private MysqlNode(Path mysqld, String password) {
+        this.mysqld = mysqld;
+        this.folder = Folders.temporary("refunds-node");
+        this.password = password;
+    }
+
+    /** With a new data folder, and not started. Empty if neither the PATH nor conda-forge has a {@code mysqld}. */
+    public static Optional<MysqlNode> initialise(Progress progress) {
+        return Processes.onPath("mysqld")
+                .or(() -> CondaForge.MYSQL.program(progress))
+                .map(mysqld -> {
+                    MysqlNode node = new MysqlNode(mysqld, Randoms.letters(24));
+                    Path users = node.folder.resolve("users.sql");
+                    Folders.write(LoginFile.createPrivate(users), """
+                    CREATE USER %1$s IDENTIFIED BY '%2$s';
+                    GRANT ALL PRIVILEGES ON *.* TO %1$s WITH GRANT OPTION;
+                    DROP USER 'root'@'localhost';
+                    """.formatted(USER, node.password));
+                    Child.run(
+                            node.command(List.of("--initialize-insecure", "--init-file=" + users)),
+                            node.log(),
+                            PATIENCE);
+                    return node;
+                });
+    }
+
+    /** Another server with this one's data, not started. This one must not be running. */
+    public MysqlNode copy() {
+        MysqlNode copy = new MysqlNode(mysqld, password);
+        copy(data(), copy.data());
+        copy.forgetIdentity();
+        return copy;
+    }
+
+    /** Gives it a new {@code server_uuid} at its next start. */
+    public void forgetIdentity() {
+        Folders.delete(data().resolve("auto.cnf"));
+    }
+
+    /** Sets further options for the next starts. */
+    public void configure(List<String> more) {
+        options = List.copyOf(more);
+    }
+
+    /** Starts it and waits until it answers. */
+    public void start() {
+        List<String> arguments = new ArrayList<>(List.of(
+                "--port=" + port,
+                "--server-id=" + port,
+                "--bind-address=127.0.0.1",
+                "--report-host=127.0.0.1",
+                "--socket=mysql.sock",
+                "--mysqlx=OFF",
+                "--gtid-mode=ON",
+                "--enforce-gtid-consistency=ON"));
+        arguments.addAll(options);
+        Child started = Child.start(new Child.Command("mysqld", command(arguments), Map.of(), log()), PATIENCE);
+        child = started;
+        while (!Ports.isBusy(port) || !address(port).answers()) {
+            if (!started.isAlive()) {
+                throw new ServiceMissingException(log() + " says: " + started.errors());
+            }
+            Processes.pause();
+        }
+    }
+
+    private List<String> command(List<String> arguments) {
+        List<String> command = new ArrayList<>(List.of(
+                "" + mysqld, "--no-defaults", "--datadir=" + data(), "--tmpdir=" + folder, "--secure-file-priv=NULL"));
+        command.addAll(MysqlProcess.rootUser());
+        command.addAll(MysqlProcess.NO_FLUSHES);
+        command.addAll(arguments);
+        return command;
+    }
+
+    /** Kills it, and keeps its data folder as it is then. The returned action kills it again and puts that folder back. */
+    public Runnable killAndBackUp() {
+        close();
+        Path backup = Folders.temporary("refunds-backup").resolve("data");
+        copy(data(), backup);
+        return () -> {
+            close();
+            Folders.delete(data());
+            copy(backup, data());
+        };
+    }
+
+    /** Creates a schema with its users. Its URL names {@code routerPort}, which must lead to this server now. */
+    public SchemaAccess createSchema(String name, int routerPort) {
+        try (DatabaseServer server = new DatabaseServer(address(routerPort), () -> {})) {
+            return server.createSchema(name);
+        }
+    }
+
+    /** Runs the statements in one session, and returns the first value of the last one's result; null if it has none. */
+    public @Nullable String run(String... statements) {
+        try (Connection connection = address(port).connect();
+                Statement statement = connection.createStatement()) {
+            connection.setNetworkTimeout(Runnable::run, (int) PATIENCE.toMillis());
+            String value = null;
+            for (String sql : statements) {
+                ResultSet rows = statement.execute(sql) ? statement.getResultSet() : null;
+                value = rows != null && rows.next() ? rows.getString(1) : null;
+            }
+            return value;
+        } catch (SQLException e) {
+            throw new ServiceMissingException("the server at " + port + " refuses: " + e.getMessage(), e);
+        }
+    }
+
+    public boolean isRunning() {
+        return child != null && child.isAlive();
+    }
+
+    public int port() {
+        return port;
+    }
+
+    /** That of {@link #USER}. */
+    public String password() {
+        return password;
+    }
+
+    /** Kills it with SIGKILL. It can be started again. */
+    @Override
+    public void close() {
+        if (child != null) {
+            child.kill();
+        }
+    }
+
+    private DatabaseAddress address(int at) {
+        return DatabaseAddress.loopback(at, USER, password);
+    }
+
+    private Path data() {
+        return folder.resolve("data");
+    }
+
+    private Path log() {
+        return folder.resolve("server.log");
+    }
+
+    private static void copy(Path from, Path to) {
+        try (Stream<Path> files = Files.walk(from)) {
+            for (Path file : files.filter(path -> !path.endsWith("mysql.sock")).toList()) {
+                Files.copy(file, to.resolve(from.relativize(file)));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

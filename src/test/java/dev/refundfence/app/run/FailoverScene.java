@@ -1,0 +1,166 @@
+package dev.refundfence.app.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.startup.DatabaseStart;
+import dev.refundfence.app.stripe.StripeAccount;
+import dev.refundfence.client.Acceptance;
+import dev.refundfence.client.HttpRefundClient;
+import dev.refundfence.client.NewPayment;
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.client.NoAnswerException;
+import dev.refundfence.client.RefundClient;
+import dev.refundfence.core.Money;
+import dev.refundfence.services.Folders;
+import dev.refundfence.services.MysqlNode;
+import dev.refundfence.services.Progress;
+import dev.refundfence.services.SchemaAccess;
+import dev.refundfence.services.Stack;
+import dev.refundfence.services.StackPlan;
+import dev.refundfence.standin.StandInStripe;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+
+/**
+ * The application behind a router, and a Stripe that forgets each key at once. Each refund has a payment of the same name, which would
+ * cover it three times.
+ */
+final class FailoverScene implements AutoCloseable {
+    static final long AMOUNT = 1_500;
+
+    private static final Duration PATIENCE = Duration.ofMinutes(4);
+
+    final StandInStripe stripe = new StandInStripe();
+    final DatabaseRouter router;
+    final SchemaAccess schema;
+    final Stack stack;
+    final RefundClient http;
+
+    private MysqlNode primary;
+
+    FailoverScene(MysqlNode primary, String... grants) throws IOException {
+        this.primary = primary;
+        router = new DatabaseRouter(primary);
+        schema = primary.createSchema("refunds", router.port());
+        schema.migrate(DatabaseStart::migrate);
+        primary.run(grants);
+        stripe.observe((request, reply) -> stripe.forgetKeys());
+        stack = Stack.start(
+                Progress.to(System.out),
+                StripeAccount.at(stripe, StackPlan.passing(Folders.temporary("refunds-failover")))
+                        .with("REFUNDS_DB_URL", schema.url())
+                        .with("REFUNDS_DB_USER", schema.user())
+                        .with("REFUNDS_DB_PASSWORD", schema.password())
+                        .with("REFUNDS_PROVIDERS_STRIPE_CONTRACT_MAX_IN_FLIGHT", "20s")
+                        .with("REFUNDS_SWEEP_EVERY", "1s")
+                        .with("REFUNDS_SWEEP_AFTER", "3s"),
+                DatabaseStart::migrate);
+        http = new HttpRefundClient(
+                URI.create(stack.applicationUrl()),
+                stack.client().scope(),
+                stack.client().secret());
+    }
+
+    void routeTo(MysqlNode server) {
+        primary = server;
+        router.routeTo(server);
+    }
+
+    /** Captures and registers the payments, and returns their names. */
+    List<String> payments(String prefix, int count) {
+        List<String> names = IntStream.range(0, count).mapToObj(i -> prefix + i).toList();
+        for (String name : names) {
+            stripe.capture("pi_" + name, 3 * AMOUNT, "eur");
+            await("the registration of " + name, () -> {
+                http.register(new NewPayment(name, "stripe", "pi_" + name, new Money(3 * AMOUNT, "EUR")));
+                return true;
+            });
+        }
+        return names;
+    }
+
+    /** Repeats the request until it is accepted, as a shop does. */
+    void request(RefundClient client, String name) {
+        await("the acceptance of " + name, () -> {
+            Acceptance answer = client.request(new NewRefund(name, name, new Money(AMOUNT, "EUR")));
+            return answer instanceof Acceptance.Accepted || answer instanceof Acceptance.AlreadyAccepted;
+        });
+    }
+
+    /** The first value of the query, on the server that the router leads to. */
+    String query(String sql) {
+        return Objects.toString(primary.run("USE refunds", sql));
+    }
+
+    void awaitState(List<String> names, String state) {
+        String sql = "SELECT COUNT(*) FROM refund_jobs WHERE CONCAT_WS(' ', state, review_reason) = '" + state
+                + "' AND operation_key IN ('" + String.join("', '", names) + "')";
+        await(state + " for " + names, () -> query(sql).equals("" + names.size()));
+    }
+
+    void awaitPause() {
+        await(
+                "the pause",
+                () -> query("SELECT pause_reason FROM provider_controls WHERE provider = 'stripe'")
+                        .equals("database_changed"));
+    }
+
+    /** Changes Stripe's controls by the operator API; {@code fields} are JSON members. */
+    void control(String fields) {
+        var operators = new OperatorProbe(stack);
+        await("the answer to " + fields, () -> {
+            String seen = operators.get("/providers/stripe").text("changed_at");
+            String version = seen.isEmpty() || fields.contains("\"sends_paused\":true")
+                    ? ""
+                    : ",\"changed_at\":\"" + seen + "\"";
+            return operators
+                            .put("/providers/stripe", "{" + fields + version + ",\"reason\":\"a test\"}")
+                            .status()
+                    == 200;
+        });
+    }
+
+    void assertPaid(List<String> names, int times) {
+        assertThat(names)
+                .allSatisfy(
+                        name -> assertThat(stripe.moved("pi_" + name)).as(name).hasSize(times));
+    }
+
+    /** A service that is away counts as "not yet". */
+    void await(String what, BooleanSupplier condition) {
+        Instant limit = Instant.now().plus(PATIENCE);
+        while (!holds(condition)) {
+            assertThat(Instant.now())
+                    .withFailMessage(() -> "waited for " + what + "; " + states())
+                    .isBefore(limit);
+            LockSupport.parkNanos(Duration.ofMillis(500).toNanos());
+        }
+    }
+
+    private static boolean holds(BooleanSupplier condition) {
+        try {
+            return condition.getAsBoolean();
+        } catch (NoAnswerException away) {
+            return false;
+        }
+    }
+
+    private String states() {
+        return query("SELECT GROUP_CONCAT(CONCAT_WS(' ', operation_key, state, pending_reason)) FROM refund_jobs"
+                + " WHERE state <> 'succeeded'");
+    }
+
+    @Override
+    public void close() throws IOException {
+        stack.close();
+        router.close();
+        stripe.close();
+    }
+}
