@@ -1,5 +1,7 @@
 package dev.refundfence.app.settings;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -36,6 +38,13 @@ public final class SettingsCheck implements BindHandler {
                         check.faults,
                         address.matches("(dns|unix):\\S+|[^/\\s]+"),
                         "TEMPORAL_ADDRESS must be host:port, without http:// or a path"));
+        Path temporary =
+                Path.of(settings.bind("java.io.tmpdir", String.class).orElse(System.getProperty("java.io.tmpdir")));
+        SettingsRules.require(
+                check.faults,
+                Files.isDirectory(temporary) && Files.isWritable(temporary),
+                "java.io.tmpdir must be a folder that can be written, and " + temporary
+                        + " is not: mount a volume there, or name another with -Djava.io.tmpdir");
         check.faults.addAll(properties.faults());
         return check.faults;
     }
@@ -60,6 +69,15 @@ public final class SettingsCheck implements BindHandler {
         return bound.named(name);
     }
 
+    /** A secret with a line break would start the application, and then match no signature. Text of several lines, such as a certificate, may end with one. */
+    @Override
+    public Object onSuccess(ConfigurationPropertyName name, Bindable<?> target, BindContext context, Object result) {
+        if (result instanceof String text && text.matches(".*\\R+")) {
+            faults.add(named(name) + " ends with a line break: write it with printf %s, not with echo");
+        }
+        return result;
+    }
+
     /** Records the error. The setting keeps its default, so that the others can still be checked. */
     @Override
     public @Nullable Object onFailure(
@@ -69,9 +87,12 @@ public final class SettingsCheck implements BindHandler {
     }
 
     static String fault(ConfigurationPropertyName name, Bindable<?> target) {
-        String variable =
-                name.toString().toUpperCase(Locale.ROOT).replace("]", "").replaceAll("\\W", "_");
-        return name + " (" + variable + ") must be " + expected(target.getBoxedType());
+        return named(name) + " must be " + expected(target.getBoxedType());
+    }
+
+    private static String named(ConfigurationPropertyName name) {
+        return name + " ("
+                + name.toString().toUpperCase(Locale.ROOT).replace("]", "").replaceAll("\\W", "_") + ")";
     }
 
     private static String expected(ResolvableType type) {

@@ -62,7 +62,9 @@ class TemporalConfiguration {
             } catch (IOException | RuntimeException e) {
                 throw StartRefusedException.wrongConfiguration(List.of(
                         "TEMPORAL_TLS_*, TEMPORAL_CONFIG_FILE and TEMPORAL_PROFILE must name what exists and can be read: "
-                                + NestedExceptionUtils.getMostSpecificCause(e)));
+                                + NestedExceptionUtils.getMostSpecificCause(e)
+                                + ". If the key of TEMPORAL_TLS_CLIENT_KEY_PATH does not begin with BEGIN PRIVATE KEY, convert it:"
+                                + " openssl pkcs8 -topk8 -nocrypt -in old.key -out new.key"));
             }
         };
     }

@@ -340,6 +340,22 @@ class RefundsPropertiesTest {
     }
 
     @Test
+    void secret_with_a_line_break_is_refused_with_that_cause() {
+        assertThat(faults(Map.of("refunds.clients.shop.secrets[0]", "s".repeat(64) + "\n")))
+                .anySatisfy(fault -> assertThat(fault)
+                        .contains("REFUNDS_CLIENTS_SHOP_SECRETS_0", "line break")
+                        .doesNotContain("sss"));
+    }
+
+    @Test
+    void temporary_folder_must_be_writable() {
+        assertThat(faults(Map.of("java.io.tmpdir", "/no/such/folder")))
+                .singleElement()
+                .asString()
+                .contains("/no/such/folder", "mount a volume");
+    }
+
+    @Test
     void temporal_address_is_no_url() {
         assertThat(faults(Map.of("spring.temporal.connection.target", "http://temporal:7233")))
                 .singleElement()
