@@ -18,6 +18,9 @@ public record ReplicationGroup(
 
     private static final int COMMAND_DENIED = 1142;
     private static final String STATISTICS = "performance_schema.replication_group_member_stats";
+    // The part before the colon is drawn when the group is bootstrapped.
+    private static final String BOOTSTRAP = "SELECT SUBSTRING_INDEX(MAX(view_id), ':', 1) FROM " + STATISTICS
+            + " WHERE member_id = @@server_uuid AND view_id <> ''";
     private static final ReplicationGroup NONE = new ReplicationGroup(null, null);
 
     /** Reads it in the caller's transaction. */
@@ -37,9 +40,7 @@ public record ReplicationGroup(
             return new ReplicationGroup(null, "set group_replication_consistency=BEFORE_ON_PRIMARY_FAILOVER");
         }
         try {
-            // The part before the colon is drawn when the group is bootstrapped.
-            Object drawn = sql.fetchValue("SELECT SUBSTRING_INDEX(MAX(view_id), ':', 1) FROM " + STATISTICS
-                    + " WHERE member_id = @@server_uuid AND view_id <> ''");
+            Object drawn = sql.fetchValue(BOOTSTRAP); // MySQL only.
             return drawn == null ? NONE : new ReplicationGroup(name + ":" + drawn, null);
         } catch (DataAccessException e) {
             SQLException cause = e.getCause(SQLException.class);

@@ -9,7 +9,6 @@ import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.ReplicationGroup;
 import dev.refundfence.store.database.Witnesses;
 import java.time.Duration;
-import java.time.Instant;
 import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
@@ -105,9 +104,8 @@ final class LockedIdentity {
 
     /** Gives the transaction something to commit that does not pass for a sign of life. */
     void touch() {
-        sql.execute(
-                "INSERT INTO heartbeats (instance, beat, at) VALUES ('refused', 0, ?) ON DUPLICATE KEY UPDATE beat = beat + 1",
-                Instant.EPOCH);
+        sql.execute("INSERT INTO heartbeats (instance, beat, at) VALUES ('refused', 0, '1970-01-01')"
+                + " ON DUPLICATE KEY UPDATE beat = beat + 1");
     }
 
     void save() {

@@ -18,6 +18,7 @@ import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.DatabaseLogin;
 import dev.refundfence.store.database.PausePoint;
 import dev.refundfence.store.database.Paused;
+import dev.refundfence.store.database.Transactions;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -158,6 +159,7 @@ class GhostTest {
         DatabaseLogin login = line.through(store.login());
         try (Connection cut = DriverManager.getConnection(login.url(), login.user(), login.password())) {
             DSLContext sql = DSL.using(cut, SQLDialect.MYSQL);
+            sql.data(Transactions.class, store.transactions);
             // Under autocommit, so that the lock is gone at once.
             Runnable statement = ghost.apply(sql);
             cut.setAutoCommit(autocommit);
