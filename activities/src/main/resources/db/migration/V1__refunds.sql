@@ -56,8 +56,8 @@ CREATE TABLE refund_jobs (
     sent_request       MEDIUMTEXT   NULL,
     -- The newest epoch of database_identity whose lost commits are known not to concern this refund.
     cleared_epoch      BIGINT       NOT NULL DEFAULT 0,
-    -- Its caller has tried to cancel it while a send may have been lost.
-    cancel_in_doubt    BOOLEAN      NOT NULL DEFAULT FALSE,
+    -- Its caller has cancelled it while the database was in doubt. It is never sent, and is closed as soon as that is safe.
+    cancel_requested   BOOLEAN      NOT NULL DEFAULT FALSE,
     provider_refund_id VARCHAR(255) NULL,
     pending_reason     VARCHAR(255) NULL,
     review_reason      VARCHAR(64)  NULL,

@@ -11,8 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param from no lost send began earlier; null if that is unknown
  * @param until no lost send began later
- * @param mayBeUnwanted whether the refund is so old that a cancel or an operator's decision may be lost too, or its caller has tried to
- *     cancel it since
+ * @param mayBeUnwanted whether the refund is so old that a cancel or an operator's decision may be lost too
  */
 public record Doubt(@Nullable Instant from, Instant until, boolean mayBeUnwanted) {
 

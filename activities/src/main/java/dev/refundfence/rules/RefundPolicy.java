@@ -62,6 +62,11 @@ public final class RefundPolicy {
         return doubt != null && !doubt.mayBeUnwanted() && new AbsenceCheck(facts, contract).isConfirmed();
     }
 
+    /** Whether the provider has been asked about a lost send as far as it can be. */
+    public static boolean hasAskedEnough(RefundFacts facts, ProviderContract contract) {
+        return !contract.lookup().findsWithoutId() || new AbsenceCheck(facts, contract).isConfirmed();
+    }
+
     private Decision decideOn(ProviderOutcome outcome) {
         return switch (outcome) {
             // A matching success is final, even if other sends are open.
@@ -140,7 +145,7 @@ public final class RefundPolicy {
         if (doubt == null || endsDoubt(facts, contract)) {
             return null;
         }
-        if (absence.isConfirmed() || !contract.lookup().findsWithoutId()) {
+        if (hasAskedEnough(facts, contract)) {
             return review(
                     ReviewReason.LOST_COMMITS, text + "; the database may have lost a cancel, a decision or a send");
         }

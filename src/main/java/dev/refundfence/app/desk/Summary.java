@@ -25,11 +25,11 @@ record Summary(String known, String unknown, String next) {
         String closed = reader.day(Objects.requireNonNullElse(refund.closedAt(), refund.updatedAt()))
                 .replace(' ', '\u00a0');
         Item work = story.work();
-        if (story.mayHaveLostSend()) {
+        if (story.mayHaveLostSend() && work == null) {
             return new Summary(
                     amount + " is accepted. After a technical fault our record of it may be incomplete.",
                     WHETHER_PAID,
-                    "We check with the provider before anything is sent.");
+                    "We make sure that it is not paid twice, which takes longer than usual.");
         }
         if (work != null && story.isHeld()) {
             return new Summary(
@@ -156,8 +156,8 @@ record Summary(String known, String unknown, String next) {
 
     /** False only if the provider certainly carried out no send, and has reported no refund. */
     private static boolean mayBePaid(Story story) {
-        // A look-up without a recorded send follows a database restore, which may have lost one.
-        return story.refund().nextAction().equals(NextAction.RECONCILE.word())
+        return story.mayHaveLostSend()
+                || story.refund().nextAction().equals(NextAction.RECONCILE.word())
                 || story.details().claims().stream()
                         .filter(claim -> claim.kind().equals("send") && claim.calledAt() != null)
                         .anyMatch(claim -> !"not_sent".equals(claim.outcome()) && !"declined".equals(claim.outcome()))

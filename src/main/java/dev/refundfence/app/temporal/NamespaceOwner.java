@@ -53,6 +53,10 @@ final class NamespaceOwner {
         for (int tries = 1; ; tries++) {
             try {
                 return ours(watch.check());
+            } catch (DatabaseFailedException | CommitUnknownException e) {
+                if (tries == CHECKS_PER_LEASE) {
+                    throw StartRefusedException.serviceMissing("The database takes no heartbeat: " + e.getMessage(), e);
+                }
             } catch (Owner.UnavailableException e) {
                 // Another instance may have created the record first, or the server may be starting its own workers.
                 if (tries == CHECKS_PER_LEASE) {

@@ -53,6 +53,7 @@ class ArchitectureTest {
             "payment.Outflows",
             "payment.UnplacedDisputes",
             "outbox.RefundEvent",
+            "job.CancelRule",
             "job.EvidenceRule",
             "job.Jobs",
             "job.LockedRefund",

@@ -73,12 +73,12 @@ public final class Claims {
             if (claimId.toString().equals(refund.row.getClaimId())) {
                 return TransactionResult.rollBack(claimed(refund));
             }
-            boolean holdChanged = Holds.update(refund);
+            boolean changed = CancelRule.carryOut(refund) || Holds.update(refund);
             ClaimAnswer refusal = refusal(refund, claimId, rateLimit);
             if (refusal == null) {
                 return TransactionResult.commit(take(refund, claimId));
             }
-            return holdChanged ? TransactionResult.commit(refusal) : TransactionResult.rollBack(refusal);
+            return changed ? TransactionResult.commit(refusal) : TransactionResult.rollBack(refusal);
         });
     }
 

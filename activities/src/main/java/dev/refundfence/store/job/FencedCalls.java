@@ -208,7 +208,11 @@ public final class FencedCalls {
         if (!transactions.witnesses().holdsLease()) {
             return StopReason.DATABASE_UNCHECKED;
         }
-        return doubt == null ? null : doubt.stopsSend(contract, refund.now());
+        StopReason inDoubt = doubt == null ? null : doubt.stopsSend(contract, refund.now());
+        if (inDoubt == null && refund.row.getCancelRequested()) {
+            return doubt == null ? StopReason.CANCEL_REQUESTED : StopReason.LOST_COMMITS;
+        }
+        return inDoubt;
     }
 
     /** The first send stores its request, and later sends repeat it byte for byte. */

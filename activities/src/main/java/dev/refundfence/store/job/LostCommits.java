@@ -62,14 +62,8 @@ public record LostCommits(
         return lostUntil != null
                         && epoch > job.getClearedEpoch()
                         && job.getCreatedAt().isBefore(doubtUntil)
-                ? new Doubt(lostFrom, lostUntil, job.getCreatedAt().isBefore(oldBefore) || job.getCancelInDoubt())
+                ? new Doubt(lostFrom, lostUntil, job.getCreatedAt().isBefore(oldBefore) && !job.getCancelRequested())
                 : null;
-    }
-
-    /** Remembers a cancel that the doubt prevents, so that the refund goes to review and is not sent when the doubt ends. */
-    public static void noteCancel(LockedRefund refund) {
-        refund.row.setCancelInDoubt(true);
-        refund.update();
     }
 
     /** Ends the refund's doubt. The row must be locked, and updated afterwards. */

@@ -96,7 +96,10 @@ public final class DatabaseWatch {
     // Nothing is concluded before the COMMIT, which fails on a primary that has lost its group.
     private Finding compare(@Nullable Owner owner) {
         long beat = witnesses.nextBeat();
-        Compared compared = transactions.run(sql -> compare(new LockedIdentity(sql), owner, beat));
+        Compared compared = transactions.run(sql -> {
+            Compared intact = beatIfIntact(Identity.readIfSettled(sql), owner, beat);
+            return intact == null ? compare(Identity.lock(sql), owner, beat) : TransactionResult.commit(intact);
+        });
         Finding found = compared.finding();
         if (!found.isOurs()) {
             return found;
@@ -109,9 +112,22 @@ public final class DatabaseWatch {
         return ownerChanges < CHANGES_OF_A_LIVE_OWNER ? found : new Finding(State.ORIGINAL_IN_USE, found.ours(), owner);
     }
 
-    private TransactionResult<Compared> compare(LockedIdentity identity, @Nullable Owner owner, long beat) {
+    // The usual check takes no lock that others need: an instance that froze here would end all their leases.
+    private @Nullable Compared beatIfIntact(@Nullable Identity identity, @Nullable Owner owner, long beat) {
+        if (identity == null || identity.signOfLoss(witnesses, owner) != null) {
+            return null;
+        }
+        Owner ours = identity.asOwner(witnesses.instance(), beat);
+        if (owner != null && !owner.tables().equals(ours.tables())) {
+            return null;
+        }
+        identity.beat(ours.instance(), beat);
+        return new Compared(new Finding(State.INTACT, ours, owner), false, null);
+    }
+
+    private TransactionResult<Compared> compare(Identity identity, @Nullable Owner owner, long beat) {
         var row = identity.row;
-        Owner ours = new Owner(identity.tables(), identity.server, row.getEpoch(), witnesses.instance(), beat);
+        Owner ours = identity.asOwner(witnesses.instance(), beat);
         if (owner != null && !owner.tables().equals(ours.tables())) {
             return TransactionResult.rollBack(new Compared(new Finding(State.OTHER_TABLES, ours, owner), false, null));
         }
@@ -165,7 +181,7 @@ public final class DatabaseWatch {
      */
     public boolean pauseIfUnadopted(String provider) {
         // Under the lock: otherwise a check from before the adoption could pause what an operator has just resumed.
-        return transactions.run(sql -> new LockedIdentity(sql).row.getUnadopted()
+        return transactions.run(sql -> Identity.lock(sql).row.getUnadopted()
                 ? ProviderControls.pauseBecause(sql, StopReason.DATABASE_CHANGED.word(), provider)
                 : TransactionResult.rollBack(false));
     }
@@ -199,7 +215,7 @@ public final class DatabaseWatch {
     }
 
     private TransactionResult<Boolean> adopt(DSLContext sql, Owner next, By by) {
-        LockedIdentity identity = new LockedIdentity(sql);
+        Identity identity = Identity.lock(sql);
         if (!identity.server.equals(next.server()) || identity.row.getEpoch() >= next.epoch()) {
             return TransactionResult.rollBack(false);
         }

@@ -1,5 +1,6 @@
 package dev.refundfence.store.payment;
 
+import static dev.refundfence.schema.Tables.DATABASE_IDENTITY;
 import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.REFUND_APPROVALS;
@@ -16,6 +17,7 @@ import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.PlainSql;
+import dev.refundfence.store.database.Witnesses;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -108,6 +110,10 @@ public final class Balances {
         }
         // The reason is read under the payment's lock. By then another refund may have freed its amount.
         PaymentsRecord payment = lock(sql, job.getScope(), job.getPaymentId());
+        if (mayBeLostRequest(sql, payment, job)) {
+            recount(sql, job.getScope(), job.getPaymentId());
+            return;
+        }
         if (payment.getDisputed()) {
             throw new NotReservedException(RefusalCode.PAYMENT_DISPUTED);
         }
@@ -116,6 +122,23 @@ public final class Balances {
                     .getOrDefault(job.getPaymentId(), 0L);
             throw new NotReservedException(refusal(payment, undecided, job.getAmountMinor()));
         }
+    }
+
+    /**
+     * A refund that a failover has lost may have been paid, and have been reported as an outside refund or disputed since. A stored refusal
+     * would call it unpaid, so it is accepted as if it had come before those. Begin-call still sends nothing that does not fit.
+     */
+    private static boolean mayBeLostRequest(DSLContext sql, PaymentsRecord payment, RefundJobsRecord job) {
+        return job.getRequestedBy() == null
+                && payment.getReservedMinor() + payment.getRefundedMinor() + job.getAmountMinor()
+                        <= payment.getCapturedMinor()
+                && sql.fetchExists(
+                        DATABASE_IDENTITY,
+                        DATABASE_IDENTITY
+                                .UNADOPTED
+                                .isTrue()
+                                .or(DATABASE_IDENTITY.DOUBT_UNTIL.gt(job.getCreatedAt()))
+                                .or(DATABASE_IDENTITY.SERVER.ne(DSL.field(Witnesses.SERVER, String.class))));
     }
 
     /** Why an amount that does not fit is refused: for good only if it would not fit even without reported outflows and what is {@link #undecided}. */

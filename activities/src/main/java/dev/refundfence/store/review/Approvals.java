@@ -16,8 +16,8 @@ import dev.refundfence.store.database.OperatorActions.About;
 import dev.refundfence.store.database.OperatorActions.Action;
 import dev.refundfence.store.database.OperatorActions.Kind;
 import dev.refundfence.store.database.Transactions;
-import dev.refundfence.store.intake.Cancellations;
 import dev.refundfence.store.intake.DailyLimits;
+import dev.refundfence.store.job.CancelRule;
 import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.LockedRefund;
@@ -219,7 +219,7 @@ public final class Approvals {
             return Answer.ROLE_MISSING;
         }
         return decide(key, digest, REJECTED, refund -> {
-            if (!Cancellations.isCancellable(refund)) {
+            if (!CancelRule.allows(refund)) {
                 return Answer.IN_PROGRESS;
             }
             insert(refund, new Decided(REJECTED, operator, reason, orderDigest(refund), refund.now()), null);

@@ -12,6 +12,7 @@ import dev.refundfence.rules.Cause;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.OutflowStatus;
 import dev.refundfence.rules.PaymentBooks;
+import dev.refundfence.rules.RefundPolicy;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.schema.tables.records.ReviewResolutionsRecord;
@@ -110,9 +111,10 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
                         return;
                     }
                 }
-                // A send overrules no cause that the operators were not shown.
+                // A send overrules no cause that the operators were not shown. The review may be from an earlier loss.
                 if (cause == Cause.SEND_AGAIN
-                        && ReviewReason.LOST_COMMITS.word().equals(row.getReviewReason())) {
+                        && ReviewReason.LOST_COMMITS.word().equals(row.getReviewReason())
+                        && RefundPolicy.hasAskedEnough(refund.history().facts(row), rules.contract())) {
                     refund.history().database().clear(row);
                 }
                 row.setNextAction((cause == Cause.LOOK_UP_AGAIN ? NextAction.RECONCILE : NextAction.SEND).word());

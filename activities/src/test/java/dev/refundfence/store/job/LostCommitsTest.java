@@ -24,6 +24,7 @@ import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
 import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
+import dev.refundfence.store.review.ReviewFixture;
 import java.time.Duration;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -189,13 +190,68 @@ class LostCommitsTest {
 
     /** Its request and its cancel were both lost, and the caller repeats both. */
     @Test
-    void cancel_that_the_doubt_prevents_keeps_the_refund_from_being_sent() {
+    void cancel_that_the_doubt_prevents_is_carried_out_once_the_refund_is_absent() {
         long job = acceptedAfterTheLoss();
 
         assertThat(cancel(job)).isInstanceOf(CancelAnswer.InProgress.class);
 
         tryToSend(job);
-        assertThat(confirmAbsence(job)).isEqualTo("lost_commits");
+        confirmAbsence(job);
+        assertThat(store.claim(job).result()).isEqualTo(ClaimAnswer.Result.CLOSED);
+        assertThat(store.rows.job(job).getState()).isEqualTo("cancelled");
+    }
+
+    @Test
+    void cancel_during_the_review_beats_the_operators_send() {
+        long job = store.accepted();
+        failOver();
+        tryToSend(job);
+        confirmAbsence(job);
+        cancel(job);
+
+        decide(job, Resolution.SEND_AGAIN);
+
+        assertThat(store.claim(job).result()).isEqualTo(ClaimAnswer.Result.CLOSED);
+    }
+
+    @Test
+    void cancel_while_the_lease_has_lapsed_stops_a_claim_that_was_given_before() {
+        Fence held = store.held();
+        store.transactions.witnesses().renewLease(System.nanoTime(), Duration.ZERO);
+        cancel(held.jobId());
+        watch.check();
+
+        assertThat(store.begin(held, SEND)).isEqualTo(new Refused(StopReason.CANCEL_REQUESTED));
+    }
+
+    @Test
+    void review_that_a_second_loss_brings_back_is_looked_up_again() {
+        long job = store.accepted();
+        failOver();
+        tryToSend(job);
+        confirmAbsence(job);
+        failOver();
+        passes("2 HOUR", job);
+
+        assertThat(decide(job, Resolution.SEND_AGAIN)).isInstanceOf(ResolutionAnswer.Applied.class);
+
+        assertThat(tryToSend(job)).isEqualTo(LOOK_UP_FIRST);
+    }
+
+    @Test
+    void repeated_request_whose_payout_was_reported_as_an_outside_refund_is_booked_and_not_refused() {
+        String payment = store.payment(1_500, "EUR");
+        failOver();
+        new ReviewFixture(store).outside(payment, 1_500, true);
+        String paid = store.transactions.read(sql -> "" + sql.fetchValue("SELECT reference FROM outflows"));
+
+        long job = store.accepted(payment);
+        assertThat(tryToSend(job)).isEqualTo(LOOK_UP_FIRST);
+        lookUp(job, new ProviderOutcome.Succeeded(paid));
+
+        assertThat(store.rows.job(job).getState()).isEqualTo("succeeded");
+        assertThat(store.rows.paymentOf(job).getOutsideMinor()).isZero();
+        assertThat(store.rows.openCases(payment)).isEmpty();
     }
 
     @Test

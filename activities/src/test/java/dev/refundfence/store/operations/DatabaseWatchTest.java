@@ -15,6 +15,8 @@ import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.rules.BeginAnswer.Begun;
 import dev.refundfence.rules.BeginAnswer.Refused;
 import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.database.PausePoint;
+import dev.refundfence.store.database.Paused;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.Change;
@@ -88,6 +90,14 @@ class DatabaseWatchTest {
         assertThat(store.begin(store.takenOver(sent), NextAction.RECONCILE)).isInstanceOf(Begun.class);
         assertThat(watch.check().state()).isEqualTo(UNADOPTED);
         assertThat(anotherInstance().check().state()).isEqualTo(UNADOPTED);
+    }
+
+    @Test
+    void instance_that_freezes_in_its_check_keeps_no_other_from_checking() {
+        try (var frozen = Paused.at(PausePoint.BEFORE_COMMIT, watch::check)) {
+            assertThat(anotherInstance().check().state()).isEqualTo(INTACT);
+            frozen.goOn();
+        }
     }
 
     @Test

@@ -100,9 +100,13 @@ final class Delivery {
         Optional<Refund> stored = claim.delivered() ? status(order.key()) : Optional.empty();
         if (stored.isPresent()) {
             tell(claim, stored.get());
-        } else if (claim.heard() == null) {
-            // It is new, or a failover has lost it.
+        } else if (!claim.delivered()) {
             request(claim, order);
+        } else if (claim.heard() == null) {
+            // A failover has lost it, and perhaps its cancel, of which the outbox knows nothing.
+            retry(
+                    claim,
+                    "the refund service no longer knows it; unless it was cancelled, set its column delivered to false");
         } else {
             // It is not requested again, because the shop has acted on that outcome and may have replaced the refund.
             retry(claim, "the refund service no longer knows it, although it had reported " + claim.heard());

@@ -321,22 +321,22 @@ abstract class OutboxSuite {
         relay.drain();
 
         shop.getBean(Delivery.class).advance(stalled);
-
         assertThat(heard()).containsExactly("one SUCCEEDED");
     }
 
     @Test
-    void a_refund_that_the_service_has_lost_with_its_payment_is_requested_again_unless_its_outcome_was_heard() {
+    void a_refund_that_the_service_has_lost_with_its_payment_is_requested_again_only_when_a_person_says_so() {
         service.review("open");
         service.fail("ended", "declined");
         request("open", 30);
         request("ended", 20);
         relay.drain();
-
         service = new FakeRefundClient();
         relay.drain();
+        assertThat(service.paid()).as("it may have been cancelled").isEmpty();
+        jdbc.update("UPDATE refund_outbox SET delivered = FALSE WHERE name = 'open'");
         relay.drain();
-
+        relay.drain();
         assertThat(service.paid()).map(NewRefund::key).containsExactly("open");
         assertThat(problems()).singleElement().asString().contains("refund ended", "no longer knows");
     }

@@ -28,6 +28,8 @@ public enum StopReason {
     LOST_SEND_IN_FLIGHT(Effect.WAIT, ReviewReason.LOST_COMMITS),
     /** The database may have lost a send, a cancel or a decision, and neither a look-up nor the key can tell. */
     LOST_COMMITS(Effect.REVIEW, ReviewReason.LOST_COMMITS),
+    /** Its caller has cancelled it while that could not be confirmed. The next claim closes it. */
+    CANCEL_REQUESTED(Effect.WAIT),
     /** A dispute of the payment was lost after the refund was accepted. */
     DISPUTE_LOST(Effect.FAIL, ReviewReason.PAYMENT_DISPUTED),
     /** The refund needs an approval, and has none for what would be sent. */

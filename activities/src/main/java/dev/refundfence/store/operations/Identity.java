@@ -9,12 +9,13 @@ import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.ReplicationGroup;
 import dev.refundfence.store.database.Witnesses;
 import java.time.Duration;
+import java.util.Objects;
 import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
-/** The row of {@code database_identity}, locked for one transaction, beside the server that this transaction runs on. */
-final class LockedIdentity {
+/** The row of {@code database_identity}, read in one transaction, beside the server that this transaction runs on. */
+final class Identity {
 
     final DatabaseIdentityRecord row;
     final String server;
@@ -22,20 +23,51 @@ final class LockedIdentity {
     private final DSLContext sql;
     private final @Nullable String group;
 
-    /** The first use records the present server. Fails on a server that takes no writes, whose tables may be behind. */
-    LockedIdentity(DSLContext sql) {
+    private Identity(DSLContext sql, String server, @Nullable String group, DatabaseIdentityRecord row) {
         this.sql = sql;
-        server = "" + sql.fetchValue("SELECT " + Witnesses.SERVER);
-        group = ReplicationGroup.read(sql).id();
+        this.server = server;
+        this.group = group;
+        this.row = row;
+    }
+
+    /** Locks the row. The first use records the present server. Fails on a server that takes no writes, whose tables may be behind. */
+    static Identity lock(DSLContext sql) {
+        String server = server(sql);
+        String group = ReplicationGroup.read(sql).id();
         sql.execute(
                 "INSERT INTO database_identity (id, server, server_group) VALUES (1, ?, ?) ON DUPLICATE KEY UPDATE id = id",
                 server,
                 group);
-        row = sql.selectFrom(DATABASE_IDENTITY).forUpdate().fetchSingle();
+        return new Identity(
+                sql,
+                server,
+                group,
+                sql.selectFrom(DATABASE_IDENTITY).forUpdate().fetchSingle());
     }
 
-    /** As {@link Owner#tables}. */
-    String tables() {
+    /** Reads the row without a lock; null unless it is adopted and names this very server and group. */
+    static @Nullable Identity readIfSettled(DSLContext sql) {
+        String server = server(sql);
+        String group = ReplicationGroup.read(sql).id();
+        DatabaseIdentityRecord row = sql.selectFrom(DATABASE_IDENTITY).fetchOne();
+        return row != null
+                        && !row.getUnadopted()
+                        && server.equals(row.getServer())
+                        && Objects.equals(group, row.getServerGroup())
+                ? new Identity(sql, server, group, row)
+                : null;
+    }
+
+    private static String server(DSLContext sql) {
+        return "" + sql.fetchValue("SELECT " + Witnesses.SERVER);
+    }
+
+    /** This database, with that heartbeat. */
+    Owner asOwner(String instance, long beat) {
+        return new Owner(tables(), server, row.getEpoch(), instance, beat);
+    }
+
+    private String tables() {
         return "schema " + sql.fetchValue("SELECT DATABASE()") + " (id "
                 + sql.select(DSL.max(DATABASE_ID.ID))
                         .from(DATABASE_ID)

@@ -1,0 +1,49 @@
+package dev.refundfence.store.job;
+
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.rules.Cause;
+import dev.refundfence.store.database.Transactions;
+
+/** When a refund can be cancelled. A cancel that only the state of the database prevents is remembered, and carried out by a later claim. */
+public final class CancelRule {
+
+    private CancelRule() {}
+
+    /** Whether the refund is ready and no send can have begun. */
+    public static boolean allows(LockedRefund refund) {
+        return refund.state() == RefundState.READY
+                && refund.row.getFirstSentAt() == null
+                && !EvidenceRule.hasUnreadProof(refund)
+                && !isDatabaseInDoubt(refund);
+    }
+
+    // Without the lease, another database may have taken over, and would send the refund.
+    private static boolean isDatabaseInDoubt(LockedRefund refund) {
+        return refund.history().mayHaveLostSend(refund.row)
+                || !Transactions.of(refund.sql).witnesses().holdsLease();
+    }
+
+    /** Closes a refund that {@link #allows} it. */
+    public static void cancel(LockedRefund refund) {
+        Transitions.apply(refund, Cause.CANCELLED, "caller " + refund.row.getScope(), "no send was begun");
+    }
+
+    /** Keeps an open refund without a recorded send from being sent, if the database is in doubt. Returns whether it did. */
+    public static boolean remember(LockedRefund refund) {
+        if (refund.state().isClosed() || refund.row.getFirstSentAt() != null || !isDatabaseInDoubt(refund)) {
+            return false;
+        }
+        refund.row.setCancelRequested(true);
+        refund.update();
+        return true;
+    }
+
+    /** Carries out a remembered cancel, if there is one and that is safe now. Returns whether it did. */
+    static boolean carryOut(LockedRefund refund) {
+        boolean due = refund.row.getCancelRequested() && allows(refund);
+        if (due) {
+            cancel(refund);
+        }
+        return due;
+    }
+}
