@@ -1,5 +1,6 @@
 package dev.refundfence.store.job;
 
+import static dev.refundfence.schema.Tables.CASES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.model.CallOutcome;
@@ -26,6 +27,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.jooq.impl.DSL;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -35,13 +37,13 @@ import org.junit.jupiter.api.Test;
  * The code does what the model does: random stories of the model are played against the database, and after every operation the answer
  * and the rows are what the model says. A run prints where its seeds begin, and of its differences the one that takes the fewest lines.
  * {@code -Dscripts.seed=N} plays only the story of that seed, in each test; {@code -Dscripts.from=N} plays a run again, and
- * {@code -Dscripts.count=N} plays so many.
+ * {@code -Dscripts.count=N} plays so many. Only the long run at its full size draws new seeds, so that a commit's checks are repeatable.
  */
 @Tag("service")
 class ScriptTest {
     private static final int THREADS = 4;
     private static final Long ONE = Long.getLong("scripts.seed");
-    private static final long FROM = Long.getLong("scripts.from", System.currentTimeMillis());
+    private static final long ORDINARY_SEEDS = 1;
 
     private static StoreFixture store;
 
@@ -57,12 +59,12 @@ class ScriptTest {
 
     @Test
     void database_answers_as_the_model_does() {
-        play(store, 60, Script::of);
+        play(seeds(ORDINARY_SEEDS, 60), Script::of);
     }
 
     @Test
     void operations_at_the_same_time_come_out_as_in_some_order_of_the_model() {
-        play(store, 30, Script::concurrent);
+        play(seeds(ORDINARY_SEEDS, 30), Script::concurrent);
     }
 
     @Test
@@ -70,11 +72,30 @@ class ScriptTest {
     @Tag("model")
     @Tag("mariadb")
     void database_answers_as_the_model_does_in_thousands_of_stories() {
-        play(store, 2_200, Script::of);
-        play(store, 400, Script::concurrent);
+        play(seeds(System.currentTimeMillis(), 2_200), Script::of);
+        play(seeds(System.currentTimeMillis(), 400), Script::concurrent);
     }
 
-    // Random stories seldom get as far as the next two.
+    // Random stories seldom get as far as the next three.
+    @Test
+    void a_pending_refund_that_operators_book_is_a_case() {
+        Holder sender = new Holder(1, 1, ClaimKind.SEND);
+        var refund = new ScriptedRefund(store);
+        play(
+                refund,
+                List.of(
+                        new Operation.Claim(1),
+                        new Operation.Begin(sender),
+                        new Operation.StoreResult(sender, CallOutcome.PENDING),
+                        new Operation.Write(sender, WriteDecision.REVIEW),
+                        new Operation.Resolve(null, Resolution.CONFIRM_SUCCEEDED, false)));
+
+        List<String> cases = store.transactions.read(sql -> sql.fetchValues(
+                DSL.select(CASES.REASON).from(CASES).where(CASES.JOB_ID.eq(refund.id))));
+        assertThat(cases).containsExactly("not_paid_after_all");
+        assertThat(refund.standing(store.transactions).books().isCase()).isFalse();
+    }
+
     @Test
     void a_failure_that_an_operator_has_overruled_can_still_be_returned() {
         Holder sender = new Holder(1, 1, ClaimKind.SEND);
@@ -108,14 +129,17 @@ class ScriptTest {
 
     private static Snapshot after(List<Operation> operations) {
         ScriptedRefund refund = new ScriptedRefund(store);
-        var session =
-                new ScriptedOperation(new ScriptSession(store.transactions, StoreFixture.CONTRACT), refund, store);
-        operations.forEach(session::carryOut);
+        play(refund, operations);
         return refund.standing(store.transactions);
     }
 
-    private static void play(StoreFixture store, int usually, LongFunction<Script> told) {
-        long[] seeds = seeds(usually);
+    private static void play(ScriptedRefund refund, List<Operation> operations) {
+        var session =
+                new ScriptedOperation(new ScriptSession(store.transactions, StoreFixture.CONTRACT), refund, store);
+        operations.forEach(session::carryOut);
+    }
+
+    private static void play(long[] seeds, LongFunction<Script> told) {
         Tally tally = new Tally();
 
         Together.run(IntStream.range(0, THREADS)
@@ -132,9 +156,10 @@ class ScriptTest {
         assertThat(new BookAudit(store.transactions).differences()).isEmpty();
     }
 
-    private static long[] seeds(int usually) {
+    private static long[] seeds(long usuallyFrom, int usually) {
+        long from = Long.getLong("scripts.from", usuallyFrom);
         long count = Long.getLong("scripts.count", usually);
-        return ONE == null ? LongStream.range(FROM, FROM + count).toArray() : new long[] {ONE};
+        return ONE == null ? LongStream.range(from, from + count).toArray() : new long[] {ONE};
     }
 
     /** What a run came to. */

@@ -18,6 +18,7 @@ import dev.refundfence.model.Snapshot;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.rules.CaseReason;
 import dev.refundfence.rules.Outflow.State;
 import dev.refundfence.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.store.StoreFixture;
@@ -30,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Record;
@@ -40,8 +42,16 @@ import org.jspecify.annotations.Nullable;
 final class ScriptedRefund {
     private static final long AMOUNT = 1_500;
 
-    private static final Field<Integer> DIFFERENCES =
-            DSL.field(DSL.selectCount().from(CASES).where(CASES.JOB_ID.eq(REFUND_JOBS.ID), CASES.OUTFLOW_ID.isNull()));
+    // The model counts a pending refund as paid. The code does too, but keeps a case open if operators have booked it.
+    private static final Condition AWAITS_SUCCESS = CASES.REASON
+            .eq(CaseReason.NOT_PAID_AFTER_ALL.word())
+            .andExists(DSL.selectOne()
+                    .from(OUTFLOWS)
+                    .where(OUTFLOWS.JOB_ID.eq(CASES.JOB_ID), OUTFLOWS.PROVEN.eq("pending")));
+
+    private static final Field<Integer> DIFFERENCES = DSL.field(DSL.selectCount()
+            .from(CASES)
+            .where(CASES.JOB_ID.eq(REFUND_JOBS.ID), CASES.OUTFLOW_ID.isNull(), AWAITS_SUCCESS.not()));
 
     /** The digest that an operator saw at each look. */
     final Map<Operation.Version, String> versions = new ConcurrentHashMap<>();

@@ -15,8 +15,8 @@ enum LongRun {
     LEDGER(4, 25, "-Dload.keys=400", "-Dload.kills=2"),
     SHOP(4, 20, "-Dshop.kills=2", "-Dshop.refunds=40"),
     /** Also repeats the ordinary tests that use a database. */
-    MARIADB(LongRun.EVERY_DAY, 9, "-Dscripts.count=20"),
-    MODEL(5, 30, "-Dscripts.count=200", "-Dstories.count=400", "-Dsimulator.count=400", "-Dsimulator.from=100"),
+    MARIADB(LongRun.EVERY_DAY, 9, "-Dscripts.count=20", "-Dscripts.from=100"),
+    MODEL(5, 30, "-Dscripts.count=200", "-Dscripts.from=100", "-Dstories.count=400", "-Dsimulator.count=400", "-Dsimulator.from=100"),
     INSTANCES(6, 15, "-Drate-limit.backlog=100"),
     CLUSTER(7, 15, "-Dcluster.small=true"),
     SOAK(7, 35, "-Dsoak.seconds=60");
