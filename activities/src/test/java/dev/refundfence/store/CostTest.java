@@ -10,6 +10,7 @@ import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.rules.CallResult;
 import dev.refundfence.services.DatabaseServer;
+import dev.refundfence.sql.SeenNonces;
 import dev.refundfence.store.job.RateLimitedClaims;
 import dev.refundfence.store.job.RefundHistory;
 import java.io.IOException;
@@ -65,7 +66,7 @@ class CostTest {
     void one_refund_sends_the_documented_statements_to_the_server_and_the_driver_adds_none() throws IOException {
         assumeFalse(DatabaseServer.shared().isMariaDb(), "MariaDB has no server identity");
         RefundRequest request = StoreFixture.request(store.payment(), 1_500);
-        List<String> said = new ArrayList<>(saidBy("accept", () -> far.acceptances.accept(request)));
+        List<String> said = new ArrayList<>(saidBy("accept", () -> far.acceptances.tryToAccept(request, sql -> SeenNonces.insert(sql, "shop", "/v1/refunds", "" + UUID.randomUUID()))));
         long job = store.rows.jobId(request.key());
         UUID claimId = UUID.randomUUID();
         said.addAll(saidBy("claim", () -> far.claims.claim(request.key(), claimId, provider -> true)));
@@ -80,7 +81,7 @@ class CostTest {
                 .results()
                 .flatMap(CostTest::statements)
                 .toList();
-        assertThat(said).isEqualTo(documented).hasSizeLessThanOrEqualTo(30);
+        assertThat(said).isEqualTo(documented).hasSizeLessThanOrEqualTo(29);
         assertThat(said).filteredOn(statement -> statement.endsWith("COMMIT")).hasSize(5);
         assertThat(page).contains(said.size() + " round trips");
         assertThat(store.rows.job(fence.jobId()).getState()).isEqualTo("succeeded");

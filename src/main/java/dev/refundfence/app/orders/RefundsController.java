@@ -8,7 +8,10 @@ import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Scope;
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestNonce;
 import dev.refundfence.http.RequestProblem;
+import dev.refundfence.http.SignedPaths;
+import dev.refundfence.sql.SeenNonces;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.RefundRequest;
@@ -81,21 +84,31 @@ class RefundsController {
     @ApiResponse(responseCode = "201", description = "Accepted")
     ResponseEntity<RefundAnswer> ask(
             @RequestAttribute(CLIENT) String client,
+            @RequestAttribute(name = SignedPaths.NONCE, required = false) @Nullable RequestNonce nonce,
             @RequestHeader(KEY) String key,
             @RequestBody(required = true) RefundBody body) {
-        RefundAnswer answer = accept(new RefundOrder(
-                client, key, body.paymentId(), body.amountMinor(), body.currency(), body.reason(), body.metadata()));
+        var order = new RefundOrder(
+                client, key, body.paymentId(), body.amountMinor(), body.currency(), body.reason(), body.metadata());
+        RefundAnswer answer = accept(order, nonce);
         return ResponseEntity.status(answer.replayed() ? HttpStatus.OK : HttpStatus.CREATED)
                 .body(answer);
     }
 
     /** Stores the refund, or returns the one already stored under its key. */
-    private RefundAnswer accept(RefundOrder order) {
-        RefundRequest request = switch (RefundOrders.parse(order)) {
+    private RefundAnswer accept(RefundOrder order, @Nullable RequestNonce nonce) {
+        var parsed = RefundOrders.parse(order);
+        AcceptAnswer.Accepted withNonce = nonce != null && parsed instanceof RefundOrders.Parsed fine
+                ? intake.tryToAccept(
+                        fine.request(), sql -> SeenNonces.insert(sql, nonce.client(), nonce.path(), nonce.value()))
+                : null;
+        if (nonce != null && withNonce == null) {
+            nonce.take();
+        }
+        RefundRequest request = switch (parsed) {
             case RefundOrders.Parsed fine -> fine.request();
             case RefundOrders.Refused wrong -> throw OrderProblem.of(wrong.code(), wrong.message());
         };
-        return switch (intake.accept(request)) {
+        return switch (withNonce == null ? intake.accept(request) : withNonce) {
             case AcceptAnswer.Accepted accepted -> {
                 waker.start(request);
                 yield RefundAnswer.accepted(request, accepted);

@@ -100,7 +100,7 @@ public record RefundsProperties(
                             + " run the command migrate with it, then serve without it")
             String migrationPassword,
 
-            @DefaultValue("2s")
+            @DefaultValue("6s")
             @DurationMin(seconds = 2, message = "must be 2s to 20s")
             @DurationMax(seconds = 20, message = "must be 2s to 20s")
             Duration requestTimeout,

@@ -65,12 +65,14 @@ public final class PlainSql {
     }
 
     /** The SET clause for the columns that were set; adds their values to {@code values}. */
-    public static String assignments(TableRecord<?> row, List<@Nullable Object> values) {
+    public static String assignments(List<@Nullable Object> values, TableRecord<?>... rows) {
         StringJoiner columns = new StringJoiner(" = ?, ", " SET ", " = ?");
-        for (int i = 0; i < row.size(); i++) {
-            if (row.touched(i)) {
-                columns.add(row.field(i).getName());
-                values.add(row.get(i));
+        for (TableRecord<?> row : rows) {
+            for (int i = 0; i < row.size(); i++) {
+                if (row.touched(i)) {
+                    columns.add((rows.length > 1 ? row.getTable().getName() + "." : "") + row.field(i).getName());
+                    values.add(row.get(i));
+                }
             }
         }
         return columns.toString();

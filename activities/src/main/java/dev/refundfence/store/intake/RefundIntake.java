@@ -37,6 +37,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jooq.DSLContext;
@@ -119,6 +120,27 @@ public final class RefundIntake {
         }
         transactions.report(new MetricEvent.RefundRequested(answer));
         return answer;
+    }
+
+    /**
+     * Accepts a caller's refund that is new and needs no second look, and commits {@code alongside} with it. For any other request, or
+     * if {@code alongside} violates a unique key, it stores nothing and returns null; {@link #accept} then has the answer.
+     */
+    public @Nullable Accepted tryToAccept(RefundRequest request, Consumer<DSLContext> alongside) {
+        AcceptAnswer answer;
+        try {
+            answer = transactions.run(sql -> {
+                alongside.accept(sql);
+                return store(sql, request, null, isAboveApprovalLimit(request.amount()), null);
+            });
+        } catch (DuplicateKeyException | ApprovalNeededException | Balances.NotReservedException unusual) {
+            return null;
+        }
+        if (answer instanceof Accepted accepted) {
+            transactions.report(new MetricEvent.RefundRequested(accepted));
+            return accepted;
+        }
+        return null;
     }
 
     /** Whether the caller's request now rests on an operator's under the same key, which operators can reject or withdraw. */

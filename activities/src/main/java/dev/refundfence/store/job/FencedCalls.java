@@ -116,19 +116,12 @@ public final class FencedCalls {
             if (refusal == null && kind == NextAction.SEND) {
                 refusal = prepareSend(refund, request);
             }
-            int rows = PlainSql.execute(
-                    sql,
-                    "UPDATE refund_attempts SET called_at = ?, stop_reason = ?, detail = ?, retry_after_ms = ? WHERE job_id = ? AND "
-                            + "attempt = ? AND called_at IS NULL",
-                    refusal == null ? refund.now() : null,
-                    refusal == null ? null : refusal.reason().word(),
-                    refusal == null ? null : Bounded.text(refusal.note(), OutcomeColumns.DETAIL_LENGTH),
-                    read instanceof PaymentRead.NoAnswer missing ? retryAfterMillis(missing.notSent()) : null,
-                    fence.jobId(),
-                    fence.attempt().number());
-            if (rows != 1) {
-                throw new IllegalStateException("the call of " + fence + " was begun twice under its lock");
-            }
+            refund.claim.setCalledAt(refusal == null ? refund.now() : null);
+            refund.claim.setStopReason(refusal == null ? null : refusal.reason().word());
+            refund.claim.setDetail(refusal == null ? null : Bounded.text(refusal.note(), OutcomeColumns.DETAIL_LENGTH));
+            refund.claim.setRetryAfterMs(
+                    read instanceof PaymentRead.NoAnswer missing ? retryAfterMillis(missing.notSent()) : null);
+            refund.update();
             if (refusal == null && kind == NextAction.SEND) {
                 long epoch = refund.history().database().epoch();
                 Transactions.afterCommit(sql, () -> transactions.witnesses().sendBegun(epoch, fence.claimId()));
@@ -229,7 +222,6 @@ public final class FencedCalls {
         }
         refund.row.setSentRequest(Objects.requireNonNullElse(refund.row.getSentRequest(), text));
         refund.row.setFirstSentAt(Objects.requireNonNullElse(refund.row.getFirstSentAt(), refund.now()));
-        refund.update();
         return null;
     }
 

@@ -1,6 +1,7 @@
 package dev.refundfence.store.job;
 
 import static dev.refundfence.schema.Tables.PAYMENTS;
+import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.RefundKey;
@@ -10,6 +11,7 @@ import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
+import dev.refundfence.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.PausePoint;
 import dev.refundfence.store.database.PlainSql;
@@ -30,6 +32,9 @@ public final class LockedRefund {
     public final DSLContext sql;
     /** Changes to it are written by {@link #update}. */
     public final RefundJobsRecord row;
+
+    /** Changes to the record of the claim that holds it. {@link #update} writes them too. */
+    final RefundAttemptsRecord claim = new RefundAttemptsRecord();
 
     private @Nullable RefundHistory history;
     private boolean gainedOutflow;
@@ -134,32 +139,34 @@ public final class LockedRefund {
     /** Ends the current claim, if any. {@link #update} must follow. */
     void endClaim(String endedAs) {
         if (row.getClaimId() != null) {
-            PlainSql.execute(
-                    sql,
-                    "UPDATE refund_attempts SET ended_at = ?, ended_as = ? WHERE job_id = ? AND attempt = ?",
-                    now(),
-                    endedAs,
-                    row.getId(),
-                    row.getAttempt());
+            claim.setEndedAt(now());
+            claim.setEndedAs(endedAs);
             row.setClaimId(null);
             row.setLeaseUntil(null);
         }
     }
 
     /**
-     * Writes the changed columns. The WHERE clause is the fence: state, attempt and claim id must be as they were read.
+     * Writes the changed columns. The WHERE clause is the fence: state, attempt and claim id must be as they were read, and a call
+     * is begun only once.
      */
     void update() {
         row.setUpdatedAt(now());
         List<@Nullable Object> values = new ArrayList<>();
-        String text = "UPDATE refund_jobs" + PlainSql.assignments(row, values)
-                + " WHERE id = ? AND state = ? AND attempt = ? AND claim_id <=> ?";
+        boolean withClaim = claim.touched();
+        String text = withClaim
+                ? "UPDATE refund_jobs JOIN refund_attempts ON refund_attempts.job_id = refund_jobs.id"
+                        + " AND refund_attempts.claim_id = refund_jobs.claim_id" + PlainSql.assignments(values, row, claim)
+                : "UPDATE refund_jobs" + PlainSql.assignments(values, row);
+        text += " WHERE id = ? AND state = ? AND refund_jobs.attempt = ? AND refund_jobs.claim_id <=> ?"
+                + (claim.touched(REFUND_ATTEMPTS.CALLED_AT) ? " AND called_at IS NULL" : "");
         Stream.of(REFUND_JOBS.ID, REFUND_JOBS.STATE, REFUND_JOBS.ATTEMPT, REFUND_JOBS.CLAIM_ID)
                 .forEach(column -> values.add(row.original(column)));
         int rows = PlainSql.execute(sql, text, values.toArray());
-        if (rows != 1) {
+        if (rows != (withClaim ? 2 : 1)) {
             throw new IllegalStateException("refund " + Jobs.key(row) + " changed under its lock; nothing is written");
         }
         row.touched(false);
+        claim.touched(false);
     }
 }

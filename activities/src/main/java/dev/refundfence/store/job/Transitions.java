@@ -42,9 +42,11 @@ public final class Transitions {
         enter(row, transition.to(), row.getCreatedAt());
         row.setRefused(cause == Cause.REFUSED);
         List<@Nullable Object> values = new ArrayList<>();
-        String text = "INSERT INTO refund_jobs" + PlainSql.assignments(row, values);
+        String text = "INSERT INTO refund_jobs" + PlainSql.assignments(values, row);
         row.setId(PlainSql.insert(sql, text, values.toArray()));
         String actor = Objects.requireNonNullElse(row.getRequestedBy(), "caller " + row.getScope());
+        record(sql, row, transition, actor, row.getFailureCode());
+        // Last, because all refunds of the payment wait for this lock until the commit.
         if (transition.money() == RefundTransitions.Booking.RESERVE) {
             Balances.reserve(sql, row);
             // The payment's other sends must see an operator's refund from now on.
@@ -52,7 +54,6 @@ public final class Transitions {
                 Balances.recount(sql, row.getScope(), row.getPaymentId());
             }
         }
-        record(sql, row, transition, actor, row.getFailureCode());
     }
 
     /** Applies the transition, and writes the other columns that the caller has set. The refund's outflows must be saved first. */

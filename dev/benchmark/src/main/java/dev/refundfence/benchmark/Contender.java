@@ -73,7 +73,6 @@ final class Contender {
                 // As the schema's owner, each makes its tables when it starts.
                 Map.entry("REFUNDS_DB_USER", schema.migrationUser()),
                 Map.entry("REFUNDS_DB_PASSWORD", schema.migrationPassword()),
-                Map.entry("REFUNDS_DB_REQUEST_TIMEOUT", "14s"),
                 Map.entry("REFUNDS_CLIENTS_SHOP_SECRETS_0", servers.secret),
                 Map.entry("REFUNDS_CLIENTS_SHOP_REQUESTSPERSECOND", "" + MOST_A_SECOND),
                 Map.entry("REFUNDS_PROVIDERS_LEDGER_BASE_URL", Http.url(servers.providerPort)),

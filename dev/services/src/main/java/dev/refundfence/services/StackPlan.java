@@ -57,9 +57,7 @@ public record StackPlan(
                         folder,
                         StackPort.free(),
                         TemporalPlace.Keeping.MEMORY_WITH_UI,
-                        Map.of(JAVA_OPTIONS, SHORT_LIVED))
-                // Cold programs that share a busy machine stall for seconds.
-                .with("REFUNDS_DB_REQUEST_TIMEOUT", "14s");
+                        Map.of(JAVA_OPTIONS, SHORT_LIVED));
     }
 
     /** The same with one more environment variable for the application. */

@@ -11,7 +11,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Authenticates a request with three checks, in this order: a valid and current signature, the client's limits, and an unused nonce.
+ * Authenticates a request with three checks, in this order: a valid and current signature, the client's limits, and an unused {@link RequestNonce}.
  * A request with one of the {@link Keys} has only the limits to pass. Idempotency keys are handled later, only for requests that pass.
  */
 public final class RequestAuthenticator {
@@ -41,8 +41,11 @@ public final class RequestAuthenticator {
         this.clock = clock;
     }
 
-    /** Returns the client's scope, or throws a {@link ProblemException}. {@code body} is the raw body, empty if there is none. */
-    String authenticate(HttpServletRequest request, byte[] body) {
+    /** {@code nonce}: still to be taken; null if the request has a key in place of a signature. */
+    record Sender(String client, @Nullable RequestNonce nonce) {}
+
+    /** Throws a {@link ProblemException} if it refuses. {@code body} is the raw body, empty if there is none. */
+    Sender authenticate(HttpServletRequest request, byte[] body) {
         String path = request.getRequestURI();
         if (path.length() > Nonces.LONGEST_PATH) {
             throw new ProblemException(RequestProblem.NOT_FOUND, "the path is too long");
@@ -50,7 +53,7 @@ public final class RequestAuthenticator {
         String client = keys.clientOf(request);
         if (client != null) {
             limits.admit(client, request);
-            return client;
+            return new Sender(client, null);
         }
         Headers headers = new Headers(header(request, "Signature-Input"), header(request, "Signature"));
         return switch (verifier.verify(signable(request), headers, body, clock.instant())) {
@@ -59,8 +62,8 @@ public final class RequestAuthenticator {
             case Verdict.Verified verified -> {
                 // Before the nonce, which is a write: one client must not overload the shared database.
                 limits.admit(verified.keyId(), request);
-                refuseIfSeen(verified, path, isRead(request) ? nonces::takeForRead : nonces);
-                yield verified.keyId();
+                Nonces seen = isRead(request) ? nonces::takeForRead : nonces;
+                yield new Sender(verified.keyId(), new RequestNonce(verified.keyId(), path, verified.nonce(), seen));
             }
         };
     }
@@ -68,14 +71,6 @@ public final class RequestAuthenticator {
     /** Whether the request's method is read-only. */
     public static boolean isRead(HttpServletRequest request) {
         return request.getMethod().equals("GET") || request.getMethod().equals("HEAD");
-    }
-
-    private static void refuseIfSeen(Verdict.Verified verified, String path, Nonces nonces) {
-        if (!nonces.take(verified.keyId(), path, verified.nonce())) {
-            throw new ProblemException(
-                    RequestProblem.REPLAYED_REQUEST,
-                    "this signature was used before; to send the request again, sign it again with a new nonce");
-        }
     }
 
     private static Signable signable(HttpServletRequest request) {

@@ -35,6 +35,9 @@ public final class SignedPaths implements WebMvcConfigurer, HandlerInterceptor, 
     /** The header that names a request's business fact. */
     public static final String KEY = "Idempotency-Key";
 
+    /** The request attribute with the {@link RequestNonce}, for a controller that records it itself. Absent for a bearer key. */
+    public static final String NONCE = "refundfence.nonce";
+
     private static final String BODY = "refundfence.body";
 
     private final String pattern;
@@ -67,11 +70,27 @@ public final class SignedPaths implements WebMvcConfigurer, HandlerInterceptor, 
         byte[] body = parameters.stream().anyMatch(this::supportsParameter)
                 ? RequestReader.json(request)
                 : RequestReader.body(request, RequestReader.MAX_BODY_BYTES);
-        request.setAttribute(CLIENT, authenticator.authenticate(request, body));
-        request.setAttribute(BODY, body);
-        StrictQuery.check(request);
-        if (parameters.stream().anyMatch(parameter -> parameter.hasParameterAnnotation(RequestHeader.class))) {
-            checkKey(Collections.list(request.getHeaders(KEY)));
+        RequestAuthenticator.Sender sender = authenticator.authenticate(request, body);
+        RequestNonce nonce = sender.nonce();
+        request.setAttribute(CLIENT, sender.client());
+        try {
+            StrictQuery.check(request);
+            if (parameters.stream().anyMatch(parameter -> parameter.hasParameterAnnotation(RequestHeader.class))) {
+                checkKey(Collections.list(request.getHeaders(KEY)));
+            }
+            for (MethodParameter parameter : parameters) {
+                if (supportsParameter(parameter)) {
+                    request.setAttribute(BODY, StrictJson.read(body, parameter.getParameterType()));
+                }
+            }
+        } catch (ProblemException invalid) {
+            take(nonce);
+            throw invalid;
+        }
+        if (parameters.stream().anyMatch(parameter -> parameter.getParameterType() == RequestNonce.class)) {
+            request.setAttribute(NONCE, nonce);
+        } else {
+            take(nonce);
         }
         return true;
     }
@@ -87,8 +106,13 @@ public final class SignedPaths implements WebMvcConfigurer, HandlerInterceptor, 
             @Nullable ModelAndViewContainer view,
             NativeWebRequest request,
             @Nullable WebDataBinderFactory binders) {
-        byte[] body = (byte[]) request.getAttribute(BODY, NativeWebRequest.SCOPE_REQUEST);
-        return StrictJson.read(Objects.requireNonNull(body, "the path is not signed"), parameter.getParameterType());
+        return Objects.requireNonNull(request.getAttribute(BODY, NativeWebRequest.SCOPE_REQUEST), "the path is not signed");
+    }
+
+    private static void take(@Nullable RequestNonce nonce) {
+        if (nonce != null) {
+            nonce.take();
+        }
     }
 
     private static void checkKey(List<String> given) {

@@ -2,6 +2,7 @@ package dev.refundfence.sql;
 
 import java.sql.PreparedStatement;
 import java.time.Duration;
+import org.jooq.DSLContext;
 
 /** The nonces of accepted requests, in the table {@code request_nonces}, so that a replayed request can be rejected. Thread-safe. */
 public final class SeenNonces {
@@ -29,19 +30,24 @@ public final class SeenNonces {
      */
     public boolean take(String client, String path, String nonce) {
         try {
-            // Plain JDBC: this runs for every request, and jOOQ would parse the text each time.
-            transactions.write(sql -> sql.connectionResult(connection -> {
-                try (PreparedStatement insert = connection.prepareStatement(INSERT)) {
-                    insert.setString(1, client);
-                    insert.setString(2, path);
-                    insert.setString(3, nonce);
-                    return insert.executeUpdate();
-                }
-            }));
+            transactions.write(sql -> insert(sql, client, path, nonce));
             return true;
         } catch (DuplicateKeyException used) {
             return false;
         }
+    }
+
+    /** Records the nonce in the caller's transaction, which ends with a {@link DuplicateKeyException} if it was used. Returns 1. */
+    public static int insert(DSLContext sql, String client, String path, String nonce) {
+        // Plain JDBC: this runs for every request, and jOOQ would parse the text each time.
+        return sql.connectionResult(connection -> {
+            try (PreparedStatement insert = connection.prepareStatement(INSERT)) {
+                insert.setString(1, client);
+                insert.setString(2, path);
+                insert.setString(3, nonce);
+                return insert.executeUpdate();
+            }
+        });
     }
 
     /** Deletes the nonces older than {@code age} by the database's clock, and returns how many. */
