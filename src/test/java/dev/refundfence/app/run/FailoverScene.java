@@ -2,6 +2,9 @@ package dev.refundfence.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.services.TemporalCluster;
+import dev.refundfence.services.Router;
+import java.util.Map;
 import dev.refundfence.app.startup.DatabaseStart;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.client.Acceptance;
@@ -38,7 +41,12 @@ final class FailoverScene implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofMinutes(4);
 
     final StandInStripe stripe = new StandInStripe();
-    final DatabaseRouter router;
+    final Router router;
+
+    /** Two nodes behind {@link #balancer}. Both are null at the daily size, which uses the stack's development server. */
+    final TemporalCluster temporal;
+
+    final Router balancer;
     final SchemaAccess schema;
     final Stack stack;
     final RefundClient http;
@@ -47,7 +55,9 @@ final class FailoverScene implements AutoCloseable {
 
     FailoverScene(MysqlNode primary, String... grants) throws IOException {
         this.primary = primary;
-        router = new DatabaseRouter(primary);
+        router = new Router(primary.port(), Duration.ZERO);
+        temporal = Boolean.getBoolean("cluster.small") ? null : TemporalCluster.start(Progress.to(System.out), 2);
+        balancer = temporal == null ? null : new Router(temporal.port(0), Duration.ZERO);
         schema = primary.createSchema("refunds", router.port());
         schema.migrate(DatabaseStart::migrate);
         primary.run(grants);
@@ -55,6 +65,7 @@ final class FailoverScene implements AutoCloseable {
         stack = Stack.start(
                 Progress.to(System.out),
                 StripeAccount.at(stripe, StackPlan.passing(Folders.temporary("refunds-failover")))
+                        .with(balancer == null ? Map.of() : Map.of("TEMPORAL_ADDRESS", "127.0.0.1:" + balancer.port()))
                         .with("REFUNDS_DB_URL", schema.url())
                         .with("REFUNDS_DB_USER", schema.user())
                         .with("REFUNDS_DB_PASSWORD", schema.password())
@@ -68,9 +79,13 @@ final class FailoverScene implements AutoCloseable {
                 stack.client().secret());
     }
 
+    MysqlNode primary() {
+        return primary;
+    }
+
     void routeTo(MysqlNode server) {
         primary = server;
-        router.routeTo(server);
+        router.routeTo(server.port());
     }
 
     /** Captures and registers the payments, and returns their names. */
@@ -140,8 +155,12 @@ final class FailoverScene implements AutoCloseable {
             assertThat(Instant.now())
                     .withFailMessage(() -> "waited for " + what + "; " + states())
                     .isBefore(limit);
-            LockSupport.parkNanos(Duration.ofMillis(500).toNanos());
+            pause();
         }
+    }
+
+    static void pause() {
+        LockSupport.parkNanos(Duration.ofMillis(500).toNanos());
     }
 
     private static boolean holds(BooleanSupplier condition) {
@@ -162,5 +181,9 @@ final class FailoverScene implements AutoCloseable {
         stack.close();
         router.close();
         stripe.close();
+        if (temporal != null) {
+            balancer.close();
+            temporal.close();
+        }
     }
 }

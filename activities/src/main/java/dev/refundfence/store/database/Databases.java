@@ -1,5 +1,6 @@
 package dev.refundfence.store.database;
 
+import org.jspecify.annotations.Nullable;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.SQLExceptionOverride;
@@ -86,10 +87,24 @@ public final class Databases {
         // Server options, a read-only transaction, and read-only mode.
         private static final Set<Integer> TAKES_NO_WRITES = Set.of(1290, 1792, 1836);
 
+        private static final Duration BETWEEN_SWEEPS = Duration.ofSeconds(1);
+
+        private volatile @Nullable HikariDataSource pool;
+        private volatile long sweptAt = System.nanoTime();
+
         // Qualified, because Hikari has its own type named Override.
         @java.lang.Override
         public Override adjudicate(SQLException e) {
-            return TAKES_NO_WRITES.contains(e.getErrorCode()) ? Override.MUST_EVICT : Override.CONTINUE_EVICT;
+            if (!TAKES_NO_WRITES.contains(e.getErrorCode())) {
+                return Override.CONTINUE_EVICT;
+            }
+            // All of them: otherwise each would cost a step one more retry, with a wait that doubles.
+            HikariDataSource all = pool;
+            if (all != null && System.nanoTime() - sweptAt > BETWEEN_SWEEPS.toNanos()) {
+                sweptAt = System.nanoTime();
+                all.getHikariPoolMXBean().softEvictConnections();
+            }
+            return Override.MUST_EVICT;
         }
     }
 
@@ -102,7 +117,7 @@ public final class Databases {
      * @param size the maximum number of connections
      */
     public static HikariDataSource pool(DatabaseLogin login, String name, int size) {
-        return new HikariDataSource(config(login, name, size));
+        return open(config(login, name, size));
     }
 
     /**
@@ -114,7 +129,7 @@ public final class Databases {
         // These connections never write, so they cannot detect a switchover. Replace them as often as Hikari allows.
         config.setMaxLifetime(Duration.ofSeconds(30).toMillis());
         config.setKeepaliveTime(0);
-        return new HikariDataSource(config);
+        return open(config);
     }
 
     /**
@@ -124,14 +139,14 @@ public final class Databases {
     public static HikariDataSource forWriteRequests(DatabaseLogin login, Duration timeout) {
         HikariConfig config = forRequests(config(login, "write-requests", WRITE_CONNECTIONS), timeout);
         config.addDataSourceProperty("socketTimeout", "" + timeout.toMillis() * 7 / 8);
-        return new HikariDataSource(config);
+        return open(config);
     }
 
     /** One connection for statements that read whole tables. */
     public static HikariDataSource forReports(DatabaseLogin login) {
         HikariConfig config = config(login, "reports", 1);
         config.addDataSourceProperty("socketTimeout", "" + Duration.ofHours(1).toMillis());
-        return new HikariDataSource(config);
+        return open(config);
     }
 
     // Half of the time is for a lock, three eighths for a connection, and the rest for the work.
@@ -142,6 +157,14 @@ public final class Databases {
         config.setConnectionTimeout(timeout.toMillis() * 3 / 8);
         config.setValidationTimeout(config.getConnectionTimeout());
         return config;
+    }
+
+    private static HikariDataSource open(HikariConfig config) {
+        var evict = new EvictReadOnly();
+        config.setExceptionOverride(evict);
+        var pool = new HikariDataSource(config);
+        evict.pool = pool;
+        return pool;
     }
 
     private static String session(long lockWait) {
@@ -163,7 +186,6 @@ public final class Databases {
         config.setAutoCommit(false);
         config.setTransactionIsolation("TRANSACTION_READ_COMMITTED");
         config.setConnectionInitSql(session(LOCK_WAIT_SECONDS));
-        config.setExceptionOverride(new EvictReadOnly());
         config.setKeepaliveTime(KEEPALIVE.toMillis());
         config.setMaximumPoolSize(size);
         config.setConnectionTimeout(BORROW_WITHIN.toMillis());

@@ -100,6 +100,7 @@ public final class OperatorActions {
 
     /** Records it in the action's own transaction. Returns 1. */
     public static int record(DSLContext sql, Action action) {
+        Transactions.witness(sql);
         About about = action.about();
         Money amount = about == null ? null : about.amount();
         return sql.insertInto(OPERATOR_ACTIONS)

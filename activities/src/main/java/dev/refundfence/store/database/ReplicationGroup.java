@@ -1,6 +1,5 @@
 package dev.refundfence.store.database;
 
-import java.sql.SQLException;
 import java.util.Map;
 import org.jooq.DSLContext;
 import org.jooq.exception.DataAccessException;
@@ -43,8 +42,7 @@ public record ReplicationGroup(
             Object drawn = sql.fetchValue(BOOTSTRAP); // MySQL only.
             return drawn == null ? NONE : new ReplicationGroup(name + ":" + drawn, null);
         } catch (DataAccessException e) {
-            SQLException cause = e.getCause(SQLException.class);
-            if (cause == null || cause.getErrorCode() != COMMAND_DENIED) {
+            if (Transactions.errorCode(e) != COMMAND_DENIED) {
                 throw e;
             }
             return new ReplicationGroup(null, "GRANT SELECT ON " + STATISTICS + " TO the application's user");

@@ -61,6 +61,11 @@ public final class Transactions extends TransactionRunner {
         return (Transactions) Objects.requireNonNull(sql.data(Transactions.class));
     }
 
+    /** Says that the transaction of {@code sql} may keep money from being sent, so that it must not be lost unnoticed. */
+    public static void witness(DSLContext sql) {
+        sql.data(Witnesses.class, true);
+    }
+
     /** Reports the event if the transaction of {@code sql} commits. */
     public static void reportAfterCommit(DSLContext sql, MetricEvent event) {
         Transactions transactions = of(sql);
@@ -85,6 +90,10 @@ public final class Transactions extends TransactionRunner {
             PausePoint.TRANSACTION_OPEN.reach();
             TransactionResult<T> result = work.apply(sql);
             if (result.commits()) {
+                // Last, so that no other lock is waited for under this one.
+                if (sql.data(Witnesses.class) != null) {
+                    witnesses.beatWith(sql);
+                }
                 PausePoint.BEFORE_COMMIT.reach();
             }
             return result;

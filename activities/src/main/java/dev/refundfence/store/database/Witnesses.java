@@ -1,10 +1,13 @@
 package dev.refundfence.store.database;
 
 import java.time.Duration;
+import static dev.refundfence.schema.Tables.HEARTBEATS;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,7 +72,37 @@ public final class Witnesses {
     /** Remembers a confirmed heartbeat. */
     public synchronized void beaten(long inEpoch, long confirmed) {
         advance(inEpoch);
-        beat = confirmed;
+        beat = Math.max(beat, confirmed);
+    }
+
+    /**
+     * Raises this process's heartbeat in the transaction of {@code sql}, so that a loss of that transaction is noticed. A heartbeat that is
+     * behind stays so, because it shows an earlier loss.
+     */
+    void beatWith(DSLContext sql) {
+        long inEpoch;
+        long remembered;
+        synchronized (this) {
+            inEpoch = epoch;
+            remembered = beat;
+        }
+        if (remembered == 0) {
+            return;
+        }
+        Long stored = sql.select(HEARTBEATS.BEAT)
+                .from(HEARTBEATS)
+                .where(HEARTBEATS.INSTANCE.eq(instance))
+                .forUpdate()
+                .fetchOne(HEARTBEATS.BEAT);
+        if (stored != null && stored >= remembered) {
+            // Drawn under the lock, so that beats rise in the order of their commits.
+            long next = nextBeat();
+            sql.update(HEARTBEATS)
+                    .set(HEARTBEATS.BEAT, next)
+                    .where(HEARTBEATS.INSTANCE.eq(instance))
+                    .execute();
+            Transactions.afterCommit(sql, () -> beaten(inEpoch, next));
+        }
     }
 
     // The beat is forgotten too: it may be among the commits that the adoption has given up.
@@ -84,6 +117,11 @@ public final class Witnesses {
     /** Lets this process send and cancel for {@code lease} after {@code startedNanos}, a reading of {@link System#nanoTime}. */
     public synchronized void renewLease(long startedNanos, Duration lease) {
         leaseEnd = startedNanos + lease.toNanos();
+    }
+
+    /** From now on this process needs a lease. One that it has is kept. */
+    public synchronized void requireLease() {
+        leaseEnd = leaseEnd == null ? System.nanoTime() : leaseEnd;
     }
 
     /** Whether this process has lately seen that no other database has replaced its own. True if nothing watches that. */

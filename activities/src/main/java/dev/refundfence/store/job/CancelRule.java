@@ -25,6 +25,7 @@ public final class CancelRule {
 
     /** Closes a refund that {@link #allows} it. */
     public static void cancel(LockedRefund refund) {
+        Transactions.witness(refund.sql);
         Transitions.apply(refund, Cause.CANCELLED, "caller " + refund.row.getScope(), "no send was begun");
     }
 
@@ -33,6 +34,7 @@ public final class CancelRule {
         if (refund.state().isClosed() || refund.row.getFirstSentAt() != null || !isDatabaseInDoubt(refund)) {
             return false;
         }
+        Transactions.witness(refund.sql);
         refund.row.setCancelRequested(true);
         refund.update();
         return true;

@@ -80,13 +80,27 @@ public final class DatabaseWatch {
     /** Compares the database with the registry and with what this process remembers, and leaves a new heartbeat in all three. */
     public synchronized Finding check() {
         long started = System.nanoTime();
+        witnesses.requireLease();
         Owner.Entry entry = registry.read();
         Finding found = compare(entry.owner());
         if (found.state() == State.INTACT || entry.owner() == null) {
             registry.replace(entry, found.ours());
         }
-        witnesses.renewLease(started, found.isOurs() ? times.lease() : Duration.ZERO);
+        if (!found.isOurs()) {
+            witnesses.renewLease(started, Duration.ZERO);
+        } else if (found.state() == State.UNADOPTED || showsUs(entry, found.ours())) {
+            witnesses.renewLease(started, times.lease());
+        }
         return found;
+    }
+
+    // Instances on a new server learn from the registry for how long ours may still cancel. Another instance's heartbeat tells them too.
+    private boolean showsUs(Owner.Entry before, Owner ours) {
+        Owner now = registry.read().owner();
+        return now != null
+                && !now.equals(before.owner())
+                && now.tables().equals(ours.tables())
+                && now.epoch() == ours.epoch();
     }
 
     /** {@code ownerChanged}: whether somebody has written the registry since this unadopted database was last checked. */

@@ -128,7 +128,7 @@ final class Identity {
     void beat(String instance, long beat) {
         sql.execute(
                 "INSERT INTO heartbeats (instance, beat, at) VALUES (?, ?, UTC_TIMESTAMP(6))"
-                        + " ON DUPLICATE KEY UPDATE beat = ?, at = UTC_TIMESTAMP(6)",
+                        + " ON DUPLICATE KEY UPDATE beat = GREATEST(beat, ?), at = UTC_TIMESTAMP(6)",
                 instance,
                 beat,
                 beat);

@@ -7,6 +7,7 @@ import static dev.refundfence.schema.Tables.REFUND_APPROVALS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.SUSPECT_ANSWERS;
 
+import dev.refundfence.store.database.Transactions;
 import dev.refundfence.core.Money;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefusalCode;
@@ -233,6 +234,7 @@ public final class Balances {
      * conditional UPDATE, which waits for the payment's lock.
      */
     public static PaymentBooks recount(DSLContext sql, String scope, String paymentId) {
+        Transactions.witness(sql);
         PaymentsRecord payment = lock(sql, scope, paymentId);
         PaymentBooks books = books(sql, payment);
         set(payment, books.sums());

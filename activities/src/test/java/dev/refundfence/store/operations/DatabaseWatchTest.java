@@ -7,6 +7,9 @@ import static dev.refundfence.store.operations.DatabaseWatch.State.UNADOPTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.refundfence.store.payment.Payments;
+import dev.refundfence.store.payment.Balances;
+import dev.refundfence.core.Scope;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.CancelAnswer;
@@ -186,8 +189,7 @@ class DatabaseWatchTest {
         assertThat(cancel()).isInstanceOf(CancelAnswer.InProgress.class);
     }
 
-    @Test
-    void adoption_that_the_registry_does_not_take_leaves_the_database_unadopted() {
+    private DatabaseWatch withDeafRegistry(Transactions process) {
         Owner.Registry deaf = new Owner.Registry() {
             @Override
             public Owner.Entry read() {
@@ -197,10 +199,57 @@ class DatabaseWatchTest {
             @Override
             public void replace(Owner.Entry read, Owner owner) {}
         };
-        var times = new DatabaseWatch.Times(Duration.ofHours(1), Duration.ofDays(30));
+        return new DatabaseWatch(process, deaf, new DatabaseWatch.Times(Duration.ofHours(1), Duration.ofDays(30)));
+    }
+
+    @Test
+    void heartbeat_that_the_registry_drops_gives_no_lease() {
+        DatabaseWatch unheard = withDeafRegistry(new Transactions(store.pool));
+
+        assertThat(unheard.check().state()).isEqualTo(INTACT);
+
+        assertThat(unheard.holdsLease()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"cancel", "pause", "dispute", "recount"})
+    void loss_of_a_commit_that_stops_money_is_noticed_and_no_later_one_hides_it(String commit) {
+        String payment = store.payment();
+        String scope = StoreFixture.request(payment, 1).key().scope().value();
+        Object before = store.transactions.read(sql -> sql.fetchValue("SELECT beat FROM heartbeats"));
+        var controls = new ProviderControls(store.transactions);
+        switch (commit) {
+            case "cancel" -> cancel();
+            case "pause" -> controls.change("other", Change.PAUSE, ADA);
+            case "dispute" -> new Payments(store.transactions).dispute(new Scope(scope), payment, true);
+            default -> store.transactions.write(sql -> Balances.recount(sql, scope, payment));
+        }
+        store.rows.execute("UPDATE heartbeats SET beat = " + before);
+
+        controls.change("third", Change.PAUSE, ADA);
+
+        assertThat(send()).isEqualTo(CHANGED);
+    }
+
+    @Test
+    void each_heartbeat_of_the_original_makes_more_refunds_old() {
+        store.rows.execute(PROMOTE);
+        watch.check();
+        store.rows.execute("UPDATE database_identity SET old_before = '2000-01-01'");
+
+        originalBeats(1);
+        watch.check();
+
+        assertThat(store.transactions.<Object>read(sql ->
+                        sql.fetchValue("SELECT COUNT(*) FROM database_identity WHERE old_before > UTC_TIMESTAMP(6)")))
+                .isEqualTo(1L);
+    }
+
+    @Test
+    void adoption_that_the_registry_does_not_take_leaves_the_database_unadopted() {
         store.rows.execute(PROMOTE);
 
-        assertThatThrownBy(() -> new DatabaseWatch(store.transactions, deaf, times).adopt(ADA))
+        assertThatThrownBy(() -> withDeafRegistry(store.transactions).adopt(ADA))
                 .isInstanceOf(Owner.UnavailableException.class);
 
         assertThat(watch.isUnadopted()).isTrue();

@@ -87,7 +87,12 @@ public final class Child {
      * @throws ServiceMissingException if it fails or takes too long, with what its log says
      */
     static void run(List<String> command, Path log, Duration atMost) {
-        Child child = start(new Command(command.getFirst(), command, Map.of(), log), Duration.ofSeconds(5));
+        run(command, Map.of(), log, atMost);
+    }
+
+    /** The same with more environment variables. */
+    static void run(List<String> command, Map<String, String> environment, Path log, Duration atMost) {
+        Child child = start(new Command(command.getFirst(), command, environment, log), Duration.ofSeconds(5));
         if (child.await(atMost) != 0) {
             throw new ServiceMissingException(String.join(" ", command) + " failed: " + child.errors());
         }
@@ -145,6 +150,13 @@ public final class Child {
             Thread.currentThread().interrupt();
         }
         AtExit.remove(stop);
+    }
+
+    /** Freezes it with SIGSTOP, or thaws it with SIGCONT. Java's process API can send neither. Does nothing once it has ended. */
+    void freeze(boolean frozen) {
+        if (isAlive()) {
+            run(List.of("sh", "-c", "kill -" + (frozen ? "STOP " : "CONT ") + pid()), log(), Duration.ofSeconds(10));
+        }
     }
 
     /** Sends SIGKILL and waits for the exit. */

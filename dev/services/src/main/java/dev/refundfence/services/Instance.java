@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 /** One Java service in a child process that can be stopped, killed, suspended and restarted. Thread-safe. */
 public final class Instance {
 
-    private static final long SIGNAL_SECONDS = 10;
     private static final HttpClient HTTP =
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(2)).build();
 
@@ -134,7 +133,7 @@ public final class Instance {
     }
 
     private boolean isReady() {
-        URI readiness = URI.create("http://127.0.0.1:" + recipe.managementPort() + "/actuator/health/readiness");
+        URI readiness = URI.create(managementUrl() + "/actuator/health/readiness");
         try {
             HttpRequest request = HttpRequest.newBuilder(readiness)
                     .timeout(Duration.ofSeconds(3))
@@ -167,12 +166,12 @@ public final class Instance {
 
     /** Simulates a stalled machine with SIGSTOP. */
     public void suspend() {
-        signal("STOP");
+        freeze(true);
     }
 
     /** Resumes it with SIGCONT. */
     public void resume() {
-        signal("CONT");
+        freeze(false);
     }
 
     /** The process that runs now, empty after it was killed or stopped. */
@@ -185,21 +184,14 @@ public final class Instance {
         return "http://127.0.0.1:" + recipe.port();
     }
 
-    /** Java's process API can send only SIGTERM and SIGKILL. */
-    private void signal(String name) {
-        process().ifPresent(process -> run(new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid())));
+    /** Where its health and metrics are. */
+    public String managementUrl() {
+        return "http://127.0.0.1:" + recipe.managementPort();
     }
 
-    private void run(ProcessBuilder command) {
-        try {
-            Process kill = command.inheritIO().start();
-            if (!kill.waitFor(SIGNAL_SECONDS, TimeUnit.SECONDS) || kill.exitValue() != 0) {
-                throw new IllegalStateException(recipe.name() + " took no signal: " + command.command());
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot signal " + recipe.name(), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+    private synchronized void freeze(boolean frozen) {
+        if (child != null) {
+            child.freeze(frozen);
         }
     }
 }

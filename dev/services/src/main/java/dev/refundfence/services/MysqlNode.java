@@ -1,5 +1,6 @@
 package dev.refundfence.services;
 
+import java.util.Objects;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -138,6 +139,15 @@ public final class MysqlNode implements AutoCloseable {
         } catch (SQLException e) {
             throw new ServiceMissingException("the server at " + port + " refuses: " + e.getMessage(), e);
         }
+    }
+
+    /** Stops or continues its process, as a stalled machine does. */
+    public void freeze(boolean frozen) {
+        Objects.requireNonNull(child, "not started").freeze(frozen);
+    }
+
+    Optional<ProcessHandle> process() {
+        return Optional.ofNullable(child).flatMap(running -> ProcessHandle.of(running.pid()));
     }
 
     public boolean isRunning() {

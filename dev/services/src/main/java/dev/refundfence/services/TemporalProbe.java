@@ -1,5 +1,6 @@
 package dev.refundfence.services;
 
+import io.temporal.api.workflowservice.v1.RegisterNamespaceRequest;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.temporal.api.enums.v1.IndexedValueType;
@@ -39,6 +40,21 @@ final class TemporalProbe {
                 Processes.pause();
             }
             return false;
+        } finally {
+            stubs.shutdownNow();
+        }
+    }
+
+    /** Whether the server has registered the namespace now or before; false while it is starting. */
+    boolean tryToRegisterNamespace() {
+        WorkflowServiceStubs stubs = connect();
+        try {
+            var request = RegisterNamespaceRequest.newBuilder().setNamespace(namespace);
+            request.getWorkflowExecutionRetentionPeriodBuilder().setSeconds(Duration.ofDays(1).toSeconds());
+            stubs.blockingStub().withDeadlineAfter(10, TimeUnit.SECONDS).registerNamespace(request.build());
+            return true;
+        } catch (StatusRuntimeException e) {
+            return e.getStatus().getCode() == Status.Code.ALREADY_EXISTS;
         } finally {
             stubs.shutdownNow();
         }

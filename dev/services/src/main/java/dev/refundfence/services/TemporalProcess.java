@@ -22,7 +22,7 @@ final class TemporalProcess {
             "matching.numTaskqueueWritePartitions=1");
 
     /** Fewer garbage collections for more memory, up to a limit. */
-    private static final Map<String, String> ENVIRONMENT = Map.of("GOGC", "400", "GOMEMLIMIT", "2GiB");
+    static final Map<String, String> ENVIRONMENT = Map.of("GOGC", "400", "GOMEMLIMIT", "2GiB");
 
     private TemporalProcess() {}
 

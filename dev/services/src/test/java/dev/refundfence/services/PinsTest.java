@@ -42,11 +42,11 @@ class PinsTest {
     }
 
     @Test
-    void stripe_mock_has_a_version_and_a_sum() {
-        assertThat(lines(".ci/install-stripe-mock"))
+    void go_modules_have_a_version_and_a_sum() {
+        assertThat(List.of(".ci/install-stripe-mock", ".ci/install-temporal-server")).allSatisfy(script -> assertThat(lines(script))
                 .anyMatch(line -> line.matches("module=.*@v\\d+\\.\\d+\\.\\d+"))
                 .anyMatch(line -> line.matches("sum=h1:\\S{44}"))
-                .noneMatch(line -> line.contains("latest"));
+                .noneMatch(line -> line.contains("latest")));
     }
 
     @Test

@@ -1,0 +1,102 @@
+package dev.refundfence.services;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Stands in for MySQL Router, a load balancer or a network. It forwards each new connection to one port of this machine, and leaves the
+ * older ones where they are. Thread-safe.
+ */
+public final class Router implements AutoCloseable {
+    private final ServerSocket listener = new ServerSocket(0, 200, InetAddress.getLoopbackAddress());
+    private final Set<Socket> clients = ConcurrentHashMap.newKeySet();
+    private final Duration delay;
+    private volatile int target;
+    private volatile boolean partitioned;
+
+    /** {@code delay} is added to each round trip. */
+    public Router(int target, Duration delay) throws IOException {
+        this.target = target;
+        this.delay = delay;
+        Thread.ofPlatform().daemon().start(this::accept);
+    }
+
+    public void routeTo(int port) {
+        target = port;
+    }
+
+    /** While it is partitioned, no byte passes and neither side is told. What was sent meanwhile arrives afterwards. */
+    public void partition(boolean isPartitioned) {
+        partitioned = isPartitioned;
+    }
+
+    /** Closes every connection, as a load balancer does with those of a node that fails its health check. */
+    public void disconnect() throws IOException {
+        for (Socket client : clients) {
+            client.close();
+        }
+    }
+
+    public int port() {
+        return listener.getLocalPort();
+    }
+
+    /** Returns when the listener is closed. */
+    private boolean accept() {
+        try {
+            while (true) {
+                Socket client = listener.accept();
+                Thread.ofPlatform().daemon().start(() -> connect(client));
+            }
+        } catch (IOException closed) {
+            return false;
+        }
+    }
+
+    /** Returns whether both sides ended in order. The tests kill servers, so that is often not so. */
+    private boolean connect(Socket client) {
+        clients.add(client);
+        try (client;
+                Socket server = new Socket(InetAddress.getLoopbackAddress(), target)) {
+            client.setTcpNoDelay(true);
+            server.setTcpNoDelay(true);
+            Thread.ofPlatform().daemon().start(() -> forward(client, server, delay));
+            return forward(server, client, Duration.ZERO);
+        } catch (IOException refused) {
+            return false;
+        } finally {
+            clients.remove(client);
+        }
+    }
+
+    private boolean forward(Socket from, Socket to, Duration wait) {
+        try (from;
+                to) {
+            InputStream in = from.getInputStream();
+            byte[] bytes = new byte[1 << 16];
+            for (int count = in.read(bytes); count >= 0; count = in.read(bytes)) {
+                LockSupport.parkNanos(wait.toNanos());
+                while (partitioned) {
+                    Processes.pause();
+                }
+                to.getOutputStream().write(bytes, 0, count);
+            }
+            return true;
+        } catch (IOException cut) {
+            return false;
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        partitioned = false;
+        listener.close();
+    }
+}

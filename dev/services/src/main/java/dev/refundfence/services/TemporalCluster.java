@@ -1,0 +1,174 @@
+package dev.refundfence.services;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Temporal's production server on a MySQL of its own, with the namespace {@code default}. Each node runs all four services. Not thread-safe. */
+public final class TemporalCluster implements AutoCloseable {
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Map<String, String> SCHEMAS =
+            Map.of("temporal", "mysql/v8/temporal", "visibility", "mysql/v8/visibility");
+
+    private static final String CONFIGURATION = """
+            log: {stdout: true, level: error}
+            persistence:
+              defaultStore: temporal
+              visibilityStore: visibility
+              numHistoryShards: 4
+              datastores:
+            %s
+            global: {membership: {maxJoinDuration: 60s, broadcastAddress: 127.0.0.1}}
+            services:
+            %s
+            clusterMetadata:
+              failoverVersionIncrement: 10
+              masterClusterName: active
+              currentClusterName: active
+              clusterInformation:
+                active: {enabled: true, initialFailoverVersion: 1, rpcName: frontend, rpcAddress: "127.0.0.1:%d"}
+            dynamicConfigClient: {filepath: %s, pollInterval: 60s}
+            """;
+
+    private final Path programs;
+    private final MysqlNode database;
+    private final Path folder = Folders.temporary("refunds-temporal-cluster");
+    private final List<Integer> ports = new ArrayList<>();
+    private final Map<Integer, Child> nodes = new HashMap<>();
+
+    private TemporalCluster(Path programs, MysqlNode database) {
+        this.programs = programs;
+        this.database = database;
+    }
+
+    /**
+     * Starts it and waits until it answers. The first use on a machine compiles the server.
+     *
+     * @throws ServiceMissingException without Go or a {@code mysqld}
+     */
+    public static TemporalCluster start(Progress progress, int size) {
+        var cluster = new TemporalCluster(
+                install(progress),
+                MysqlNode.initialise(progress)
+                        .orElseThrow(() -> new ServiceMissingException("Temporal's production server needs a mysqld")));
+        progress.say("temporal: starting " + size + " production nodes on MySQL, logs in " + cluster.folder);
+        cluster.database.configure(List.of("--max-connections=500"));
+        cluster.database.start();
+        SCHEMAS.forEach(cluster::createSchema);
+        for (int node = 0; node < size; node++) {
+            cluster.configure(node);
+            cluster.restart(node);
+        }
+        var probe = new TemporalProbe("127.0.0.1:" + cluster.port(0), "default");
+        probe.registerSearchAttributes();
+        return cluster;
+    }
+
+    private static Path install(Progress progress) {
+        Path folder = Folders.create(Folders.cache().resolve("temporal-server"));
+        if (!Files.exists(folder.resolve("bin/sql"))) {
+            progress.say("compiling Temporal's server into " + folder + ", about ten minutes (once)");
+            Child.run(
+                    List.of("" + Folders.home().resolve(".ci/install-temporal-server"), "" + folder),
+                    folder.resolve("install.log"),
+                    Duration.ofHours(1));
+        }
+        return folder.resolve("bin");
+    }
+
+    private void createSchema(String name, String schema) {
+        database.run("CREATE DATABASE " + name);
+        for (String step : List.of("setup-schema -v 0.0", "update-schema --schema-name " + schema)) {
+            String options = "--ep 127.0.0.1 -p %d -u %s --pl mysql8 --db %s %s"
+                    .formatted(database.port(), MysqlNode.USER, name, step);
+            Child.run(
+                    Stream.concat(Stream.of("" + programs.resolve("sql")), Stream.of(options.split(" ", -1)))
+                            .toList(),
+                    Map.of("SQL_PASSWORD", database.password()),
+                    folder.resolve("schema.log"),
+                    PATIENCE);
+        }
+    }
+
+    private void configure(int node) {
+        ports.add(Ports.free());
+        Path dynamic = folder.resolve("dynamic.yaml");
+        Folders.write(
+                dynamic,
+                Stream.concat(
+                                TemporalProcess.DYNAMIC_CONFIG.stream(),
+                                // Else a new search attribute is unknown for up to a minute.
+                                Stream.of("system.forceSearchAttributesCacheRefreshOnRead=true"))
+                        .map(setting -> setting.replace("=", ": [{value: ") + "}]\n")
+                        .collect(Collectors.joining()));
+        String stores = SCHEMAS.keySet().stream()
+                .map(name -> ("    %1$s: {sql: {pluginName: mysql8, databaseName: %1$s, connectAddr: \"127.0.0.1:%2$d\","
+                                + " connectProtocol: tcp, user: %3$s, password: \"%4$s\", maxConns: 20, maxIdleConns: 20}}")
+                        .formatted(name, database.port(), MysqlNode.USER, database.password()))
+                .collect(Collectors.joining("\n"));
+        String services = Stream.of("frontend", "matching", "history", "worker")
+                .map(name -> "  %s: {rpc: {grpcPort: %d, membershipPort: %d, bindOnLocalHost: true}}"
+                        .formatted(name, name.equals("frontend") ? port(node) : Ports.free(), Ports.free()))
+                .collect(Collectors.joining("\n"));
+        Folders.write(
+                LoginFile.createPrivate(folder.resolve(node + ".yaml")),
+                CONFIGURATION.formatted(stores, services, port(0), dynamic));
+    }
+
+    /** Starts a node that is not running, and waits until it serves the namespace. Nodes count from 0. */
+    public void restart(int node) {
+        List<String> command = List.of(
+                "" + programs.resolve("server"),
+                "--config-file",
+                "" + folder.resolve(node + ".yaml"),
+                "--allow-no-auth",
+                "start");
+        Child child = Child.start(
+                new Child.Command("temporal", command, TemporalProcess.ENVIRONMENT, folder.resolve(node + ".log")),
+                Duration.ofSeconds(15));
+        nodes.put(node, child);
+        var probe = new TemporalProbe("127.0.0.1:" + port(node), "default");
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        while (!Ports.isBusy(port(node)) || !probe.tryToRegisterNamespace()) {
+            if (!child.isAlive() || System.nanoTime() - deadline > 0) {
+                throw new ServiceMissingException(child.log() + " says: " + child.errors());
+            }
+            Processes.pause();
+        }
+    }
+
+    /** Of the node's frontend, on the loopback address. */
+    public int port(int node) {
+        return ports.get(node);
+    }
+
+    public void kill(int node) {
+        Objects.requireNonNull(nodes.get(node)).kill();
+    }
+
+    /** Stops or continues the node's process, as a stalled machine does. */
+    public void freeze(int node, boolean frozen) {
+        Objects.requireNonNull(nodes.get(node)).freeze(frozen);
+    }
+
+    /** Those of its nodes and of its database. */
+    public List<ProcessHandle> processes() {
+        return Stream.concat(
+                        nodes.values().stream().flatMap(node -> ProcessHandle.of(node.pid()).stream()),
+                        database.process().stream())
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        nodes.values().forEach(Child::kill);
+        database.close();
+    }
+}
