@@ -56,6 +56,15 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(names = "--in-flight", paramLabel = "N", description = "Calls in flight at the kill.")
     int inFlight = 32;
 
+    @Option(names = "--default-compilers", description = "Leave the JIT compilers as they are in production.")
+    boolean defaultCompilers;
+
+    @Option(names = "--production-server", description = "Use Temporal's production server on MySQL; needs Go.")
+    boolean productionServer;
+
+    @Option(names = "--database-delay", paramLabel = "MS", description = "Added to each round trip to the database.")
+    int databaseDelay;
+
     @Option(names = "--jvm", paramLabel = "OPTION", description = "One more JVM option for every contender.")
     List<String> jvm = new ArrayList<>();
 
@@ -85,9 +94,10 @@ public final class BenchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        if (warmUp < 0
+        if (Math.min(warmUp, databaseDelay) < 0
                 || IntStream.of(rounds, seconds, clients, samples, inFlight).anyMatch(size -> size < 1)) {
-            System.err.println("bench: --warm-up must be at least 0, and every other number at least 1");
+            System.err.println(
+                    "bench: --warm-up and --database-delay must be at least 0, and every other number at least 1");
             return 2;
         }
         try {

@@ -3,6 +3,7 @@ package dev.refundfence.benchmark;
 import dev.refundfence.benchmark.BenchCommand.Leg;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -29,7 +30,7 @@ final class Benchmark {
     Benchmark(BenchCommand options) throws IOException, SQLException {
         this.options = options;
         say("starting " + options.only + "; logs in " + Servers.LOGS);
-        this.servers = new Servers(this::say);
+        this.servers = new Servers(this::say, Duration.ofMillis(options.databaseDelay));
     }
 
     Report run() throws Exception {
@@ -185,6 +186,11 @@ final class Benchmark {
                 + "Warm-up: " + warmUpRefunds + " refunds each. Rounds: " + options.rounds + " of " + options.seconds
                 + " s with "
                 + options.clients + " clients. Latency: " + options.rounds * options.samples + " samples each.\n"
+                + (options.defaultCompilers ? "The JVM's default compilers.\n" : "")
+                + (options.productionServer ? "Temporal's production server on MySQL.\n" : "")
+                + (options.databaseDelay > 0
+                        ? options.databaseDelay + " ms more for each round trip to the database.\n"
+                        : "")
                 + listed("Skipped", options.skip) + listed("JVM options", options.jvm)
                 + listed("JVM options of the product", options.productJvm);
     }

@@ -20,15 +20,17 @@ final class Contender {
     private static final List<String> JVM = List.of(
             // As much as Instance allows at most.
             "-Xms512m",
+            // Else compiler threads end, and take their processor time with them.
+            "-XX:-UseDynamicNumberOfCompilerThreads");
+
+    private static final List<String> QUICK_COMPILER = List.of(
             // The optimising compiler would not finish within the run, which would then measure compiling.
             "-XX:TieredStopAtLevel=1",
             // By default, code that runs once a refund is still interpreted after the warm-up's few hundred refunds:
             // the JVM waits for 200 calls, and for a multiple of that while its compiler has a queue.
             "-XX:CompileThresholdScaling=0.1",
             "-XX:Tier3LoadFeedback=10000",
-            "-XX:ReservedCodeCacheSize=240m",
-            // Else compiler threads end, and take their processor time with them.
-            "-XX:-UseDynamicNumberOfCompilerThreads");
+            "-XX:ReservedCodeCacheSize=240m");
 
     final Design design;
     final Optional<Temporal> temporal;
@@ -44,8 +46,9 @@ final class Contender {
         healthPort = design == Design.PRODUCT ? Ports.free() : port;
         temporal = design == Design.BARE
                 ? Optional.empty()
-                : Optional.of(new Temporal(progress, Servers.LOGS.resolve("" + design)));
+                : Optional.of(new Temporal(progress, Servers.LOGS.resolve("" + design), options.productionServer));
         List<String> line = new ArrayList<>(JVM);
+        line.addAll(options.defaultCompilers ? List.of() : QUICK_COMPILER);
         line.addAll(options.jvm);
         if (design == Design.PRODUCT) {
             line.addAll(options.productJvm);
@@ -69,7 +72,7 @@ final class Contender {
                 Map.entry(
                         "TEMPORAL_ADDRESS",
                         temporal.map(server -> server.address).orElse("")),
-                Map.entry("REFUNDS_DB_URL", schema.url()),
+                Map.entry("REFUNDS_DB_URL", schema.url().replace(servers.mysql.where(), servers.databaseAddress)),
                 // As the schema's owner, each makes its tables when it starts.
                 Map.entry("REFUNDS_DB_USER", schema.migrationUser()),
                 Map.entry("REFUNDS_DB_PASSWORD", schema.migrationPassword()),
@@ -97,6 +100,6 @@ final class Contender {
     }
 
     double temporalCpu() {
-        return temporal.map(server -> Cpu.of(server.process)).orElse(0.0);
+        return temporal.map(Temporal::cpu).orElse(0.0);
     }
 }

@@ -5,9 +5,11 @@ import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.Folders;
 import dev.refundfence.services.Ports;
 import dev.refundfence.services.Progress;
+import dev.refundfence.services.Router;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -25,10 +27,17 @@ final class Servers {
     final Optional<ProcessHandle> mysqlProcess;
     final Database database;
 
-    Servers(Progress progress) throws IOException, SQLException {
+    /** Host and port at which the contenders reach the database. */
+    final String databaseAddress;
+
+    Servers(Progress progress, Duration databaseDelay) throws IOException, SQLException {
         mysql = DatabaseServer.find(progress, DatabasePlace.kept(folder));
         mysqlProcess = Cpu.serverAt(mysql.where());
         database = new Database(mysql.connectAsAdministrator());
+        databaseAddress = databaseDelay.isZero()
+                ? mysql.where()
+                : "127.0.0.1:"
+                        + new Router(Integer.parseInt(mysql.where().replaceFirst(".*:", "")), databaseDelay).port();
         Http.serve(providerPort, provider::handle);
     }
 }

@@ -2,6 +2,7 @@ package dev.refundfence.benchmark;
 
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.ServiceMissingException;
+import dev.refundfence.services.TemporalCluster;
 import dev.refundfence.services.TemporalPlace;
 import dev.refundfence.services.TemporalServer;
 import io.temporal.api.history.v1.HistoryEvent;
@@ -20,18 +21,30 @@ final class Temporal {
     private static final int HISTORIES = 10;
 
     final String address;
-    final Optional<ProcessHandle> process;
+    private final List<Optional<ProcessHandle>> processes;
     private final WorkflowClient client;
 
-    Temporal(Progress progress, Path folder) {
-        TemporalServer server =
-                TemporalServer.find(progress, new TemporalPlace(folder, 0, 0, TemporalPlace.Keeping.MEMORY));
-        if (server.isEmbedded()) {
-            throw new ServiceMissingException("Temporal's test server cannot be measured; put temporal on the PATH");
+    Temporal(Progress progress, Path folder, boolean production) {
+        if (production) {
+            TemporalCluster cluster = TemporalCluster.start(progress, 1);
+            address = "127.0.0.1:" + cluster.port(0);
+            processes = cluster.processes().stream().map(Optional::of).toList();
+        } else {
+            TemporalServer server =
+                    TemporalServer.find(progress, new TemporalPlace(folder, 0, 0, TemporalPlace.Keeping.MEMORY));
+            if (server.isEmbedded()) {
+                throw new ServiceMissingException(
+                        "Temporal's test server cannot be measured; put temporal on the PATH");
+            }
+            address = server.address();
+            processes = List.of(Cpu.serverAt(address));
         }
-        address = server.address();
-        process = Cpu.serverAt(address);
         client = connect(address);
+    }
+
+    /** In milliseconds, with that of its database. */
+    double cpu() {
+        return processes.stream().mapToDouble(Cpu::of).sum();
     }
 
     static WorkflowClient connect(String address) {

@@ -17,26 +17,6 @@ public final class TemporalCluster implements AutoCloseable {
     private static final Map<String, String> SCHEMAS =
             Map.of("temporal", "mysql/v8/temporal", "visibility", "mysql/v8/visibility");
 
-    private static final String CONFIGURATION = """
-            log: {stdout: true, level: error}
-            persistence:
-              defaultStore: temporal
-              visibilityStore: visibility
-              numHistoryShards: 4
-              datastores:
-            %s
-            global: {membership: {maxJoinDuration: 60s, broadcastAddress: 127.0.0.1}}
-            services:
-            %s
-            clusterMetadata:
-              failoverVersionIncrement: 10
-              masterClusterName: active
-              currentClusterName: active
-              clusterInformation:
-                active: {enabled: true, initialFailoverVersion: 1, rpcName: frontend, rpcAddress: "127.0.0.1:%d"}
-            dynamicConfigClient: {filepath: %s, pollInterval: 60s}
-            """;
-
     private final Path programs;
     private final MysqlNode database;
     private final Path folder = Folders.temporary("refunds-temporal-cluster");
@@ -59,7 +39,8 @@ public final class TemporalCluster implements AutoCloseable {
                 MysqlNode.initialise(progress)
                         .orElseThrow(() -> new ServiceMissingException("Temporal's production server needs a mysqld")));
         progress.say("temporal: starting " + size + " production nodes on MySQL, logs in " + cluster.folder);
-        cluster.database.configure(List.of("--max-connections=500"));
+        cluster.database.configure(List.of(
+                "--max-connections=500", "--skip-log-bin", "--performance-schema=OFF", "--innodb-buffer-pool-size=1G"));
         cluster.database.start();
         SCHEMAS.forEach(cluster::createSchema);
         for (int node = 0; node < size; node++) {
@@ -86,7 +67,7 @@ public final class TemporalCluster implements AutoCloseable {
     private void createSchema(String name, String schema) {
         database.run("CREATE DATABASE " + name);
         for (String step : List.of("setup-schema -v 0.0", "update-schema --schema-name " + schema)) {
-            String options = "--ep 127.0.0.1 -p %d -u %s --pl mysql8 --db %s %s"
+            String options = "--ep 127.0.0.1 -p %s -u %s --pl mysql8 --db %s %s"
                     .formatted(database.port(), MysqlNode.USER, name, step);
             Child.run(
                     Stream.concat(Stream.of("" + programs.resolve("sql")), Stream.of(options.split(" ", -1)))
@@ -102,24 +83,39 @@ public final class TemporalCluster implements AutoCloseable {
         Path dynamic = folder.resolve("dynamic.yaml");
         Folders.write(
                 dynamic,
-                Stream.concat(
-                                TemporalProcess.DYNAMIC_CONFIG.stream(),
-                                // Else a new search attribute is unknown for up to a minute.
-                                Stream.of("system.forceSearchAttributesCacheRefreshOnRead=true"))
+                TemporalProcess.DYNAMIC_CONFIG.stream()
                         .map(setting -> setting.replace("=", ": [{value: ") + "}]\n")
                         .collect(Collectors.joining()));
         String stores = SCHEMAS.keySet().stream()
-                .map(name -> ("    %1$s: {sql: {pluginName: mysql8, databaseName: %1$s, connectAddr: \"127.0.0.1:%2$d\","
-                                + " connectProtocol: tcp, user: %3$s, password: \"%4$s\", maxConns: 20, maxIdleConns: 20}}")
-                        .formatted(name, database.port(), MysqlNode.USER, database.password()))
+                .map(name ->
+                        ("    %1$s: {sql: {pluginName: mysql8, databaseName: %1$s, connectAddr: \"127.0.0.1:%2$s\","
+                                        + " connectProtocol: tcp, user: %3$s, password: \"%4$s\", maxConns: 20, maxIdleConns: 20}}")
+                                .formatted(name, database.port(), MysqlNode.USER, database.password()))
                 .collect(Collectors.joining("\n"));
         String services = Stream.of("frontend", "matching", "history", "worker")
-                .map(name -> "  %s: {rpc: {grpcPort: %d, membershipPort: %d, bindOnLocalHost: true}}"
+                .map(name -> "  %s: {rpc: {grpcPort: %s, membershipPort: %s, bindOnLocalHost: true}}"
                         .formatted(name, name.equals("frontend") ? port(node) : Ports.free(), Ports.free()))
                 .collect(Collectors.joining("\n"));
-        Folders.write(
-                LoginFile.createPrivate(folder.resolve(node + ".yaml")),
-                CONFIGURATION.formatted(stores, services, port(0), dynamic));
+        Folders.write(LoginFile.createPrivate(folder.resolve(node + ".yaml")), """
+            log: {stdout: true, level: error}
+            persistence:
+              defaultStore: temporal
+              visibilityStore: visibility
+              numHistoryShards: 32
+              datastores:
+            %s
+            global: {membership: {maxJoinDuration: 60s, broadcastAddress: 127.0.0.1}}
+            services:
+            %s
+            clusterMetadata:
+              failoverVersionIncrement: 10
+              masterClusterName: active
+              currentClusterName: active
+              clusterInformation:
+                active: {enabled: true, initialFailoverVersion: 1, rpcName: frontend, rpcAddress: "127.0.0.1:%s"}
+            dynamicConfigClient: {filepath: %s, pollInterval: 60s}
+            """.formatted(
+                        stores, services, port(0), dynamic));
     }
 
     /** Starts a node that is not running, and waits until it serves the namespace. Nodes count from 0. */
