@@ -9,18 +9,20 @@ import dev.refundfence.workflow.contract.RefundStarts;
 import dev.refundfence.workflow.contract.WorkflowIds;
 import io.grpc.Status;
 import io.temporal.api.enums.v1.PendingWorkflowTaskState;
+import io.temporal.api.enums.v1.WorkflowExecutionStatus;
 import io.temporal.api.workflowservice.v1.DescribeWorkflowExecutionResponse;
 import io.temporal.client.WorkflowClient;
+import io.temporal.client.WorkflowExecutionDescription;
 import io.temporal.client.WorkflowNotFoundException;
 import io.temporal.client.WorkflowServiceException;
 import io.temporal.client.WorkflowTargetOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -36,7 +38,7 @@ public final class Sweep {
 
     private static final Logger LOG = LoggerFactory.getLogger(Sweep.class);
 
-    // With a pass every five seconds, a backlog costs each instance at most 20 wake-ups per second.
+    // With a pass every five seconds, a backlog costs each instance at most 20 requests per second.
     private static final int PAGE = 100;
 
     // Bounds the duration of a pass.
@@ -66,9 +68,18 @@ public final class Sweep {
     /** Signals the refund's run, or replaces one that has ignored the sweep for a whole lease. Returns whether a run was started. */
     private static boolean wakeOrReplace(
             OverdueRefunds overdueRefunds, WorkflowClient client, Duration lease, Overdue overdue) {
-        if (overdue.unanswered().compareTo(lease) >= 0) {
-            RefundKey key = overdue.refund().key();
-            terminateIfStuck(client, key, () -> overdueRefunds.hasBeenDueFor(key, lease));
+        RefundKey key = overdue.refund().key();
+        WorkflowExecutionDescription run = openRun(client, key);
+        // At a gate a signal changes nothing, and those of a backlog would cost Temporal more than its refunds do.
+        if (run != null && run.getRawDescription().getPendingActivitiesCount() > 0) {
+            return false;
+        }
+        // The refund may have made progress since the page was read.
+        if (run != null
+                && overdue.unanswered().compareTo(lease) >= 0
+                && !awaitsAFreeWorker(run.getRawDescription())
+                && overdueRefunds.hasBeenDueFor(key, lease)) {
+            terminate(client, key, run);
         }
         boolean started = RefundStarts.startOrWake(client, overdue.refund());
         if (started) {
@@ -77,30 +88,33 @@ public final class Sweep {
         return started;
     }
 
-    // A run sticks to its worker, even one that hangs or cannot reach the database or the provider. A new run may get
-    // another worker.
-    private static void terminateIfStuck(WorkflowClient client, RefundKey key, BooleanSupplier stillOverdue) {
+    private static @Nullable WorkflowExecutionDescription openRun(WorkflowClient client, RefundKey key) {
         try {
             var run = client.newUntypedWorkflowStub(WorkflowIds.of(key)).describe();
-            // The refund may have made progress since the page was read.
-            if (!isQueued(run.getRawDescription()) && stillOverdue.getAsBoolean()) {
-                client.newUntypedWorkflowStub(WorkflowTargetOptions.newBuilder()
-                                .setWorkflowExecution(run.getExecution())
-                                .build())
-                        .terminate("its refund is overdue, and it did not answer the sweep");
-                LOG.warn("the run of refund {} did not answer and is replaced", key);
-            }
+            return run.getStatus() == WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_RUNNING ? run : null;
         } catch (WorkflowNotFoundException none) {
+            return null;
+        }
+    }
+
+    // A run sticks to its worker, even one that hangs or cannot reach the database or the provider. A new run may get
+    // another worker.
+    private static void terminate(WorkflowClient client, RefundKey key, WorkflowExecutionDescription run) {
+        try {
+            client.newUntypedWorkflowStub(WorkflowTargetOptions.newBuilder()
+                            .setWorkflowExecution(run.getExecution())
+                            .build())
+                    .terminate("its refund is overdue, and it did not answer the sweep");
+            LOG.warn("the run of refund {} did not answer and is replaced", key);
+        } catch (WorkflowNotFoundException ended) {
             LOG.debug("refund {} has no run to terminate", key);
         }
     }
 
-    /** Whether the run is only queued, at a gate or for a free worker. */
-    private static boolean isQueued(DescribeWorkflowExecutionResponse run) {
+    private static boolean awaitsAFreeWorker(DescribeWorkflowExecutionResponse run) {
         var task = run.getPendingWorkflowTask();
-        return run.getPendingActivitiesCount() > 0
-                || (task.getAttempt() == 1
-                        && task.getState() == PendingWorkflowTaskState.PENDING_WORKFLOW_TASK_STATE_SCHEDULED);
+        return task.getAttempt() == 1
+                && task.getState() == PendingWorkflowTaskState.PENDING_WORKFLOW_TASK_STATE_SCHEDULED;
     }
 
     private static List<Overdue> page(OverdueRefunds overdueRefunds, Duration after) {
@@ -143,7 +157,10 @@ public final class Sweep {
             return false;
         }
         long started = page.stream().filter(this::wakeOrStart).count();
-        LOG.info("swept {} refunds: {} had no run and got one, the others were woken", page.size(), started);
+        LOG.info(
+                "swept {} refunds: {} had no run and got one, the others were woken or wait at a gate",
+                page.size(),
+                started);
         return started > page.size() / 2;
     }
 

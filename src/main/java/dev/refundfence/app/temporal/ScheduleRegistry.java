@@ -16,7 +16,9 @@ import io.temporal.api.workflowservice.v1.DescribeScheduleRequest;
 import io.temporal.api.workflowservice.v1.DescribeScheduleResponse;
 import io.temporal.api.workflowservice.v1.UpdateScheduleRequest;
 import io.temporal.serviceclient.WorkflowServiceStubs;
+import java.time.Duration;
 import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Keeps a namespace's {@link Owner} in a paused schedule. Creating one is atomic and needs no administrator rights; it outlasts retention
@@ -25,6 +27,9 @@ import java.util.UUID;
 final class ScheduleRegistry implements Owner.Registry {
 
     static final String ID = "refund-fence-database";
+
+    private static final int TRIES = 10;
+    private static final Duration BETWEEN_TRIES = Duration.ofMillis(200);
 
     private final WorkflowServiceStubs stubs;
     private final String namespace;
@@ -39,6 +44,10 @@ final class ScheduleRegistry implements Owner.Registry {
 
     @Override
     public Owner.Entry read() {
+        return read(TRIES);
+    }
+
+    private Owner.Entry read(int tries) {
         try {
             DescribeScheduleResponse found = stubs.blockingStub()
                     .describeSchedule(DescribeScheduleRequest.newBuilder()
@@ -52,6 +61,14 @@ final class ScheduleRegistry implements Owner.Registry {
             return switch (e.getStatus().getCode()) {
                 case NOT_FOUND -> new Owner.Entry(null, ByteString.EMPTY);
                 case UNIMPLEMENTED -> withoutSchedules.read();
+                // While the schedule takes an update, the server lets only one reader wait for it.
+                case RESOURCE_EXHAUSTED -> {
+                    if (tries == 1) {
+                        throw unavailable(e);
+                    }
+                    LockSupport.parkNanos(BETWEEN_TRIES.toNanos());
+                    yield read(tries - 1);
+                }
                 default -> throw unavailable(e);
             };
         }

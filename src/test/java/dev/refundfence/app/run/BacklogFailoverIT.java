@@ -10,10 +10,12 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,7 +52,10 @@ class BacklogFailoverIT {
             watchUntil(() -> scene.query("SELECT COUNT(*) FROM refund_jobs WHERE state = 'succeeded'")
                     .equals("" + REFUNDS));
 
-            assertThat(ledger.moved()).extracting(LedgerRecord.Moved::key).hasSize(REFUNDS).doesNotHaveDuplicates();
+            assertThat(ledger.moved())
+                    .extracting(LedgerRecord.Moved::key)
+                    .hasSize(REFUNDS)
+                    .doesNotHaveDuplicates();
             List<Long> times = calls.values().stream().sorted().toList();
             double seconds = (double) (times.getLast() - times.getFirst()) / SECOND;
             System.out.printf(
@@ -63,9 +68,16 @@ class BacklogFailoverIT {
                     mostWithin(times, 1),
                     mostWithin(times, 10),
                     mostWithin(times, 60));
+            System.out.println("calls in each half minute: "
+                    + times.stream()
+                            .collect(Collectors.groupingBy(
+                                    time -> (time - times.getFirst()) / (30 * SECOND),
+                                    TreeMap::new,
+                                    Collectors.counting())));
             // docs/operating.md: a call may begin up to five seconds after its claim.
             assertThat(List.of(1, 10, 60))
-                    .allSatisfy(window -> assertThat(mostWithin(times, window)).isLessThanOrEqualTo(LIMIT * (window + 6L)));
+                    .allSatisfy(
+                            window -> assertThat(mostWithin(times, window)).isLessThanOrEqualTo(LIMIT * (window + 6L)));
         }
     }
 
@@ -75,7 +87,9 @@ class BacklogFailoverIT {
         var client = scene.stack.client();
         var caller = new OrdersCaller(scene.stack.applicationUrl(), client.scope(), client.secret());
         String limit = "{\"calls_per_second\":" + LIMIT + ",\"reason\":\"a test\"}";
-        assertThat(new OperatorProbe(scene.stack).put("/providers/ledger", limit).status())
+        assertThat(new OperatorProbe(scene.stack)
+                        .put("/providers/ledger", limit)
+                        .status())
                 .isEqualTo(200);
         instances.forEach(Instance::start);
         try (Shop shop = Shop.at(scene.stack, client.scope())) {
@@ -83,7 +97,8 @@ class BacklogFailoverIT {
                 shop.captureAtLedger("p" + i, REFUNDS, "TWD");
                 String payment = """
                         {"provider":"ledger","provider_payment_id":"wallet-p%1$d/p%1$d","captured_minor":%2$d,"currency":"TWD"}""";
-                assertThat(caller.put("/v1/payments/p" + i, payment.formatted(i, REFUNDS)).status())
+                assertThat(caller.put("/v1/payments/p" + i, payment.formatted(i, REFUNDS))
+                                .status())
                         .isEqualTo(201);
             }
         }
@@ -91,7 +106,11 @@ class BacklogFailoverIT {
                 .mapToObj(i -> CompletableFuture.runAsync(
                         () -> {
                             var door = new OrdersCaller(instances.get(i % 3).url(), client.scope(), client.secret());
-                            scene.await("r" + i, () -> door.refund("r" + i, "p" + i % PAYMENTS, 1).status() < 300);
+                            scene.await(
+                                    "r" + i,
+                                    () -> door.refund("r" + i, "p" + i % PAYMENTS, 1)
+                                                    .status()
+                                            < 300);
                         },
                         threads))
                 .toArray(CompletableFuture[]::new));

@@ -112,7 +112,7 @@ class StuckRunTest {
     }
 
     @Test
-    void run_that_waits_at_its_gate_keeps_its_place() {
+    void run_that_waits_at_its_gate_keeps_its_place_and_gets_no_signal() {
         String waiting = start();
         carryToGate();
         wokenWithLeaseOverFor("2 HOUR");
@@ -120,6 +120,8 @@ class StuckRunTest {
         sweep.pass();
 
         assertThat(openRunId()).isEqualTo(waiting);
+        assertThat(client.fetchHistory(WorkflowIds.of(key)).getEvents())
+                .noneMatch(event -> event.hasWorkflowExecutionSignaledEventAttributes());
     }
 
     @Test
