@@ -1,5 +1,5 @@
 # The stack in containers. `./refunds up` uses its database and Temporal if Docker is available. To run all of it:
-#   ./refunds build && src/main/docker/make-secrets && docker compose --profile all up --wait
+#   src/main/docker/make-secrets && docker compose --profile all up --wait
 # With `--profile all --profile watch` also Prometheus and Grafana, for metrics and alerts (docs/metrics.md).
 # Ports, variables and settings are the ones of `./refunds up` (a test compares them). Everything listens on this machine only.
 name: refund-fence

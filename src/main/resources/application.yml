@@ -17,21 +17,7 @@ spring:
     workers:
       - task-queue: refunds
         name: refunds
-        capacity:
-          # With the default of 5 pollers, 32 clients at once see seconds of tail latency.
-          max-concurrent-workflow-task-pollers: 24
-          max-concurrent-activity-task-pollers: 4
-        workflow-classes:
-          - dev.refundfence.workflow.RefundWorkflowImpl
-          - dev.refundfence.workflow.PaymentWorkflowImpl
-          - dev.refundfence.workflow.StatusWorkflowImpl
-          - dev.refundfence.workflow.AwaitWorkflowImpl
-        activity-beans:
-          - refundActivities
-          - paymentActivity
-          - statusActivity
-        nexus-service-beans:
-          - refundService
+    workflow-cache.using-virtual-workflow-threads: true
 
   jackson:
     property-naming-strategy: SNAKE_CASE

@@ -2,7 +2,8 @@
 
 // The login page loads this first, so every later page has the browser's zone.
 if (!document.cookie.includes('desk-zone=')) {
-  document.cookie = `desk-zone=${Intl.DateTimeFormat().resolvedOptions().timeZone}; path=/desk; samesite=lax`;
+  const desk = new URL(document.currentScript.src).pathname.replace('/static/desk.js', '');
+  document.cookie = `desk-zone=${Intl.DateTimeFormat().resolvedOptions().timeZone}; path=${desk}; samesite=lax`;
 }
 
 if (navigator.clipboard) {

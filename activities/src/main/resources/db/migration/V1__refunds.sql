@@ -540,8 +540,25 @@ CREATE TABLE desk_sessions (
     operator     VARCHAR(128) NOT NULL,
     started_at   DATETIME(6)  NOT NULL,
     last_used_at DATETIME(6)  NOT NULL,
+    -- After a single sign-on: the issuer's last word and its refresh token, encrypted with a key that is made from the cookie.
+    sign_on      TEXT         NULL,
     CONSTRAINT pk_desk_sessions PRIMARY KEY (id)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+CREATE INDEX ix_desk_sessions_started ON desk_sessions (started_at);
+
+-- The newest token that was seen of each account of the single sign-on: whose account it is, and its roles, separated by commas.
+-- issuer and subject are SHA-256 hashes. The person never changes.
+CREATE TABLE sso_accounts (
+    issuer    CHAR(64)     NOT NULL,
+    subject   CHAR(64)     NOT NULL,
+    person    VARCHAR(128) NOT NULL,
+    roles     VARCHAR(64)  NOT NULL,
+    issued_at DATETIME(6)  NOT NULL,
+    CONSTRAINT pk_sso_accounts PRIMARY KEY (issuer, subject)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+CREATE INDEX ix_sso_accounts_person ON sso_accounts (person);
 
 
 -- Providers ---------------------------------------------------------------------------------------------------------

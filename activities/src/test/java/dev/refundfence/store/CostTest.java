@@ -66,7 +66,10 @@ class CostTest {
     void one_refund_sends_the_documented_statements_to_the_server_and_the_driver_adds_none() throws IOException {
         assumeFalse(DatabaseServer.shared().isMariaDb(), "MariaDB has no server identity");
         RefundRequest request = StoreFixture.request(store.payment(), 1_500);
-        List<String> said = new ArrayList<>(saidBy("accept", () -> far.acceptances.tryToAccept(request, sql -> SeenNonces.insert(sql, "shop", "/v1/refunds", "" + UUID.randomUUID()))));
+        List<String> said = new ArrayList<>(saidBy(
+                "accept",
+                () -> far.acceptances.tryToAccept(
+                        request, sql -> SeenNonces.insert(sql, "shop", "/v1/refunds", "" + UUID.randomUUID()))));
         long job = store.rows.jobId(request.key());
         UUID claimId = UUID.randomUUID();
         said.addAll(saidBy("claim", () -> far.claims.claim(request.key(), claimId, provider -> true)));

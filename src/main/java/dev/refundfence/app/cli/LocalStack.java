@@ -78,9 +78,10 @@ public final class LocalStack {
     static String applicationUrl(Map<String, String> environment, Path folder) {
         String url = environment.getOrDefault(
                 "REFUNDS_URL", running(folder).flatMap(LocalStack::address).orElse("http://127.0.0.1:8080"));
-        if (!url.matches("https?://[^/?#]+/*")) {
+        if (!url.matches("https?://[^/?#]+(/[\\w.~-]+)*/*")) {
             throw new IllegalArgumentException(
-                    "REFUNDS_URL must be like http://127.0.0.1:8080, with nothing behind the port, but is " + url);
+                    "REFUNDS_URL must be like http://127.0.0.1:8080, or https://host/path without a query, but is "
+                            + url);
         }
         return url.replaceFirst("/+$", "");
     }

@@ -1,6 +1,9 @@
 package dev.refundfence.app.cli;
 
 import dev.refundfence.app.startup.DatabaseStart;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
@@ -11,8 +14,8 @@ import picocli.CommandLine.Command;
         description = "Creates or updates the tables and grants the application user its rights. Safe to repeat.",
         footer = {
             "Needs REFUNDS_DB_URL, REFUNDS_DB_USER (who gets the rights), REFUNDS_DB_MIGRATION_USER and",
-            "REFUNDS_DB_MIGRATION_PASSWORD. If the user is bound to a host, also REFUNDS_DB_USER_HOSTS, or",
-            "REFUNDS_DB_PASSWORD to detect the host."
+            "REFUNDS_DB_MIGRATION_PASSWORD, or REFUNDS_DB_MIGRATION_PASSWORD_FILE with the path of a file that holds it.",
+            "If the user is bound to a host, also REFUNDS_DB_USER_HOSTS, or REFUNDS_DB_PASSWORD to detect the host."
         })
 final class Migrate implements Callable<Integer> {
 
@@ -21,11 +24,23 @@ final class Migrate implements Callable<Integer> {
         DatabaseStart.migrate(
                 required("REFUNDS_DB_URL"),
                 required("REFUNDS_DB_MIGRATION_USER"),
-                System.getenv().getOrDefault("REFUNDS_DB_MIGRATION_PASSWORD", ""),
+                migrationPassword(),
                 required("REFUNDS_DB_USER"),
                 System.getenv().getOrDefault("REFUNDS_DB_PASSWORD", ""));
         System.out.println("the tables are up to date");
         return ExitStatus.DONE;
+    }
+
+    private static String migrationPassword() {
+        String file = System.getenv("REFUNDS_DB_MIGRATION_PASSWORD_FILE");
+        try {
+            return file == null
+                    ? System.getenv().getOrDefault("REFUNDS_DB_MIGRATION_PASSWORD", "")
+                    : Files.readString(Path.of(file)).replaceFirst("\\R\\z", "");
+        } catch (IOException e) {
+            throw new IllegalArgumentException(
+                    "REFUNDS_DB_MIGRATION_PASSWORD_FILE must name a file that can be read: " + e, e);
+        }
     }
 
     private static String required(String variable) {

@@ -3,11 +3,9 @@ package dev.refundfence.app.cli;
 import dev.refundfence.app.cli.call.Call;
 import dev.refundfence.app.cli.call.Connection;
 import dev.refundfence.app.cli.call.Reply;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 import org.springframework.http.HttpHeaders;
-import org.springframework.http.client.support.BasicAuthenticationInterceptor;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -21,9 +19,10 @@ final class OperatorClient {
 
     OperatorClient(OperatorLogin login) {
         this.login = login;
-        connection = new Connection(
-                login.url(),
-                new BasicAuthenticationInterceptor(login.name(), login.password(), StandardCharsets.UTF_8));
+        connection = new Connection(login.url(), (request, body, next) -> {
+            logIn(request.getHeaders());
+            return next.execute(request, body);
+        });
     }
 
     static OperatorClient ofEnvironment() {
@@ -57,7 +56,7 @@ final class OperatorClient {
     }
 
     private void logIn(HttpHeaders headers) {
-        headers.setBasicAuth(login.name(), login.password(), StandardCharsets.UTF_8);
+        headers.set(HttpHeaders.AUTHORIZATION, login.authorization());
     }
 
     private JsonNode send(String method, String path, Map<String, Object> body) {

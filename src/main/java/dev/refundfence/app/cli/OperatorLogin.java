@@ -1,16 +1,18 @@
 package dev.refundfence.app.cli;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.springframework.http.HttpHeaders;
 
 /**
  * An operator's credentials and the application's address. They come from the environment or the running stack, never
  * from arguments, which other processes can read.
  */
-record OperatorLogin(String url, String name, String password) {
+record OperatorLogin(String url, String name, String authorization) {
 
-    private static final Pattern LOOPBACK = Pattern.compile("http://(localhost|127\\.0\\.0\\.1|\\[::1])(:\\d+)?");
+    private static final Pattern LOOPBACK = Pattern.compile("http://(localhost|127\\.0\\.0\\.1|\\[::1])(:\\d+)?(/.*)?");
 
     /** Throws an {@link IllegalArgumentException} that names any missing variable. */
     static OperatorLogin find(Map<String, String> environment, Path folder) {
@@ -20,22 +22,37 @@ record OperatorLogin(String url, String name, String password) {
                     "REFUNDS_URL must begin with https:// unless it names this machine (127.0.0.1, [::1], localhost):"
                             + " your password would travel unencrypted");
         }
+        String token = environment.getOrDefault("REFUNDS_OPERATOR_TOKEN", "").strip();
+        if (!token.isEmpty()) {
+            if (!token.matches("\\p{Graph}+")) {
+                throw new IllegalArgumentException(
+                        "REFUNDS_OPERATOR_TOKEN must be the access token alone, without Bearer");
+            }
+            return new OperatorLogin(url, "the owner of a token", "Bearer " + token);
+        }
         String name = environment.get("REFUNDS_OPERATOR");
         String password = environment.get("REFUNDS_OPERATOR_PASSWORD");
         if (name != null && password != null) {
-            return new OperatorLogin(url, name, password);
+            return withPassword(url, name, password);
         }
         return LocalStack.running(folder).stream()
                 .flatMap(stack -> stack.operators().stream())
                 .filter(operator -> name == null || operator.name().equals(name))
                 .findFirst()
-                .map(operator -> new OperatorLogin(url, operator.name(), operator.secret()))
-                .orElseThrow(() -> new IllegalArgumentException("who are you? Set "
-                        + (name == null ? "REFUNDS_OPERATOR and " : "")
-                        + "REFUNDS_OPERATOR_PASSWORD, or start a stack with ./refunds up, which has operators"));
+                .map(operator -> withPassword(url, operator.name(), operator.secret()))
+                .orElseThrow(
+                        () -> new IllegalArgumentException(
+                                "who are you? Set "
+                                        + (name == null ? "REFUNDS_OPERATOR and " : "")
+                                        + "REFUNDS_OPERATOR_PASSWORD or REFUNDS_OPERATOR_TOKEN, or start a stack with ./refunds up, which has operators"));
     }
 
-    /** Omits the password. */
+    private static OperatorLogin withPassword(String url, String name, String password) {
+        return new OperatorLogin(
+                url, name, "Basic " + HttpHeaders.encodeBasicAuth(name, password, StandardCharsets.UTF_8));
+    }
+
+    /** Omits the credentials. */
     @Override
     public String toString() {
         return name + " at " + url;

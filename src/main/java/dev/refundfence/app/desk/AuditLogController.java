@@ -68,7 +68,8 @@ class AuditLogController {
         this.log = log;
         this.downloads = downloads;
         this.operators = properties.operators().stream()
-                .map(operator -> operator.name())
+                .map(operator -> operator.recordedName())
+                .distinct()
                 .sorted()
                 .toList();
     }

@@ -1,5 +1,7 @@
 package dev.refundfence.app.desk;
 
+import dev.refundfence.app.limits.Bulkhead;
+import dev.refundfence.app.operator.SingleSignOn;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.store.operations.BacklogCounts;
@@ -9,6 +11,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.ObjectProvider;
@@ -25,6 +28,9 @@ import org.springframework.web.method.support.ModelAndViewContainer;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.ResourceHandlerRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
+import org.thymeleaf.context.IExpressionContext;
+import org.thymeleaf.linkbuilder.StandardLinkBuilder;
+import org.thymeleaf.spring6.SpringTemplateEngine;
 import org.thymeleaf.spring6.view.ThymeleafViewResolver;
 
 /** Wires the desk's pages. Nothing here runs for a request outside {@code /desk}. */
@@ -35,14 +41,32 @@ class DeskConfiguration implements WebMvcConfigurer {
     private static final String HTMX = "classpath:/META-INF/resources/webjars/htmx.org/2.0.10/dist/";
 
     @Bean
-    Sessions sessions(DeskSessions store, RefundsProperties properties) {
-        return new Sessions(store, properties.operators(), properties.desk().idleTimeout());
+    Sessions sessions(DeskSessions store, RefundsProperties properties, SingleSignOn sso, Bulkhead bulkhead) {
+        return new Sessions(
+                store,
+                properties.operators(),
+                properties.desk().idleTimeout(),
+                sso,
+                properties.sso().clientSecret(),
+                bulkhead);
     }
 
     // Else an error page at an address that ends in .txt is sent as plain text.
     @Bean
     InitializingBean pagesAreHtml(ObjectProvider<ThymeleafViewResolver> views) {
         return () -> views.ifAvailable(resolver -> resolver.setForceContentType(true));
+    }
+
+    // SubPath adds the context path to every link, so those that Thymeleaf builds must not have it yet.
+    @Bean
+    InitializingBean linksLackTheContextPath(ObjectProvider<SpringTemplateEngine> engines) {
+        return () -> engines.ifAvailable(engine -> engine.setLinkBuilder(new StandardLinkBuilder() {
+            @Override
+            protected String computeContextPath(
+                    IExpressionContext context, String base, Map<String, Object> parameters) {
+                return "";
+            }
+        }));
     }
 
     @Override

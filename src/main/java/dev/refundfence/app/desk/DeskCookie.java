@@ -13,6 +13,8 @@ import org.springframework.http.ResponseCookie;
 enum DeskCookie {
     SESSION("desk-session"),
     NOTICE("desk-notice"),
+    /** Ties the return from a single sign-on to the browser that began it. */
+    SIGN_ON("desk-sign-on"),
     /** Also set by desk.js, from the browser's own zone. */
     ZONE("desk-zone");
 
@@ -42,7 +44,7 @@ enum DeskCookie {
         response.addHeader(
                 HttpHeaders.SET_COOKIE,
                 ResponseCookie.from(cookie, value)
-                        .path("/desk")
+                        .path(SubPath.of(request) + "/desk")
                         .httpOnly(this != ZONE)
                         .secure(request.isSecure())
                         .sameSite("Lax")

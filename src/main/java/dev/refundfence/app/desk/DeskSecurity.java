@@ -1,9 +1,9 @@
 package dev.refundfence.app.desk;
 
 import dev.refundfence.app.limits.Bulkhead;
+import dev.refundfence.app.operator.Login;
 import dev.refundfence.app.reviews.RequestRules;
 import dev.refundfence.app.settings.RefundsProperties;
-import dev.refundfence.app.settings.RefundsProperties.Operator;
 import dev.refundfence.http.Problem;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.sql.CommitUnknownException;
@@ -17,9 +17,11 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
@@ -78,7 +80,8 @@ class DeskSecurity {
     /** A form that is not listed here is refused. */
     private static void roles(
             AuthorizeHttpRequestsConfigurer<HttpSecurity>.AuthorizationManagerRequestMatcherRegistry paths) {
-        paths.requestMatchers("/desk/login", "/desk/logout", "/desk/static/*").permitAll();
+        paths.requestMatchers("/desk/login", "/desk/login/*", "/desk/logout", "/desk/static/*")
+                .permitAll();
         paths.requestMatchers(HttpMethod.GET, "/desk/**").authenticated();
         paths.requestMatchers(HttpMethod.POST, "/desk/zone", "/desk/many/results")
                 .authenticated();
@@ -98,10 +101,11 @@ class DeskSecurity {
     }
 
     @Bean
-    SecurityFilterChain deskFilters(HttpSecurity http) {
+    SecurityFilterChain deskFilters(HttpSecurity http, @Value("${server.servlet.context-path:}") String subPath) {
         CookieCsrfTokenRepository tokens = new CookieCsrfTokenRepository();
         tokens.setCookieName("desk-csrf");
-        tokens.setCookieCustomizer(cookie -> cookie.path("/desk").sameSite("Lax"));
+        tokens.setCookieCustomizer(
+                cookie -> cookie.path(subPath.replaceFirst("/$", "") + "/desk").sameSite("Lax"));
         return http.securityMatcher("/desk/**")
                 .sessionManagement(AbstractHttpConfigurer::disable)
                 .requestCache(AbstractHttpConfigurer::disable)
@@ -132,7 +136,7 @@ class DeskSecurity {
     /** Identifies the reader. Returns false if the request is refused and answered. */
     private boolean admit(HttpServletRequest request, HttpServletResponse response) throws ServletException {
         request.setAttribute(Reader.ATTRIBUTE, new Reader("", List.of(), zone(request), Instant.now()));
-        if (request.getRequestURI().startsWith("/desk/static/")) {
+        if (request.getServletPath().startsWith("/desk/static/")) {
             return true;
         }
         if (!allowPlainHttp && RequestRules.encrypted(request) != null) {
@@ -153,7 +157,7 @@ class DeskSecurity {
             return false;
         }
         try {
-            Operator operator = operator(request);
+            Login operator = operator(request);
             if (operator != null) {
                 request.setAttribute(
                         Reader.ATTRIBUTE, new Reader(operator.name(), operator.roles(), zone(request), Instant.now()));
@@ -177,14 +181,18 @@ class DeskSecurity {
     }
 
     /** Null without a current session. The query that checks it already counts against its owner's share. */
-    private @Nullable Operator operator(HttpServletRequest request) {
+    private @Nullable Login operator(HttpServletRequest request) {
+        // Logging out and in must work while the issuer of a single sign-on is away.
+        if (request.getServletPath().startsWith("/desk/log")) {
+            return null;
+        }
         String cookie = DeskCookie.SESSION.read(request);
-        Operator owner = sessions.owner(cookie);
+        Login owner = sessions.owner(cookie);
         if (owner == null) {
             return null;
         }
         Bulkhead.Permit permit = bulkhead.admit(Bulkhead.Principal.operator(owner.name()), request);
-        Operator operator = sessions.check(cookie, !isPolling(request));
+        Login operator = sessions.check(cookie, !isPolling(request));
         if (operator == null) {
             // Else the cookie of an ended session could occupy the share, with login forms that never end.
             permit.close();
@@ -257,8 +265,9 @@ class DeskSecurity {
         response.setStatus(HttpServletResponse.SC_SEE_OTHER);
         response.setHeader(
                 HttpHeaders.LOCATION,
-                "/desk/login?why=" + (isForm ? "unsaved" : why) + "&next="
-                        + Reader.encode(LoginController.ownPage(next)));
+                SubPath.of(request) + "/desk/login?why=" + (isForm ? "unsaved" : why) + "&next="
+                        + Reader.encode(LoginController.ownPage(
+                                next.replaceFirst("^" + Pattern.quote(SubPath.of(request)), ""))));
     }
 
     private void deny(HttpServletRequest request, HttpServletResponse response, AccessDeniedException refused)

@@ -51,7 +51,7 @@ class Downloads {
             rows.accept(csv);
             csv.flush();
         } catch (IOException | UncheckedIOException gone) {
-            LOG.info("{} stopped the download of {}", reader.name(), name);
+            LOG.info("the download of {} was stopped", name);
         } catch (RuntimeException failure) {
             if (!response.isCommitted()) {
                 // Makes room for the error page.

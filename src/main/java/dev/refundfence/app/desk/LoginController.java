@@ -2,6 +2,7 @@ package dev.refundfence.app.desk;
 
 import dev.refundfence.app.operator.Logins;
 import dev.refundfence.app.reviews.RequestRules;
+import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.settings.RefundsProperties.Operator;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
@@ -12,13 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.http.HttpStatus;
 import org.springframework.security.authentication.BadCredentialsException;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
@@ -28,8 +28,6 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 @Controller
 class LoginController {
 
-    private static final Logger LOG = LoggerFactory.getLogger(LoginController.class);
-
     private static final Map<String, Notice> WHY = Map.of(
             "ended", new Notice(true, "Your session has ended. Log in to go on."),
             "unsaved", Notice.refusal("Your session had ended, so nothing was saved. Log in and send the form again."),
@@ -38,7 +36,10 @@ class LoginController {
     private final Logins logins;
     private final Sessions sessions;
 
-    LoginController(Logins logins, Sessions sessions) {
+    private final RefundsProperties properties;
+
+    LoginController(Logins logins, Sessions sessions, RefundsProperties properties) {
+        this.properties = properties;
         this.logins = logins;
         this.sessions = sessions;
     }
@@ -49,6 +50,14 @@ class LoginController {
                         && !address.startsWith("/desk/log")
                 ? address
                 : "/desk";
+    }
+
+    @ModelAttribute
+    void waysToLogIn(Model model) {
+        model.addAttribute("sso", properties.sso().isOn())
+                .addAttribute(
+                        "passwords",
+                        !properties.sso().isOn() || !properties.operators().isEmpty());
     }
 
     @GetMapping("/desk/login")
@@ -69,7 +78,6 @@ class LoginController {
             Operator operator = logins.check(name.strip(), password, RequestRules.sender(request));
             sessions.end(DeskCookie.SESSION.read(request));
             DeskCookie.SESSION.write(request, response, sessions.start(operator));
-            LOG.info("{} logged in at the desk", operator.name());
             return new ModelAndView("redirect:" + ownPage(next));
         } catch (BadCredentialsException wrong) {
             return again(name, next, HttpStatus.FORBIDDEN, "The name or the password is wrong.");

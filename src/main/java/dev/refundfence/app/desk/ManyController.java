@@ -175,7 +175,7 @@ class ManyController {
                             reader.name(),
                             reason);
             };
-            LOG.info("{} of {} were cleared by {}", done, cause, reader.name());
+            LOG.info("{} of {} were cleared", done, cause);
             int skipped = form.selected().size() - done;
             Notice.done(
                     redirect,

@@ -87,6 +87,12 @@ class ProvidersPageController {
         names.addAll(now.paused().keySet());
         model.addAttribute(
                 "cards", names.stream().map(name -> card(name, now, calls)).toList());
+        model.addAttribute(
+                "plots",
+                backlog.sendsByHour().stream()
+                        .collect(Collectors.groupingBy(
+                                BacklogCounts.Sends::provider,
+                                Collectors.collectingAndThen(Collectors.toList(), Plot::new))));
         model.addAttribute("sample", BacklogCounts.SAMPLED_REFUNDS);
         return "providers";
     }

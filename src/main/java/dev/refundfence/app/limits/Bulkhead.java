@@ -32,6 +32,8 @@ public final class Bulkhead implements ServletRequestListener {
         READ(Databases.READ_CONNECTIONS * 2 / 3, "requests that read"),
         /** As for reads. */
         WRITE(Databases.WRITE_CONNECTIONS * 2 / 3, "requests that write"),
+        /** A session holds a connection while the issuer is asked for its roles. A slow issuer must not take those of the callers. */
+        SIGN_ON(2, "checks of roles"),
         /** A settlement file that is checked or stored; an instance has room for two. */
         FILE(1, "settlement file");
 

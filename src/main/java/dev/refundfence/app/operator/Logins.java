@@ -18,6 +18,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -128,6 +129,15 @@ public final class Logins implements AutoCloseable {
         byAddress.addTokens(1);
         byName.addTokens(1);
         return operator;
+    }
+
+    /** Runs another kind of login within the address's limit. It counts as failed if it throws. Throws {@link TooManyException} as {@link #check} does. */
+    public <T> T withinLimit(String address, Supplier<T> login) {
+        Bucket byAddress = bucket(network(address), PER_ADDRESS);
+        take(byAddress);
+        T result = login.get();
+        byAddress.addTokens(1);
+        return result;
     }
 
     private boolean matchesOnHashingThread(@Nullable Operator operator, String password) {

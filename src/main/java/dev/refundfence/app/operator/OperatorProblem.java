@@ -41,6 +41,7 @@ public enum OperatorProblem implements ProblemCode {
     FILE_NOT_DONE(409, "File not done"),
     DIFFERENCE_CHANGED(409, "Difference changed"),
     TOO_MANY_FILES(429, "Too many files"),
+    ISSUER_UNAVAILABLE(503, "Issuer unavailable"),
     TEMPORAL_UNAVAILABLE(503, "Temporal unavailable");
 
     private final int status;

@@ -52,7 +52,11 @@ public final class ProviderService {
             throw pauseChanged();
         }
         rateLimits.apply(changed);
-        LOG.info("Controls of {} changed by {}: {}", provider, by.who(), changed);
+        LOG.info(
+                "Controls of {} changed: paused {}, {} calls a second",
+                provider,
+                changed.sendsPaused(),
+                changed.callsPerSecond());
         return changed;
     }
 
@@ -75,7 +79,7 @@ public final class ProviderService {
     private void adopt(ProviderControl.By by) {
         try {
             switch (database.adopt(by)) {
-                case UNADOPTED -> LOG.warn("the database is adopted by {}", by.who());
+                case UNADOPTED -> LOG.warn("the database is adopted");
                 case INTACT ->
                     throw StrictJson.invalid(
                             "new_database: the database is adopted already, or no loss was noticed; resume"

@@ -31,8 +31,8 @@ final class CallersDocument {
 
     private CallersDocument() {}
 
-    static void complete(OpenAPI document) {
-        document.servers(List.of(new Server().url("/")));
+    static void complete(OpenAPI document, String subPath) {
+        document.servers(List.of(new Server().url(subPath.isEmpty() ? "/" : subPath)));
         document.getPaths().values().stream()
                 .flatMap(path -> path.readOperations().stream())
                 .forEach(operation -> operation.tags(List.of("refunds")));

@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -41,7 +42,7 @@ class OrdersConfiguration implements WebMvcConfigurer {
     @Override
     public void configureContentNegotiation(ContentNegotiationConfigurer negotiation) {
         negotiation.strategies(List.of(request -> ((HttpServletRequest) request.getNativeRequest())
-                        .getRequestURI()
+                        .getServletPath()
                         .startsWith("/actuator/")
                 ? new HeaderContentNegotiationStrategy().resolveMediaTypes(request)
                 : List.of(MediaType.APPLICATION_JSON, MediaType.ALL)));
@@ -74,11 +75,11 @@ class OrdersConfiguration implements WebMvcConfigurer {
     }
 
     @Bean
-    SignedApiDocument ordersDocument() {
+    SignedApiDocument ordersDocument(@Value("${server.servlet.context-path:}") String subPath) {
         return new SignedApiDocument(
                 "Refunds",
                 Stream.<ProblemCode>concat(Stream.of(OrderProblem.values()), Stream.of(Bulkhead.Refusal.values()))
                         .toList(),
-                CallersDocument::complete);
+                document -> CallersDocument.complete(document, subPath));
     }
 }

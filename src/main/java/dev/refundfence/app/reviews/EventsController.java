@@ -56,7 +56,7 @@ class EventsController {
         RedriveBody body = RequestReader.readBody(request, RedriveBody.class);
         List<String> wanted = body.events();
         int redriven = events.redrive(wanted, operator.getName(), body.why());
-        LOG.info("{} of {} events were redriven by {}", redriven, wanted.size(), operator.getName());
+        LOG.info("{} of {} events were redriven", redriven, wanted.size());
         return OperatorJson.write(new Redriven(redriven, wanted.size() - redriven));
     }
 

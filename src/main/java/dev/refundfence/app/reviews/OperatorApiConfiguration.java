@@ -1,16 +1,21 @@
 package dev.refundfence.app.reviews;
 
 import dev.refundfence.app.limits.Bulkhead;
+import dev.refundfence.app.operator.Login;
 import dev.refundfence.app.operator.Logins;
 import dev.refundfence.app.operator.OperatorProblem;
 import dev.refundfence.app.operator.ProviderService;
 import dev.refundfence.app.operator.ReviewService;
+import dev.refundfence.app.operator.SingleSignOn;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.settings.RefundsProperties.Operator;
 import dev.refundfence.app.temporal.WorkflowWaker;
 import dev.refundfence.http.Problem;
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.StrictQuery;
+import dev.refundfence.sql.CommitUnknownException;
+import dev.refundfence.sql.DatabaseFailedException;
 import dev.refundfence.store.review.Resolutions;
 import io.github.bucket4j.TimeMeter;
 import jakarta.servlet.Filter;
@@ -34,10 +39,13 @@ import org.springframework.security.config.annotation.web.configurers.CsrfConfig
 import org.springframework.security.config.http.SessionCreationPolicy;
 import org.springframework.security.core.AuthenticationException;
 import org.springframework.security.core.authority.AuthorityUtils;
+import org.springframework.security.core.context.SecurityContextHolder;
+import org.springframework.security.core.context.SecurityContextImpl;
 import org.springframework.security.crypto.bcrypt.BCrypt;
 import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.security.web.access.intercept.AuthorizationFilter;
 import org.springframework.security.web.authentication.www.BasicAuthenticationFilter;
+import org.springframework.util.StringUtils;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
@@ -45,6 +53,8 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 @Configuration(proxyBeanMethods = false)
 @Import({ProviderService.class})
 class OperatorApiConfiguration implements WebMvcConfigurer {
+
+    private static final String BEARER = "Bearer ";
 
     @Override
     public void addInterceptors(InterceptorRegistry registry) {
@@ -68,13 +78,17 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
             Operator operator = logins.check(
                     login.getName(), String.valueOf(login.getCredentials()), String.valueOf(login.getDetails()));
             return UsernamePasswordAuthenticationToken.authenticated(
-                    operator.name(), null, AuthorityUtils.createAuthorityList(operator.roles()));
+                    operator.recordedName(), null, AuthorityUtils.createAuthorityList(operator.roles()));
         };
     }
 
     @Bean
     SecurityFilterChain operatorSecurity(
-            HttpSecurity http, AuthenticationManager operators, RefundsProperties properties, Bulkhead bulkhead) {
+            HttpSecurity http,
+            AuthenticationManager operators,
+            RefundsProperties properties,
+            Bulkhead bulkhead,
+            SingleSignOn sso) {
         if (!properties.review().allowPlainHttp()) {
             // Runs before the login, so that a browser does not prompt for a password.
             http.addFilterBefore(filter(RequestRules::encrypted), BasicAuthenticationFilter.class);
@@ -84,6 +98,7 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
                 // CSRF tokens need a session. The next two filters replace them.
                 .csrf(CsrfConfigurer::disable)
                 .addFilterBefore(filter(RequestRules::sameOrigin), BasicAuthenticationFilter.class)
+                .addFilterAfter(filter(request -> takeToken(request, sso)), BasicAuthenticationFilter.class)
                 .addFilterAfter(filter(RequestRules::changesAreNoForms), AuthorizationFilter.class)
                 .addFilterAfter(withinShare(bulkhead), AuthorizationFilter.class)
                 .sessionManagement(session -> session.sessionCreationPolicy(SessionCreationPolicy.STATELESS))
@@ -123,6 +138,25 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
                 .build();
     }
 
+    /** Logs in the sender of a bearer token (RFC 6750), if there is one. Returns why not; null if nothing is wrong. */
+    private static @Nullable Problem takeToken(HttpServletRequest request, SingleSignOn sso) {
+        String header = String.valueOf(request.getHeader(HttpHeaders.AUTHORIZATION));
+        if (!StringUtils.startsWithIgnoreCase(header, BEARER)) {
+            return null;
+        }
+        try {
+            Login login = sso.ofAccessToken(header.substring(BEARER.length()).strip());
+            SecurityContextHolder.setContext(new SecurityContextImpl(UsernamePasswordAuthenticationToken.authenticated(
+                    login.name(), null, AuthorityUtils.createAuthorityList(login.roles()))));
+            return null;
+        } catch (ProblemException refused) {
+            return refused.problem();
+        } catch (DatabaseFailedException | CommitUnknownException e) {
+            return RequestProblem.DATABASE_UNAVAILABLE.with(
+                    "nothing was done, because the token's roles could not be checked; send the same request again");
+        }
+    }
+
     private static void refuseLogin(HttpServletResponse response, AuthenticationException refused) throws IOException {
         if (refused instanceof Logins.TooManyException) {
             response.setHeader(HttpHeaders.RETRY_AFTER, "" + Logins.RETRY_AFTER.toSeconds());
@@ -132,7 +166,10 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
                             "too many logins failed or are waiting; try again after Retry-After seconds"));
         } else {
             response.setHeader(HttpHeaders.WWW_AUTHENTICATE, "Basic realm=\"refunds operators\"");
-            write(response, OperatorProblem.CREDENTIALS_INVALID.with("give an operator's name and password"));
+            write(
+                    response,
+                    OperatorProblem.CREDENTIALS_INVALID.with(
+                            "give an operator's name and password, or a token of the single sign-on"));
         }
     }
 

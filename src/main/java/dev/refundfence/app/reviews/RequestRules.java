@@ -48,7 +48,7 @@ public final class RequestRules {
      * preflight.
      */
     static @Nullable Problem changesAreNoForms(HttpServletRequest request) {
-        boolean isFile = request.getRequestURI().matches("/operator/v1/settlements/[^/]+")
+        boolean isFile = request.getServletPath().matches("/operator/v1/settlements/[^/]+")
                 && SettlementController.isCsv(request);
         return request.getMethod().equals("GET") || isFile || RequestReader.isJson(request.getContentType())
                 ? null

@@ -106,7 +106,7 @@ class ReviewController {
             throw StrictJson.invalid("ids must be 1 to " + Reviews.LONGEST_PAGE + " ids of orphans");
         }
         int dismissed = reviews.dismissOrphans(ids, operator.getName(), ResolutionBody.text("reason", body.reason()));
-        LOG.info("{} orphans were dismissed by {}", dismissed, operator.getName());
+        LOG.info("{} orphans were dismissed", dismissed);
         return OperatorJson.write(Map.of("dismissed", dismissed));
     }
 

@@ -68,7 +68,7 @@ class RunsController {
         try {
             boolean ended = terminate(key, operator.getName() + ": " + why);
             RefundStarts.wake(client, refund);
-            LOG.info("The run of {} was replaced by {}", key, operator.getName());
+            LOG.info("The run of {} was replaced", key);
             return OperatorJson.write(new Unwedged(operationKey, ended));
         } catch (WorkflowServiceException unavailable) {
             throw new ProblemException(

@@ -34,7 +34,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     can be trusted with
  * @param providers the providers by name
  * @param desk the pages under {@code /desk}
- * @param operators the accounts of the operator API; if empty, no login is possible
+ * @param operators the accounts that have a password
+ * @param sso single sign-on for operators
  * @param review the rules for reviews
  * @param approval which of callers' refunds an operator must approve before they are sent
  */
@@ -62,6 +63,7 @@ public record RefundsProperties(
 
         @DefaultValue @Valid Desk desk,
         @DefaultValue List<@Valid Operator> operators,
+        @DefaultValue @Valid SsoProperties sso,
         @DefaultValue Review review,
         @DefaultValue Approval approval) {
 
@@ -210,20 +212,28 @@ public record RefundsProperties(
     /**
      * One operator account.
      *
-     * @param name recorded with every action of this operator; two must fit into one column
+     * @param name what is typed at the login
      * @param password {@code {bcrypt}} and the hash, or {@code {noop}} and a generated secret of at least 32 characters
      * @param roles {@code viewer} reads, {@code reviewer} proposes, {@code approver} approves the proposals of others
+     * @param person whose account it is, if that is not its name; accounts of one person are never four eyes
      */
     public record Operator(
-            @DefaultValue("")
-            @Pattern(regexp = "[A-Za-z0-9._@-]{1,50}", message = "must be 1 to 50 characters of A-Z a-z 0-9 . _ @ -")
+            @DefaultValue("") @Pattern(regexp = NAME, message = NAME_RULE)
             String name,
 
             @DefaultValue("") @Pattern(regexp = PASSWORD, message = PASSWORD_RULE)
             String password,
 
             @DefaultValue @NotEmpty(message = ROLES)
-            List<@Pattern(regexp = "viewer|reviewer|approver", message = ROLES) String> roles) {
+            List<@Pattern(regexp = "viewer|reviewer|approver", message = ROLES) String> roles,
+
+            @DefaultValue("") @Pattern(regexp = "|" + NAME, message = NAME_RULE)
+            String person) {
+
+        /** Two names must fit into one column. */
+        public static final String NAME = "[A-Za-z0-9._@+'-]{1,57}";
+
+        public static final String NAME_RULE = "must be 1 to 57 characters of A-Z a-z 0-9 . _ @ + ' -";
 
         // The length of a hashed password cannot be checked. A plain secret must be too long to guess.
         private static final String PASSWORD =
@@ -232,6 +242,11 @@ public record RefundsProperties(
                 "must be {bcrypt} with a hash of strength 10 or more (htpasswd -nbB -C 12),"
                         + " or {noop} with a machine-made secret of at least 32 characters (openssl rand -hex 32)";
         private static final String ROLES = "must be among viewer, reviewer and approver, and at least one";
+
+        /** The name that is recorded with everything that this account does. */
+        public String recordedName() {
+            return person.isEmpty() ? name : person;
+        }
 
         /** Omits the password. */
         @Override

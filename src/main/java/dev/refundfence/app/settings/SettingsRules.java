@@ -42,6 +42,15 @@ final class SettingsRules {
                         faults,
                         names.add(operator.name().toLowerCase(Locale.ROOT)),
                         "refunds.operators has a name twice; names are case-insensitive"));
+        faults.addAll(settings.sso().faults());
+        require(
+                faults,
+                !settings.sso().isOn()
+                        || settings.operators().stream()
+                                .allMatch(operator -> !operator.person().isEmpty()
+                                        || Set.of("viewer").containsAll(operator.roles())),
+                "refunds.operators[].person must be set for each reviewer and approver, because single sign-on is on: give the"
+                        + " value of refunds.sso.person-claim for whoever knows the password, who could otherwise approve their own proposal");
         Set<String> keys = new HashSet<>();
         settings.clients().forEach((scope, client) -> {
             ClientSecrets.read("refunds.clients", scope, client.secrets(), faults);

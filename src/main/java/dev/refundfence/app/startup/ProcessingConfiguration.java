@@ -33,7 +33,7 @@ import java.util.Map;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Creates the gateways, the activities and the sweep. {@code application.yml} registers the activities with the workers by bean name. */
+/** Creates the gateways, the activities and the sweep. */
 @Configuration(proxyBeanMethods = false)
 public class ProcessingConfiguration {
 

@@ -5,6 +5,7 @@ import dev.refundfence.activity.PaymentReader;
 import dev.refundfence.activity.Providers;
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.limits.RequestPools;
+import dev.refundfence.app.operator.SingleSignOn;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderGateway;
@@ -23,6 +24,7 @@ import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.operations.DeskSessions;
 import dev.refundfence.store.operations.OverdueRefunds;
 import dev.refundfence.store.operations.ProviderControls;
+import dev.refundfence.store.operations.SsoAccounts;
 import dev.refundfence.store.outbox.Outbox;
 import dev.refundfence.store.outbox.UndeliveredEvents;
 import dev.refundfence.store.payment.Payments;
@@ -40,6 +42,7 @@ import java.lang.management.ManagementFactory;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -144,16 +147,25 @@ class StoreConfiguration {
     }
 
     @Bean
-    Staff staff(RefundsProperties properties) {
-        return new Staff(
-                properties.operators().stream()
-                        .collect(Collectors.toMap(
-                                operator -> operator.name(),
-                                operator -> Stream.of(Staff.Role.values())
-                                        .filter(role -> operator.roles()
-                                                .contains(role.name().toLowerCase(Locale.ROOT)))
-                                        .collect(Collectors.toSet()))),
-                properties.review().fourEyesAbove());
+    SingleSignOn singleSignOn(RefundsProperties properties, RequestPools pools) {
+        var accounts = new SsoAccounts(
+                new Transactions(pools.reads()),
+                new Transactions(pools.writes()),
+                properties.sso().issuer());
+        return new SingleSignOn(properties.sso(), accounts);
+    }
+
+    @Bean
+    Staff staff(RefundsProperties properties, SingleSignOn sso) {
+        Function<String, Set<Staff.Role>> roles = person -> Stream.concat(
+                        properties.operators().stream()
+                                .filter(account -> account.recordedName().equalsIgnoreCase(person))
+                                .flatMap(account -> account.roles().stream()),
+                        sso.rolesOf(person).stream())
+                .filter(role -> !role.equals("viewer"))
+                .map(role -> Staff.Role.valueOf(role.toUpperCase(Locale.ROOT)))
+                .collect(Collectors.toSet());
+        return new Staff(roles, properties.review().fourEyesAbove());
     }
 
     @Bean

@@ -1,8 +1,11 @@
 package dev.refundfence.app.temporal;
 
+import dev.refundfence.activity.PaymentActivityImpl;
 import dev.refundfence.activity.ProviderCall;
 import dev.refundfence.activity.Providers;
 import dev.refundfence.activity.RefundActivitiesImpl;
+import dev.refundfence.activity.RefundServiceImpl;
+import dev.refundfence.activity.StatusActivityImpl;
 import dev.refundfence.app.limits.RateLimits;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.settings.StartRefusedException;
@@ -13,12 +16,20 @@ import dev.refundfence.store.job.RateLimitedClaims;
 import dev.refundfence.store.operations.DatabaseWatch;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.query.RefundQueries;
+import dev.refundfence.workflow.AwaitWorkflowImpl;
+import dev.refundfence.workflow.PaymentWorkflowImpl;
+import dev.refundfence.workflow.RefundWorkflowImpl;
+import dev.refundfence.workflow.StatusWorkflowImpl;
+import dev.refundfence.workflow.contract.RefundActivities;
 import dev.refundfence.workflow.contract.RefundDataConverter;
 import dev.refundfence.workflow.contract.RefundStarts;
 import dev.refundfence.workflow.contract.TaskQueues;
+import io.temporal.authorization.AuthorizationGrpcMetadataProvider;
 import io.temporal.client.WorkflowClient;
 import io.temporal.common.converter.DataConverter;
+import io.temporal.common.interceptors.WorkerInterceptor;
 import io.temporal.envconfig.ClientConfigProfile;
+import io.temporal.serviceclient.GrpcCompression;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import io.temporal.spring.boot.TemporalOptionsCustomizer;
 import io.temporal.spring.boot.WorkerOptionsCustomizer;
@@ -28,10 +39,15 @@ import io.temporal.worker.WorkerFactoryOptions;
 import io.temporal.worker.WorkerOptions;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.springframework.beans.factory.InitializingBean;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.DependsOn;
@@ -46,27 +62,54 @@ class TemporalConfiguration {
     // Kept small, so that a backlog stays in Temporal's order and a stall does not cause a burst.
     private static final int GATE_SLOTS = 8;
 
+    // With the default of 5, 32 clients at once see seconds of tail latency.
+    private static final int WORKFLOW_POLLERS = 24;
     // More concurrent steps would only wait for connections.
     private static final int DATABASE_STEPS = 64;
     // Waiting runs beyond this number are evicted, and replayed when they wake.
     private static final int CACHED_RUNS = 1_000;
 
-    /** Reads the API key and TLS settings from Temporal's standard environment variables. */
+    /** Adds the API key and TLS settings of Temporal's standard environment variables to those of {@code spring.temporal.connection}. */
     @Bean
     TemporalOptionsCustomizer<WorkflowServiceStubsOptions.Builder> standardEnvironment() {
-        return ours -> {
-            try {
-                WorkflowServiceStubsOptions theirs = ClientConfigProfile.load().toWorkflowServiceStubsOptions();
-                return WorkflowServiceStubsOptions.newBuilder(theirs)
-                        .setTarget(ours.build().getTarget());
-            } catch (IOException | RuntimeException e) {
-                throw StartRefusedException.wrongConfiguration(List.of(
-                        "TEMPORAL_TLS_*, TEMPORAL_CONFIG_FILE and TEMPORAL_PROFILE must name what exists and can be read: "
-                                + NestedExceptionUtils.getMostSpecificCause(e)
-                                + ". If the key of TEMPORAL_TLS_CLIENT_KEY_PATH does not begin with BEGIN PRIVATE KEY, convert it:"
-                                + " openssl pkcs8 -topk8 -nocrypt -in old.key -out new.key"));
-            }
-        };
+        return spring -> connection(spring, environment());
+    }
+
+    static WorkflowServiceStubsOptions.Builder connection(
+            WorkflowServiceStubsOptions.Builder spring, WorkflowServiceStubsOptions environment) {
+        WorkflowServiceStubsOptions given = spring.build();
+        if ((hasApiKey(given) && hasApiKey(environment))
+                || (given.getSslContext() != null && environment.getSslContext() != null)) {
+            throw StartRefusedException.wrongConfiguration(
+                    List.of(
+                            "Temporal's API key or TLS is set twice: use spring.temporal.connection.* or TEMPORAL_API_KEY and TEMPORAL_TLS_*"));
+        }
+        Stream.ofNullable(environment.getGrpcMetadataProviders())
+                .flatMap(Collection::stream)
+                .forEach(spring::addGrpcMetadataProvider);
+        Optional.ofNullable(environment.getSslContext()).ifPresent(spring::setSslContext);
+        Optional.ofNullable(environment.getChannelInitializer()).ifPresent(spring::setChannelInitializer);
+        // Our messages are small, and compressing them costs both sides more than it saves.
+        return spring.setEnableHttps(given.getEnableHttps() || environment.getEnableHttps())
+                .setGrpcCompression(GrpcCompression.NONE);
+    }
+
+    private static boolean hasApiKey(WorkflowServiceStubsOptions options) {
+        return Stream.ofNullable(options.getGrpcMetadataProviders())
+                .flatMap(Collection::stream)
+                .anyMatch(AuthorizationGrpcMetadataProvider.class::isInstance);
+    }
+
+    private static WorkflowServiceStubsOptions environment() {
+        try {
+            return ClientConfigProfile.load().toWorkflowServiceStubsOptions();
+        } catch (IOException | RuntimeException e) {
+            throw StartRefusedException.wrongConfiguration(List.of(
+                    "TEMPORAL_TLS_*, TEMPORAL_CONFIG_FILE and TEMPORAL_PROFILE must name what exists and can be read: "
+                            + NestedExceptionUtils.getMostSpecificCause(e)
+                            + ". If the key of TEMPORAL_TLS_CLIENT_KEY_PATH does not begin with BEGIN PRIVATE KEY, convert it:"
+                            + " openssl pkcs8 -topk8 -nocrypt -in old.key -out new.key"));
+        }
     }
 
     @Bean
@@ -116,6 +159,31 @@ class TemporalConfiguration {
         return owner;
     }
 
+    /** Not in {@code application.yml}: whoever sets one key of the list {@code spring.temporal.workers} replaces all of it. */
+    @Bean
+    @DependsOn("temporalWorkers")
+    InitializingBean workflowsAndActivities(
+            WorkerFactory factory,
+            RefundActivities refunds,
+            PaymentActivityImpl payments,
+            StatusActivityImpl status,
+            RefundServiceImpl nexus) {
+        return () -> {
+            Worker worker = factory.tryGetWorker(TaskQueues.REFUNDS);
+            if (worker == null) {
+                throw StartRefusedException.wrongConfiguration(
+                        List.of("spring.temporal.workers[0].task-queue must be " + TaskQueues.REFUNDS));
+            }
+            worker.registerWorkflowImplementationTypes(
+                    RefundWorkflowImpl.class,
+                    PaymentWorkflowImpl.class,
+                    StatusWorkflowImpl.class,
+                    AwaitWorkflowImpl.class);
+            worker.registerActivitiesImplementations(refunds, payments, status);
+            worker.registerNexusServiceImplementation(nexus);
+        };
+    }
+
     @Bean
     Workers workers(WorkerFactory factory, GateWorkers gates, Claims claims, ProviderCall calls) {
         return new Workers(factory, gates, claims, calls);
@@ -127,9 +195,14 @@ class TemporalConfiguration {
             RateLimits rateLimits,
             RateLimitedClaims rateLimitedClaims,
             TemporalCheck check,
-            Providers providers) {
+            Providers providers,
+            ObjectProvider<WorkerInterceptor> interceptors) {
         boolean serverLimitsRates = check.refuseIfUnfit();
-        WorkerFactory factory = WorkerFactory.newInstance(client);
+        WorkerFactory factory = WorkerFactory.newInstance(
+                client,
+                WorkerFactoryOptions.newBuilder()
+                        .setWorkerInterceptors(interceptors.orderedStream().toArray(WorkerInterceptor[]::new))
+                        .build());
         rateLimits.current().forEach((provider, rate) -> {
             Worker gate = factory.newWorker(
                     TaskQueues.gate(provider),
@@ -170,21 +243,34 @@ class TemporalConfiguration {
 
     @Bean
     WorkerOptionsCustomizer workerOptions(Slots slots) {
-        return (options, name, queue) -> options.setMaxConcurrentWorkflowTaskExecutionSize(slots.count())
-                .setMaxConcurrentLocalActivityExecutionSize(slots.count())
-                .setMaxConcurrentActivityExecutionSize(DATABASE_STEPS)
-
-                // The default of one second fails healthy tasks on a cold or busy machine.
-                .setDefaultDeadlockDetectionTimeout(Duration.ofSeconds(10).toMillis())
-                // Workflow tasks only: a database round trip costs more on a virtual thread.
-                .setUsingVirtualThreadsOnWorkflowWorker(true);
+        return (options, name, queue) -> {
+            WorkerOptions given = options.build();
+            return options.setMaxConcurrentWorkflowTaskExecutionSize(
+                            or(given.getMaxConcurrentWorkflowTaskExecutionSize(), slots.count()))
+                    .setMaxConcurrentLocalActivityExecutionSize(
+                            or(given.getMaxConcurrentLocalActivityExecutionSize(), slots.count()))
+                    .setMaxConcurrentActivityExecutionSize(
+                            or(given.getMaxConcurrentActivityExecutionSize(), DATABASE_STEPS))
+                    .setMaxConcurrentWorkflowTaskPollers(
+                            or(given.getMaxConcurrentWorkflowTaskPollers(), WORKFLOW_POLLERS))
+                    .setMaxConcurrentActivityTaskPollers(or(given.getMaxConcurrentActivityTaskPollers(), GATE_POLLERS))
+                    // The default of one second fails healthy tasks on a cold or busy machine.
+                    .setDefaultDeadlockDetectionTimeout(Duration.ofSeconds(10).toMillis())
+                    // Workflow tasks only: a database round trip costs more on a virtual thread.
+                    .setUsingVirtualThreadsOnWorkflowWorker(true);
+        };
     }
 
     // A run stays cached during its call. Evicting it then would block the task that needs its place.
     @Bean
     TemporalOptionsCustomizer<WorkerFactoryOptions.Builder> factoryOptions(Slots slots) {
         return options ->
-                options.setUsingVirtualWorkflowThreads(true).setWorkflowCacheSize(slots.count() + CACHED_RUNS);
+                options.setWorkflowCacheSize(or(options.build().getWorkflowCacheSize(), slots.count() + CACHED_RUNS));
+    }
+
+    /** {@code given} is from {@code spring.temporal.*}, and zero if it is not set there. */
+    private static int or(int given, int ours) {
+        return given > 0 ? given : ours;
     }
 
     /** The number of calls in flight if every call times out, plus the one-second burst that the server allows. */

@@ -3,6 +3,7 @@ package dev.refundfence.app.temporal;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.store.query.RefundQueries;
+import io.opentelemetry.context.Context;
 import java.time.Duration;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -63,7 +64,8 @@ public final class WorkflowWaker implements AutoCloseable {
     }
 
     private void inBackground(Runnable task) {
-        threads.execute(() -> {
+        // The request's trace goes on in the workflow.
+        Context.current().wrap(threads).execute(() -> {
             try {
                 task.run();
             } catch (RuntimeException e) {

@@ -12,11 +12,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SessionsTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "ann:x", "ann", "00:00"})
+    @ValueSource(strings = {"", "ann:x", "ann", "00:00", "00:00:ann", "::"})
     void a_made_up_cookie_is_refused_without_the_database(String cookie) {
-        Operator ann = new Operator("ann", "{noop}" + "s".repeat(32), List.of("viewer"));
+        Operator ann = new Operator("ann", "{noop}" + "s".repeat(32), List.of("viewer"), "");
 
-        assertThat(new Sessions(null, List.of(ann), Duration.ofHours(1)).check(cookie, true))
+        assertThat(new Sessions(null, List.of(ann), Duration.ofHours(1), null, "the secret of the client", null)
+                        .check(cookie, true))
                 .isNull();
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.app.orders.OrdersCaller;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.core.Money;
+import dev.refundfence.services.Instance;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.Stack;
 import dev.refundfence.store.payment.Payment;
@@ -13,19 +14,20 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** One principal sends 40 requests that wait for a lock of the test's. The others are served meanwhile. The
- * stack's long {@code request-timeout} lets the requests wait that long. */
+/** One principal sends 40 requests that wait for a lock of the test's. The others are served meanwhile. */
 @Tag("service")
 @Tag("shared-stack")
 class BulkheadIT {
@@ -34,6 +36,15 @@ class BulkheadIT {
 
     @AutoClose
     private static final Shop SHOP = Shop.at(STACK, "disputes");
+
+    // The requests must outwait the test, however slow the machine is.
+    @AutoClose("stop")
+    private static final Instance PATIENT = STACK.addApplication(Map.of("REFUNDS_DB_REQUEST_TIMEOUT", "20s"));
+
+    @BeforeAll
+    static void start() {
+        PATIENT.start();
+    }
 
     @Test
     void a_caller_with_many_disputes_of_one_payment_leaves_connections_to_the_others() throws SQLException {
@@ -66,7 +77,7 @@ class BulkheadIT {
         List<Integer> statuses = flood(
                 lockOf("disputes", "hooked"),
                 10,
-                n -> StripeAccount.sendWebhook(STACK.applicationUrl(), event.formatted(n)),
+                n -> StripeAccount.sendWebhook(PATIENT.url(), event.formatted(n)),
                 () -> assertThat(caller("victim").pay("beside-webhooks", 100).status())
                         .isEqualTo(201));
 
@@ -75,7 +86,7 @@ class BulkheadIT {
 
     @Test
     void a_viewer_with_many_statements_at_api_and_desk_leaves_connections_to_the_others() throws SQLException {
-        String url = STACK.applicationUrl();
+        String url = PATIENT.url();
         String password = RawRequest.password(SharedStack.VIEWER);
         String session = RawRequest.session(url, SharedStack.VIEWER);
         String colleague = RawRequest.session(url, STACK.operators().first());
@@ -140,6 +151,6 @@ class BulkheadIT {
     }
 
     private static OrdersCaller caller(String scope) {
-        return new OrdersCaller(STACK.applicationUrl(), scope, SharedStack.SECRET + scope);
+        return new OrdersCaller(PATIENT.url(), scope, SharedStack.SECRET + scope);
     }
 }

@@ -2,9 +2,6 @@ package dev.refundfence.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.services.TemporalCluster;
-import dev.refundfence.services.Router;
-import java.util.Map;
 import dev.refundfence.app.startup.DatabaseStart;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.client.Acceptance;
@@ -17,15 +14,18 @@ import dev.refundfence.core.Money;
 import dev.refundfence.services.Folders;
 import dev.refundfence.services.MysqlNode;
 import dev.refundfence.services.Progress;
+import dev.refundfence.services.Router;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackPlan;
+import dev.refundfence.services.TemporalCluster;
 import dev.refundfence.standin.StandInStripe;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;

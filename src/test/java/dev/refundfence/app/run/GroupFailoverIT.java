@@ -71,7 +71,11 @@ class GroupFailoverIT {
         second = scene.stack.addApplication();
         third = scene.stack.addApplication(Map.of(
                 "REFUNDS_DB_URL",
-                scene.schema.url().replace(":" + scene.router.port(), ":" + networkOfThird.getFirst().port()),
+                scene.schema
+                        .url()
+                        .replace(
+                                ":" + scene.router.port(),
+                                ":" + networkOfThird.getFirst().port()),
                 "TEMPORAL_ADDRESS",
                 "127.0.0.1:" + networkOfThird.getLast().port()));
         List.of(second, third).forEach(Instance::start);
@@ -243,7 +247,8 @@ class GroupFailoverIT {
         scene.assertPaid(names, 1);
         assertThat(scene.query("SELECT epoch + unadopted FROM database_identity"))
                 .isEqualTo("0");
-        System.out.println("survived " + prefix + ": " + names.size() + " asked and paid once; longest gap between sends: "
+        System.out.println("survived " + prefix + ": " + names.size()
+                + " asked and paid once; longest gap between sends: "
                 + IntStream.range(1, SENDS.size())
                         .mapToLong(i ->
                                 Duration.between(SENDS.get(i - 1), SENDS.get(i)).toSeconds())

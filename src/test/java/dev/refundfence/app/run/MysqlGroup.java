@@ -58,7 +58,8 @@ record MysqlGroup(List<MysqlNode> members) implements AutoCloseable {
     }
 
     void awaitWhole(FailoverScene scene) {
-        String online = "SELECT COUNT(*) FROM performance_schema.replication_group_members WHERE member_state = 'ONLINE'";
+        String online =
+                "SELECT COUNT(*) FROM performance_schema.replication_group_members WHERE member_state = 'ONLINE'";
         scene.await("three members", () -> scene.query(online).equals("3"));
     }
 

@@ -90,6 +90,7 @@ final class SharedStack {
                                         "nexus",
                                         "desk-shop",
                                         "others",
+                                        "sso-shop",
                                         "thief"))
                         .with("REFUNDS_OPERATORS_2_NAME", VIEWER.name())
                         .with("REFUNDS_OPERATORS_2_PASSWORD", "{noop}" + VIEWER.secret())

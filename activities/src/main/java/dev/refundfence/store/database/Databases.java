@@ -1,6 +1,5 @@
 package dev.refundfence.store.database;
 
-import org.jspecify.annotations.Nullable;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.SQLExceptionOverride;
@@ -8,6 +7,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Creates connection pools with the settings that the fence depends on (docs/fencing.md, MySQL rules). */
 public final class Databases {

@@ -70,7 +70,8 @@ public final class PlainSql {
         for (TableRecord<?> row : rows) {
             for (int i = 0; i < row.size(); i++) {
                 if (row.touched(i)) {
-                    columns.add((rows.length > 1 ? row.getTable().getName() + "." : "") + row.field(i).getName());
+                    columns.add((rows.length > 1 ? row.getTable().getName() + "." : "")
+                            + row.field(i).getName());
                     values.add(row.get(i));
                 }
             }

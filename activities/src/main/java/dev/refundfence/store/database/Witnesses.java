@@ -1,8 +1,9 @@
 package dev.refundfence.store.database;
 
-import java.time.Duration;
+import static dev.refundfence.schema.Tables.DATABASE_IDENTITY;
 import static dev.refundfence.schema.Tables.HEARTBEATS;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -22,6 +23,9 @@ public final class Witnesses {
     /** The name of the server in SQL. MariaDB has no UUID and skips the versioned comment. */
     public static final String SERVER = "COALESCE(/*!80000 @@server_uuid, */ CONCAT('server_id ', @@server_id))";
 
+    /** When the server started, in seconds since 1970. Both engines build this number from it, and reading it needs no grant. */
+    public static final String SERVER_START = "((UUID_SHORT() >> 24) & 0xFFFFFFFF)";
+
     /**
      * SQL that is true if the database has every witness; {@code i} is {@code database_identity}. It takes the {@link #values}. An adoption
      * has dealt with all that an earlier epoch lost.
@@ -36,6 +40,7 @@ public final class Witnesses {
     private long issued;
     private long beat;
     private @Nullable Long leaseEnd;
+    private long checkedServerStart = Long.MAX_VALUE;
 
     /** This process's row in {@code heartbeats}. */
     public String instance() {
@@ -72,7 +77,9 @@ public final class Witnesses {
     /** Remembers a confirmed heartbeat. */
     public synchronized void beaten(long inEpoch, long confirmed) {
         advance(inEpoch);
-        beat = Math.max(beat, confirmed);
+        if (inEpoch == epoch) {
+            beat = Math.max(beat, confirmed);
+        }
     }
 
     /**
@@ -83,25 +90,27 @@ public final class Witnesses {
         long inEpoch;
         long remembered;
         synchronized (this) {
+            if (issued == 0) {
+                return;
+            }
             inEpoch = epoch;
             remembered = beat;
         }
-        if (remembered == 0) {
-            return;
-        }
-        Long stored = sql.select(HEARTBEATS.BEAT)
-                .from(HEARTBEATS)
+        sql.execute(
+                "INSERT INTO heartbeats (instance, beat, at) VALUES (?, 0, '1970-01-01') ON DUPLICATE KEY UPDATE beat = beat",
+                instance);
+        var stored = sql.select(HEARTBEATS.BEAT, DATABASE_IDENTITY.EPOCH)
+                .from(HEARTBEATS, DATABASE_IDENTITY)
                 .where(HEARTBEATS.INSTANCE.eq(instance))
-                .forUpdate()
-                .fetchOne(HEARTBEATS.BEAT);
-        if (stored != null && stored >= remembered) {
-            // Drawn under the lock, so that beats rise in the order of their commits.
+                .fetchOne();
+        if (stored != null && (stored.value2() > inEpoch || stored.value1() >= remembered)) {
+            // Drawn under the row's lock, so that beats rise in the order of their commits.
             long next = nextBeat();
             sql.update(HEARTBEATS)
                     .set(HEARTBEATS.BEAT, next)
                     .where(HEARTBEATS.INSTANCE.eq(instance))
                     .execute();
-            Transactions.afterCommit(sql, () -> beaten(inEpoch, next));
+            Transactions.afterCommit(sql, () -> beaten(stored.value2(), next));
         }
     }
 
@@ -119,9 +128,23 @@ public final class Witnesses {
         leaseEnd = startedNanos + lease.toNanos();
     }
 
+    /** Says that every instance has looked for its witnesses since the server started at that {@link #SERVER_START}, or has lost its lease. */
+    public synchronized void allHaveChecked(long serverStart) {
+        checkedServerStart = serverStart;
+    }
+
+    /** Whether the server has started again since then, so that another instance may be about to miss a witness. */
+    public synchronized boolean awaitsChecks(long serverStart) {
+        // The number creeps up by a second every sixteen million uses.
+        return serverStart - 1 > checkedServerStart;
+    }
+
     /** From now on this process needs a lease. One that it has is kept. */
     public synchronized void requireLease() {
-        leaseEnd = leaseEnd == null ? System.nanoTime() : leaseEnd;
+        if (leaseEnd == null) {
+            leaseEnd = System.nanoTime();
+            checkedServerStart = 0;
+        }
     }
 
     /** Whether this process has lately seen that no other database has replaced its own. True if nothing watches that. */

@@ -37,7 +37,9 @@ public final class Cancellations {
             }
             if (!CancelRule.allows(refund)) {
                 CancelAnswer answer = notCancellable(refund);
-                return CancelRule.remember(refund)
+                // The first cancel's COMMIT may have gone unconfirmed, and so have no witness.
+                Transactions.witness(sql);
+                return answer instanceof Cancelled || CancelRule.remember(refund)
                         ? TransactionResult.commit(answer)
                         : TransactionResult.rollBack(answer);
             }

@@ -25,7 +25,6 @@ public final class CancelRule {
 
     /** Closes a refund that {@link #allows} it. */
     public static void cancel(LockedRefund refund) {
-        Transactions.witness(refund.sql);
         Transitions.apply(refund, Cause.CANCELLED, "caller " + refund.row.getScope(), "no send was begun");
     }
 

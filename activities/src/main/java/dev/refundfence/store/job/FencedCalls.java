@@ -198,7 +198,10 @@ public final class FencedCalls {
         if (refund.history().database().changed()) {
             return StopReason.DATABASE_CHANGED;
         }
-        if (!transactions.witnesses().holdsLease()) {
+        if (!transactions.witnesses().holdsLease()
+                || transactions
+                        .witnesses()
+                        .awaitsChecks(refund.history().database().serverStart())) {
             return StopReason.DATABASE_UNCHECKED;
         }
         StopReason inDoubt = doubt == null ? null : doubt.stopsSend(contract, refund.now());

@@ -156,7 +156,8 @@ public final class LockedRefund {
         boolean withClaim = claim.touched();
         String text = withClaim
                 ? "UPDATE refund_jobs JOIN refund_attempts ON refund_attempts.job_id = refund_jobs.id"
-                        + " AND refund_attempts.claim_id = refund_jobs.claim_id" + PlainSql.assignments(values, row, claim)
+                        + " AND refund_attempts.claim_id = refund_jobs.claim_id"
+                        + PlainSql.assignments(values, row, claim)
                 : "UPDATE refund_jobs" + PlainSql.assignments(values, row);
         text += " WHERE id = ? AND state = ? AND refund_jobs.attempt = ? AND refund_jobs.claim_id <=> ?"
                 + (claim.touched(REFUND_ATTEMPTS.CALLED_AT) ? " AND called_at IS NULL" : "");

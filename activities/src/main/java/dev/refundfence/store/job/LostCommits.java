@@ -18,11 +18,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param changed whether this is another server or lacks a witness, or that was noticed and no operator has adopted it yet
  * @param unadopted whether that was noticed and recorded
+ * @param serverStart {@link Witnesses#SERVER_START}
  */
 public record LostCommits(
         boolean changed,
         boolean unadopted,
         long epoch,
+        long serverStart,
         @Nullable Instant lostFrom,
         @Nullable Instant lostUntil,
         @Nullable Instant oldBefore,
@@ -30,7 +32,8 @@ public record LostCommits(
 
     /** Takes {@link Witnesses#values}. */
     static final String COLUMNS = "(i.unadopted OR i.server <> " + Witnesses.SERVER + " OR NOT " + Witnesses.ARE_PRESENT
-            + ") AS database_changed, i.unadopted, i.epoch, i.lost_from, i.lost_until, i.old_before, i.doubt_until,\n";
+            + ") AS database_changed, " + Witnesses.SERVER_START
+            + " AS server_start, i.unadopted, i.epoch, i.lost_from, i.lost_until, i.old_before, i.doubt_until,\n";
 
     /** The refunds that have a {@link #doubt} from the last adoption. */
     static final Condition IS_IN_DOUBT = DSL.exists(DSL.selectOne()
@@ -43,6 +46,7 @@ public record LostCommits(
                 row.getBoolean("database_changed"),
                 row.getBoolean("unadopted"),
                 row.getLong("epoch"),
+                row.getLong("server_start"),
                 RefundHistory.timeOrNull(row, "lost_from"),
                 RefundHistory.timeOrNull(row, "lost_until"),
                 RefundHistory.timeOrNull(row, "old_before"),

@@ -60,6 +60,10 @@ public final class Transitions {
     public static void apply(LockedRefund refund, Cause cause, String actor, String reason) {
         RefundTransitions.Row transition = RefundTransitions.of(refund.state(), cause);
         RefundState to = transition.to();
+        // Whoever hears this may pay in another way.
+        if (to == RefundState.MANUAL_REVIEW || (to.isClosed() && to != RefundState.SUCCEEDED)) {
+            Transactions.witness(refund.sql);
+        }
         if (to != RefundState.RUNNING) {
             refund.endClaim(cause.word());
         }

@@ -45,6 +45,9 @@ public final class BacklogCounts {
     /** How many refunds {@link #recentCalls} looks at. */
     public static final int SAMPLED_REFUNDS = 5_000;
 
+    private static final Table<?> CALLS =
+            REFUND_ATTEMPTS.straightJoin(REFUND_JOBS).on(REFUND_JOBS.ID.eq(REFUND_ATTEMPTS.JOB_ID));
+
     private static final List<RefundState> OPEN = Arrays.stream(RefundState.values())
             .filter(state -> !state.isClosed())
             .toList();
@@ -140,26 +143,56 @@ public final class BacklogCounts {
      * call down. Providers without calls are missing.
      */
     public List<Calls> recentCalls() {
-        return transactions.read(sql -> {
-            Long newest = sql.select(DSL.max(REFUND_JOBS.ID))
-                    .from(REFUND_JOBS)
-                    .fetchSingle()
-                    .value1();
-            return sql.select(
-                            REFUND_JOBS.PROVIDER,
-                            DSL.count()
-                                    .filterWhere(
-                                            REFUND_ATTEMPTS.CALLED_AT.gt(DatabaseClock.in(Duration.ofMinutes(-1)))),
-                            DSL.count(),
-                            DSL.count().filterWhere(REFUND_ATTEMPTS.OUTCOME.in("unknown", "not_sent")))
-                    .from(REFUND_ATTEMPTS)
-                    .straightJoin(REFUND_JOBS)
-                    .on(REFUND_JOBS.ID.eq(REFUND_ATTEMPTS.JOB_ID))
-                    .where(REFUND_ATTEMPTS.JOB_ID.gt(newest == null ? 0 : newest - SAMPLED_REFUNDS))
-                    .and(REFUND_ATTEMPTS.CALLED_AT.gt(DatabaseClock.in(Duration.ofHours(-1))))
-                    .groupBy(REFUND_JOBS.PROVIDER)
-                    .fetch(Records.mapping(Calls::new));
-        });
+        return transactions.read(sql -> sql.select(
+                        REFUND_JOBS.PROVIDER,
+                        DSL.count().filterWhere(REFUND_ATTEMPTS.CALLED_AT.gt(DatabaseClock.in(Duration.ofMinutes(-1)))),
+                        DSL.count(),
+                        DSL.count().filterWhere(REFUND_ATTEMPTS.OUTCOME.in("unknown", "not_sent")))
+                .from(CALLS)
+                .where(sampledWithin(sql, Duration.ofHours(1)))
+                .groupBy(REFUND_JOBS.PROVIDER)
+                .fetch(Records.mapping(Calls::new)));
+    }
+
+    /**
+     * The sends to one provider in one hour.
+     *
+     * @param hoursAgo 0 for the last sixty minutes, up to 23
+     * @param sent all that were begun, the next two included
+     * @param unknown those without a usable answer
+     * @param failed those that were refused, failed or did not get through
+     */
+    public record Sends(String provider, int hoursAgo, int sent, int unknown, int failed) {}
+
+    /** The sends of the last day, for the same refunds as {@link #recentCalls}. Hours without any are missing. */
+    public List<Sends> sendsByHour() {
+        Field<Integer> hoursAgo = DSL.field(
+                        "TIMESTAMPDIFF(HOUR, {0}, {1})", Integer.class, REFUND_ATTEMPTS.CALLED_AT, DatabaseClock.NOW)
+                .as("hours_ago");
+        Condition abandoned = REFUND_ATTEMPTS.OUTCOME.isNull().and(REFUND_ATTEMPTS.ENDED_AS.isNotNull());
+        return transactions.read(sql -> sql.select(
+                        REFUND_JOBS.PROVIDER,
+                        hoursAgo,
+                        DSL.count(),
+                        DSL.count()
+                                .filterWhere(
+                                        REFUND_ATTEMPTS.OUTCOME.eq("unknown").or(abandoned)),
+                        DSL.count().filterWhere(REFUND_ATTEMPTS.OUTCOME.in("declined", "failed", "not_sent")))
+                .from(CALLS)
+                .where(sampledWithin(sql, Duration.ofDays(1)), REFUND_ATTEMPTS.KIND.eq("send"))
+                .groupBy(REFUND_JOBS.PROVIDER, hoursAgo)
+                .fetch(Records.mapping(Sends::new)));
+    }
+
+    private static Condition sampledWithin(DSLContext sql, Duration time) {
+        Long newest = sql.select(DSL.max(REFUND_JOBS.ID))
+                .from(REFUND_JOBS)
+                .fetchSingle()
+                .value1();
+        return REFUND_ATTEMPTS
+                .JOB_ID
+                .gt(newest == null ? 0 : newest - SAMPLED_REFUNDS)
+                .and(REFUND_ATTEMPTS.CALLED_AT.gt(DatabaseClock.in(time.negated())));
     }
 
     private static List<Jobs> jobs(DSLContext sql) {

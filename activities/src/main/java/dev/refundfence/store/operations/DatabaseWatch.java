@@ -94,7 +94,8 @@ public final class DatabaseWatch {
         return found;
     }
 
-    // Instances on a new server learn from the registry for how long ours may still cancel. Another instance's heartbeat tells them too.
+    // Instances on a new server learn from the registry for how long ours may still cancel. Another instance's
+    // heartbeat tells them too.
     private boolean showsUs(Owner.Entry before, Owner ours) {
         Owner now = registry.read().owner();
         return now != null
@@ -112,6 +113,10 @@ public final class DatabaseWatch {
         long beat = witnesses.nextBeat();
         Compared compared = transactions.run(sql -> {
             Compared intact = beatIfIntact(Identity.readIfSettled(sql), owner, beat);
+            Long start = Identity.startThatAllHaveChecked(sql, times.lease());
+            if (start != null) {
+                Transactions.afterCommit(sql, () -> witnesses.allHaveChecked(start));
+            }
             return intact == null ? compare(Identity.lock(sql), owner, beat) : TransactionResult.commit(intact);
         });
         Finding found = compared.finding();
@@ -154,15 +159,13 @@ public final class DatabaseWatch {
         }
         String loss = row.getUnadopted() ? null : identity.signOfLoss(witnesses, owner);
         String heartbeat = owner == null ? ours.heartbeat() : owner.heartbeat();
-        boolean ownerChanged = row.getUnadopted()
-                && owner != null
-                && !identity.hasHeartbeat(owner)
-                && !heartbeat.equals(row.getOwnerHeartbeat());
+        boolean registryChanged = row.getUnadopted() && owner != null && !heartbeat.equals(row.getOwnerHeartbeat());
+        boolean ownerChanged = registryChanged && owner != null && !identity.hasHeartbeat(owner);
         String news = null;
         if (loss != null) {
             news = "the database may have lost commits: " + loss;
             identity.markUnadopted(times.lease());
-        } else if (ownerChanged) {
+        } else if (registryChanged) {
             identity.otherMayCancelFor(times.lease());
         } else if (!row.getUnadopted()) {
             news = ours.server().equals(row.getServer())

@@ -6,6 +6,8 @@ import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.database.Transactions;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The desk's sessions. They are in the database, so that every instance knows them. Thread-safe. */
@@ -23,8 +25,8 @@ public final class DeskSessions {
         this.writes = writes;
     }
 
-    /** Stores and records a new session, and deletes those that are too old. {@code id}: 64 characters. */
-    public void start(String id, String operator) {
+    /** Stores and records a new session, and deletes those that are too old. {@code id}: 64 characters. {@code signOn}: null after a password. */
+    public void start(String id, String operator, @Nullable String signOn) {
         writes.write(sql -> {
             sql.deleteFrom(DESK_SESSIONS)
                     .where(DESK_SESSIONS.STARTED_AT.lt(DatabaseClock.in(LONGEST.negated())))
@@ -34,19 +36,44 @@ public final class DeskSessions {
             return sql.insertInto(DESK_SESSIONS)
                     .set(DESK_SESSIONS.ID, id)
                     .set(DESK_SESSIONS.OPERATOR, operator)
+                    .set(DESK_SESSIONS.SIGN_ON, signOn)
                     .set(DESK_SESSIONS.STARTED_AT, DatabaseClock.NOW)
                     .set(DESK_SESSIONS.LAST_USED_AT, DatabaseClock.NOW)
                     .execute();
         });
     }
 
-    /** The time since the session's last recorded use; null if it is unknown or older than {@link #LONGEST}. */
-    public @Nullable Duration idleTime(String id) {
-        return reads.read(sql -> sql.select(DESK_SESSIONS.LAST_USED_AT, DatabaseClock.NOW)
+    /** {@code idle}: the time since its last recorded use. */
+    public record Session(Duration idle, @Nullable String signOn) {}
+
+    /** Null if it is unknown or older than {@link #LONGEST}. */
+    public @Nullable Session find(String id) {
+        return reads.read(sql -> sql.select(DESK_SESSIONS.LAST_USED_AT, DatabaseClock.NOW, DESK_SESSIONS.SIGN_ON)
                         .from(DESK_SESSIONS)
                         .where(DESK_SESSIONS.ID.eq(id))
                         .and(DESK_SESSIONS.STARTED_AT.gt(DatabaseClock.in(LONGEST.negated())))
-                        .fetchOptional(row -> Duration.between(row.value1(), row.value2())))
+                        .fetchOptional(row -> new Session(Duration.between(row.value1(), row.value2()), row.value3())))
+                .orElse(null);
+    }
+
+    /**
+     * Replaces the session's sign-on with what {@code renewal} makes of it, and returns that; null if the session has ended. The row is
+     * locked meanwhile, because an issuer may take a refresh token only once.
+     */
+    public @Nullable String renew(String id, UnaryOperator<String> renewal) {
+        return writes.write(sql -> {
+                    Optional<String> renewed = sql.select(DESK_SESSIONS.SIGN_ON)
+                            .from(DESK_SESSIONS)
+                            .where(DESK_SESSIONS.ID.eq(id))
+                            .forUpdate()
+                            .fetchOptional(DESK_SESSIONS.SIGN_ON)
+                            .map(renewal);
+                    renewed.ifPresent(signOn -> sql.update(DESK_SESSIONS)
+                            .set(DESK_SESSIONS.SIGN_ON, signOn)
+                            .where(DESK_SESSIONS.ID.eq(id))
+                            .execute());
+                    return renewed;
+                })
                 .orElse(null);
     }
 

@@ -9,6 +9,7 @@ import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.ReplicationGroup;
 import dev.refundfence.store.database.Witnesses;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Objects;
 import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
@@ -132,6 +133,15 @@ final class Identity {
                 instance,
                 beat,
                 beat);
+    }
+
+    /** The server's {@link Witnesses#SERVER_START}; null while it is younger than {@code lease} and an instance has not checked it. */
+    static @Nullable Long startThatAllHaveChecked(DSLContext sql, Duration lease) {
+        long start = ((Number) Objects.requireNonNull(sql.fetchValue("SELECT " + Witnesses.SERVER_START))).longValue();
+        Instant started = Instant.ofEpochSecond(start);
+        boolean awaited = DatabaseClock.read(sql).isBefore(started.plus(lease))
+                && sql.fetchExists(HEARTBEATS, HEARTBEATS.AT.gt(Instant.EPOCH), HEARTBEATS.AT.lt(started));
+        return awaited ? null : start;
     }
 
     /** Gives the transaction something to commit that does not pass for a sign of life. */

@@ -149,6 +149,7 @@ public final class ProviderControls {
         if (row.getSendsPaused()) {
             return TransactionResult.rollBack(false);
         }
+        Transactions.witness(sql);
         setPaused(sql, row, true, by);
         save(sql, row);
         return TransactionResult.commit(true);

@@ -7,7 +7,6 @@ import static dev.refundfence.schema.Tables.REFUND_APPROVALS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.SUSPECT_ANSWERS;
 
-import dev.refundfence.store.database.Transactions;
 import dev.refundfence.core.Money;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefusalCode;
@@ -18,12 +17,14 @@ import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.PlainSql;
+import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.database.Witnesses;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
@@ -211,8 +212,17 @@ public final class Balances {
         return rows == 1;
     }
 
+    /** After an outflow has changed. Each payment is its scope and id, or empty: an outflow without a payment can stop a send too. */
+    static void recountEach(DSLContext sql, Stream<List<String>> payments) {
+        Transactions.witness(sql);
+        payments.filter(payment -> !payment.isEmpty())
+                .distinct()
+                .forEach(payment -> recount(sql, payment.getFirst(), payment.getLast()));
+    }
+
     /** Stores the time of the caller's first refused request, which changes what is a case. Returns whether this is the first. */
     public static boolean noteRefusal(DSLContext sql, String scope, String paymentId) {
+        Transactions.witness(sql);
         boolean first = sql.update(PAYMENTS)
                         .set(PAYMENTS.FIRST_REFUSED_AT, DatabaseClock.NOW)
                         .where(is(scope, paymentId), PAYMENTS.FIRST_REFUSED_AT.isNull())

@@ -387,10 +387,7 @@ public final class LockedOutflow {
     /** Recounts its payment, and the one that it has left, if {@link #save} changed anything. */
     public void recount() {
         if (changed) {
-            Stream.of(paymentOf(before), paymentOf(row))
-                    .filter(payment -> !payment.isEmpty())
-                    .distinct()
-                    .forEach(payment -> Balances.recount(sql, payment.getFirst(), payment.getLast()));
+            Balances.recountEach(sql, Stream.of(paymentOf(before), paymentOf(row)));
         }
     }
 

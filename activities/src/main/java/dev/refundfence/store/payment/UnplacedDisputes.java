@@ -30,21 +30,24 @@ public final class UnplacedDisputes {
         report.setAmountMinor(amount == null ? null : amount.minor());
         report.setCurrency(amount == null ? null : amount.currency());
         report.setReportedAt(dispute.reportedAt());
-        transactions.write(sql -> sql.insertInto(DISPUTE_REPORTS)
-                        .set(report)
-                        .set(DISPUTE_REPORTS.PROVIDER, provider)
-                        .set(DISPUTE_REPORTS.PROVIDER_ACCOUNT, account)
-                        .set(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID, NO_PAYMENT)
-                        .set(DISPUTE_REPORTS.DISPUTE_ID, dispute.id())
-                        .set(DISPUTE_REPORTS.STATUS, dispute.status().word())
-                        .set(DISPUTE_REPORTS.RECEIVED_AT, DatabaseClock.NOW)
-                        .onDuplicateKeyIgnore()
-                        .execute()
-                + sql.update(DISPUTE_REPORTS)
-                        .set(report)
-                        .where(DisputeReports.sameStatus(new Payment.At(provider, account, NO_PAYMENT), dispute))
-                        .and(DISPUTE_REPORTS.REPORTED_AT.lt(dispute.reportedAt()))
-                        .execute());
+        transactions.write(sql -> {
+            Transactions.witness(sql);
+            return sql.insertInto(DISPUTE_REPORTS)
+                            .set(report)
+                            .set(DISPUTE_REPORTS.PROVIDER, provider)
+                            .set(DISPUTE_REPORTS.PROVIDER_ACCOUNT, account)
+                            .set(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID, NO_PAYMENT)
+                            .set(DISPUTE_REPORTS.DISPUTE_ID, dispute.id())
+                            .set(DISPUTE_REPORTS.STATUS, dispute.status().word())
+                            .set(DISPUTE_REPORTS.RECEIVED_AT, DatabaseClock.NOW)
+                            .onDuplicateKeyIgnore()
+                            .execute()
+                    + sql.update(DISPUTE_REPORTS)
+                            .set(report)
+                            .where(DisputeReports.sameStatus(new Payment.At(provider, account, NO_PAYMENT), dispute))
+                            .and(DISPUTE_REPORTS.REPORTED_AT.lt(dispute.reportedAt()))
+                            .execute();
+        });
     }
 
     /** The kept reports of that dispute, each with its payment, a loss first; empty while no report names one. Reads without a lock. */

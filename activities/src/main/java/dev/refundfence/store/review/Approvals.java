@@ -237,7 +237,11 @@ public final class Approvals {
             }
             Answer refusal = refusal(refund, digest, decision);
             Answer answer = refusal == null ? apply.apply(refund) : refusal;
-            return answer == Answer.APPLIED ? TransactionResult.commit(answer) : TransactionResult.rollBack(answer);
+            // As for a repeated cancel.
+            Transactions.witness(sql);
+            return answer == Answer.APPLIED || answer == Answer.ALREADY_APPLIED
+                    ? TransactionResult.commit(answer)
+                    : TransactionResult.rollBack(answer);
         });
     }
 

@@ -4,15 +4,16 @@ import dev.refundfence.core.Money;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Who may decide what. Immutable.
+ * Who may decide what. An operator is a person, who may have several accounts. Thread-safe.
  *
- * @param roles by the operator's name, in any case
+ * @param roles the present roles of an operator, by the name in lower case; may throw the store's exceptions
  * @param aloneUpTo the largest amount in minor units that one operator may decide alone, by currency; zero if unlisted
  */
-public record Staff(Map<String, Set<Role>> roles, Map<String, Long> aloneUpTo) {
+public record Staff(Function<String, Set<Role>> roles, Map<String, Long> aloneUpTo) {
 
     /** What an operator may do besides reading. */
     public enum Role {
@@ -22,18 +23,20 @@ public record Staff(Map<String, Set<Role>> roles, Map<String, Long> aloneUpTo) {
         APPROVER
     }
 
-    /** Takes copies, and evens out the case: Spring lower-cases keys from environment variables. */
+    /** Takes a copy, and evens out the case: Spring lower-cases keys from environment variables. */
     public Staff {
-        roles = roles.entrySet().stream()
-                .collect(Collectors.toUnmodifiableMap(
-                        entry -> entry.getKey().toLowerCase(Locale.ROOT), entry -> Set.copyOf(entry.getValue())));
         aloneUpTo = aloneUpTo.entrySet().stream()
                 .collect(Collectors.toUnmodifiableMap(
                         entry -> entry.getKey().toUpperCase(Locale.ROOT), Map.Entry::getValue, Math::min));
     }
 
+    /** With fixed roles, by the name in lower case. */
+    public Staff(Map<String, Set<Role>> roles, Map<String, Long> aloneUpTo) {
+        this(name -> roles.getOrDefault(name, Set.of()), aloneUpTo);
+    }
+
     public boolean has(String operator, Role role) {
-        return roles.getOrDefault(operator.toLowerCase(Locale.ROOT), Set.of()).contains(role);
+        return roles.apply(operator.toLowerCase(Locale.ROOT)).contains(role);
     }
 
     /** Whether the operator may turn a proposal or a request down. */

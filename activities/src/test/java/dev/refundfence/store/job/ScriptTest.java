@@ -90,8 +90,8 @@ class ScriptTest {
                         new Operation.Write(sender, WriteDecision.REVIEW),
                         new Operation.Resolve(null, Resolution.CONFIRM_SUCCEEDED, false)));
 
-        List<String> cases = store.transactions.read(sql -> sql.fetchValues(
-                DSL.select(CASES.REASON).from(CASES).where(CASES.JOB_ID.eq(refund.id))));
+        List<String> cases = store.transactions.read(
+                sql -> sql.fetchValues(DSL.select(CASES.REASON).from(CASES).where(CASES.JOB_ID.eq(refund.id))));
         assertThat(cases).containsExactly("not_paid_after_all");
         assertThat(refund.standing(store.transactions).books().isCase()).isFalse();
     }

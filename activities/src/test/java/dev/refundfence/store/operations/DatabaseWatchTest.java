@@ -7,10 +7,10 @@ import static dev.refundfence.store.operations.DatabaseWatch.State.UNADOPTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.refundfence.store.payment.Payments;
-import dev.refundfence.store.payment.Balances;
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Scope;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.Fence;
@@ -23,6 +23,8 @@ import dev.refundfence.store.database.Paused;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.Change;
+import dev.refundfence.store.payment.Balances;
+import dev.refundfence.store.payment.Payments;
 import java.time.Duration;
 import java.util.Objects;
 import org.junit.jupiter.api.AutoClose;
@@ -212,14 +214,18 @@ class DatabaseWatchTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"cancel", "pause", "dispute", "recount"})
+    @ValueSource(strings = {"cancel", "repeated cancel", "pause", "dispute", "refusal", "recount"})
     void loss_of_a_commit_that_stops_money_is_noticed_and_no_later_one_hides_it(String commit) {
         String payment = store.payment();
         String scope = StoreFixture.request(payment, 1).key().scope().value();
+        RefundKey cancelled = store.rows.key(store.accepted());
+        store.cancels.cancel(cancelled);
         Object before = store.transactions.read(sql -> sql.fetchValue("SELECT beat FROM heartbeats"));
         var controls = new ProviderControls(store.transactions);
         switch (commit) {
             case "cancel" -> cancel();
+            case "repeated cancel" -> store.cancels.cancel(cancelled);
+            case "refusal" -> store.acceptances.accept(StoreFixture.request(payment, Money.MAX_MINOR));
             case "pause" -> controls.change("other", Change.PAUSE, ADA);
             case "dispute" -> new Payments(store.transactions).dispute(new Scope(scope), payment, true);
             default -> store.transactions.write(sql -> Balances.recount(sql, scope, payment));
@@ -229,6 +235,34 @@ class DatabaseWatchTest {
         controls.change("third", Change.PAUSE, ADA);
 
         assertThat(send()).isEqualTo(CHANGED);
+    }
+
+    @Test
+    void loss_of_a_pause_is_noticed_right_after_another_instance_has_adopted() {
+        store.rows.execute(PROMOTE);
+        anotherInstance().adopt(ADA);
+        new ProviderControls(store.transactions).change("other", Change.PAUSE, ADA);
+        store.rows.execute(
+                REWIND + " WHERE instance = '" + store.transactions.witnesses().instance() + "'");
+
+        assertThat(watch.check().state()).isEqualTo(UNADOPTED);
+    }
+
+    @Test
+    void after_a_restart_of_the_server_no_instance_sends_until_all_have_looked_for_their_witnesses() {
+        DatabaseWatch patient = watch(store.transactions, Duration.ofDays(3_650));
+        DatabaseWatch other = anotherInstance();
+        other.check();
+        // The server seems to have started after the last checks of both.
+        store.rows.execute("UPDATE heartbeats SET at = '2000-01-01'");
+        store.transactions.witnesses().allHaveChecked(1);
+
+        patient.check();
+        assertThat(send()).isEqualTo(new Refused(StopReason.DATABASE_UNCHECKED));
+        other.check();
+        patient.check();
+
+        assertThat(send()).isInstanceOf(Begun.class);
     }
 
     @Test

@@ -58,7 +58,7 @@ class AuditLogTest {
         redriveTwice(review.jobId());
         new WorkList(store.transactions)
                 .markHandled(List.of(store.returned(store.closedAsSucceeded().jobId())), "cy", "told her");
-        new DeskSessions(store.transactions, store.transactions).start("s1", "bob");
+        new DeskSessions(store.transactions, store.transactions).start("s1", "bob", null);
         store.watch().check();
         store.rows.execute("UPDATE database_identity SET server = 'restored'");
         store.watch().adopt(new By("bob", "restored"));

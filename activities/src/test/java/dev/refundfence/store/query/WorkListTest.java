@@ -51,6 +51,19 @@ class WorkListTest {
     }
 
     @Test
+    void sends_of_the_last_day_are_counted_by_hour_and_outcome() {
+        for (String call : List.of("0 succeeded", "0 unknown", "0 declined", "5 not_sent", "25 unknown")) {
+            store.rows.execute("UPDATE refund_attempts SET called_at = called_at - INTERVAL %s HOUR, outcome = '%s'"
+                            .formatted((Object[]) call.split(" "))
+                    + " WHERE job_id = " + store.sending().jobId());
+        }
+
+        assertThat(new BacklogCounts(store.transactions).sendsByHour())
+                .containsExactlyInAnyOrder(
+                        new BacklogCounts.Sends("ledger", 0, 3, 1, 1), new BacklogCounts.Sends("ledger", 5, 1, 0, 1));
+    }
+
+    @Test
     void a_return_is_handled_once_and_no_other_refund_is() {
         long returned = store.returned(store.closedAsSucceeded().jobId());
         List<Long> ids = List.of(returned, store.closedAsSucceeded().jobId());

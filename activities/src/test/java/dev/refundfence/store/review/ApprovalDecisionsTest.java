@@ -28,7 +28,8 @@ class ApprovalDecisionsTest {
     private final StoreFixture store = StoreFixture.shared();
 
     private final ReviewFixture desk = new ReviewFixture(store);
-    private final Approvals approvals = withStaff(StoreFixture.STAFF.roles());
+    private final Approvals approvals =
+            new Approvals(store.transactions, new DailyLimits(Map.of()), StoreFixture.STAFF);
     private final String payment = store.payment();
     private final RefundKey key = asked();
     private final String digest = approvals.waiting(key).digest();

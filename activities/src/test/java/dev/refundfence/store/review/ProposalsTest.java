@@ -131,7 +131,11 @@ class ProposalsTest {
     @ParameterizedTest
     @CsvSource({"EUR, 1500, Applied", "EUR, 1499, AwaitingApproval", "USD, 1500, AwaitingApproval"})
     void one_operator_decides_only_within_the_threshold_of_the_currency(String currency, long minor, String answer) {
-        Resolutions limited = withStaff(StoreFixture.STAFF.roles(), Map.of(currency, minor));
+        Resolutions limited = new Resolutions(
+                store.transactions,
+                StoreFixture::contract,
+                query -> PaymentRead.NONE,
+                new Staff(StoreFixture.STAFF.roles(), Map.of(currency, minor)));
 
         assertThat(List.of(
                         desk.proposal(job, CONFIRM_NOTHING_MOVED),

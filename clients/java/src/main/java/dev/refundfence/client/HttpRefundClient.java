@@ -47,7 +47,7 @@ public final class HttpRefundClient implements RefundClient {
     /**
      * Creates a client, without contacting the service.
      *
-     * @param address such as {@code https://refunds.example}, without a path
+     * @param address such as {@code https://refunds.example} or {@code https://tools.example/refunds}
      * @param scope the caller's name in the service's settings
      * @param secret one of {@code refunds.clients.<scope>.secrets}; it is never sent
      * @param timeout for one call, retries included
@@ -56,8 +56,9 @@ public final class HttpRefundClient implements RefundClient {
      */
     public HttpRefundClient(URI address, String scope, String secret, Duration timeout, HttpClient http) {
         // Under a wrong path every refund would seem not to exist.
-        if (!address.toString().matches("https?://[^/?#@]+/?") || address.getHost() == null) {
-            throw new IllegalArgumentException("the address must be like https://host:port, without a user or a path");
+        if (!address.toString().matches("https?://[^/?#@]+(/[\\w.~-]+)*/?") || address.getHost() == null) {
+            throw new IllegalArgumentException(
+                    "the address must be like https://host:port or https://host/path, without a user or a query");
         }
         this.address = address;
         this.scope = new Scope(scope).value();
@@ -161,7 +162,7 @@ public final class HttpRefundClient implements RefundClient {
     }
 
     private HttpRequest signed(String method, String path, @Nullable String key, byte[] body) {
-        URI uri = address.resolve(path);
+        URI uri = URI.create(address.toString().replaceFirst("/$", "") + path);
         HttpRequest.Builder request = HttpRequest.newBuilder(uri)
                 .version(HttpClient.Version.HTTP_1_1)
                 .method(method, HttpRequest.BodyPublishers.ofByteArray(body));

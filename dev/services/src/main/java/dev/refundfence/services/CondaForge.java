@@ -13,8 +13,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Programs from conda-forge, installed once under {@code .cache/conda-forge}. */
-enum CondaForge {
+public enum CondaForge {
     MYSQL("mysql-server", "mysqld"),
+    HELM("kubernetes-helm", "helm"),
     TEMPORAL("temporalio-cli", "temporal");
 
     static final String NO_INSTALLER = "none of micromamba, mamba and conda is on the PATH";
@@ -29,6 +30,11 @@ enum CondaForge {
     CondaForge(String packageName, String program) {
         this.packageName = packageName;
         this.program = program;
+    }
+
+    /** The program on the PATH, or else as {@link #program(Progress)} gives it. */
+    public Optional<Path> find(Progress progress) {
+        return Processes.onPath(program).or(() -> program(progress));
     }
 
     /**

@@ -1,7 +1,6 @@
 package dev.refundfence.services;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -13,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** One Java service in a child process that can be stopped, killed, suspended and restarted. Thread-safe. */
@@ -128,7 +126,9 @@ public final class Instance {
     }
 
     private String lastLines() {
-        List<String> lines = Folders.lines(recipe.log());
+        List<String> lines = Folders.lines(recipe.log()).stream()
+                .filter(line -> !line.startsWith("\tat "))
+                .toList();
         return String.join("\n", lines.subList(Math.max(0, lines.size() - 12), lines.size()));
     }
 

@@ -1,6 +1,5 @@
 package dev.refundfence.services;
 
-import java.util.Objects;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -13,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -39,22 +39,17 @@ public final class MysqlNode implements AutoCloseable {
 
     /** With a new data folder, and not started. Empty if neither the PATH nor conda-forge has a {@code mysqld}. */
     public static Optional<MysqlNode> initialise(Progress progress) {
-        return Processes.onPath("mysqld")
-                .or(() -> CondaForge.MYSQL.program(progress))
-                .map(mysqld -> {
-                    MysqlNode node = new MysqlNode(mysqld, Randoms.letters(24));
-                    Path users = node.folder.resolve("users.sql");
-                    Folders.write(LoginFile.createPrivate(users), """
+        return CondaForge.MYSQL.find(progress).map(mysqld -> {
+            MysqlNode node = new MysqlNode(mysqld, Randoms.letters(24));
+            Path users = node.folder.resolve("users.sql");
+            Folders.write(LoginFile.createPrivate(users), """
                     CREATE USER %1$s IDENTIFIED BY '%2$s';
                     GRANT ALL PRIVILEGES ON *.* TO %1$s WITH GRANT OPTION;
                     DROP USER 'root'@'localhost';
                     """.formatted(USER, node.password));
-                    Child.run(
-                            node.command(List.of("--initialize-insecure", "--init-file=" + users)),
-                            node.log(),
-                            PATIENCE);
-                    return node;
-                });
+            Child.run(node.command(List.of("--initialize-insecure", "--init-file=" + users)), node.log(), PATIENCE);
+            return node;
+        });
     }
 
     /** Another server with this one's data, not started. This one must not be running. */

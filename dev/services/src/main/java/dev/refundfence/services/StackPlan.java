@@ -54,10 +54,7 @@ public record StackPlan(
     /** For a demo or a test: free ports, the workflows in memory; the database is durable as in production. */
     public static StackPlan passing(Path folder) {
         return new StackPlan(
-                        folder,
-                        StackPort.free(),
-                        TemporalPlace.Keeping.MEMORY_WITH_UI,
-                        Map.of(JAVA_OPTIONS, SHORT_LIVED));
+                folder, StackPort.free(), TemporalPlace.Keeping.MEMORY_WITH_UI, Map.of(JAVA_OPTIONS, SHORT_LIVED));
     }
 
     /** The same with one more environment variable for the application. */

@@ -1,12 +1,12 @@
 package dev.refundfence.services;
 
-import io.temporal.api.workflowservice.v1.RegisterNamespaceRequest;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.temporal.api.enums.v1.IndexedValueType;
 import io.temporal.api.operatorservice.v1.AddSearchAttributesRequest;
 import io.temporal.api.workflowservice.v1.DeleteScheduleRequest;
 import io.temporal.api.workflowservice.v1.DescribeNamespaceRequest;
+import io.temporal.api.workflowservice.v1.RegisterNamespaceRequest;
 import io.temporal.serviceclient.OperatorServiceStubs;
 import io.temporal.serviceclient.OperatorServiceStubsOptions;
 import io.temporal.serviceclient.WorkflowServiceStubs;
@@ -50,7 +50,8 @@ final class TemporalProbe {
         WorkflowServiceStubs stubs = connect();
         try {
             var request = RegisterNamespaceRequest.newBuilder().setNamespace(namespace);
-            request.getWorkflowExecutionRetentionPeriodBuilder().setSeconds(Duration.ofDays(1).toSeconds());
+            request.getWorkflowExecutionRetentionPeriodBuilder()
+                    .setSeconds(Duration.ofDays(1).toSeconds());
             stubs.blockingStub().withDeadlineAfter(10, TimeUnit.SECONDS).registerNamespace(request.build());
             return true;
         } catch (StatusRuntimeException e) {

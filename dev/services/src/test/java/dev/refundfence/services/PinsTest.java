@@ -17,9 +17,9 @@ class PinsTest {
     void images_have_a_full_version_and_a_digest() {
         for (String file : List.of("docker-compose.yml", "src/main/docker/Dockerfile")) {
             assertThat(lines(file))
-                    .filteredOn(line -> line.matches(" *(image:|FROM) .*"))
+                    .filteredOn(line -> line.matches(" *(image:|FROM) (?!runtime).*"))
                     .isNotEmpty()
-                    .allMatch(line -> line.matches(".*:v?\\d+\\.\\d+\\.\\d\\S*@sha256:" + SUM));
+                    .allMatch(line -> line.matches(".*:v?\\d+\\.\\d+\\.\\d\\S*@sha256:" + SUM + "( AS runtime)?"));
         }
     }
 
@@ -43,10 +43,11 @@ class PinsTest {
 
     @Test
     void go_modules_have_a_version_and_a_sum() {
-        assertThat(List.of(".ci/install-stripe-mock", ".ci/install-temporal-server")).allSatisfy(script -> assertThat(lines(script))
-                .anyMatch(line -> line.matches("module=.*@v\\d+\\.\\d+\\.\\d+"))
-                .anyMatch(line -> line.matches("sum=h1:\\S{44}"))
-                .noneMatch(line -> line.contains("latest")));
+        assertThat(List.of(".ci/install-stripe-mock", ".ci/install-temporal-server"))
+                .allSatisfy(script -> assertThat(lines(script))
+                        .anyMatch(line -> line.matches("module=.*@v\\d+\\.\\d+\\.\\d+"))
+                        .anyMatch(line -> line.matches("sum=h1:\\S{44}"))
+                        .noneMatch(line -> line.contains("latest")));
     }
 
     @Test

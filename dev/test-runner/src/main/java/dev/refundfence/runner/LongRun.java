@@ -16,9 +16,16 @@ enum LongRun {
     SHOP(4, 20, "-Dshop.kills=2", "-Dshop.refunds=40"),
     /** Also repeats the ordinary tests that use a database. */
     MARIADB(LongRun.EVERY_DAY, 9, "-Dscripts.count=20", "-Dscripts.from=100"),
-    MODEL(5, 30, "-Dscripts.count=200", "-Dscripts.from=100", "-Dstories.count=400", "-Dsimulator.count=400", "-Dsimulator.from=100"),
+    MODEL(
+            5,
+            30,
+            "-Dscripts.count=200",
+            "-Dscripts.from=100",
+            "-Dstories.count=400",
+            "-Dsimulator.count=400",
+            "-Dsimulator.from=100"),
     INSTANCES(6, 15, "-Drate-limit.backlog=100"),
-    CLUSTER(7, 50, "-Dcluster.small=true"),
+    CLUSTER(7, 35, "-Dcluster.small=true"),
     SOAK(7, 35, "-Dsoak.seconds=60");
 
     private static final int EVERY_DAY = 0;

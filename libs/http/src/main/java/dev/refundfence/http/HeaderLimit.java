@@ -31,6 +31,7 @@ public final class HeaderLimit implements Filter {
         for (String name : Collections.list(request.getHeaderNames())) {
             // Parsers join the lines of a repeated header.
             if (!isOfBrowser(name)
+                    && !isToken(request, name)
                     && String.join(",", Collections.list(request.getHeaders(name)))
                                     .length()
                             > LONGEST) {
@@ -53,6 +54,12 @@ public final class HeaderLimit implements Filter {
                 return Locale.ENGLISH;
             }
         };
+    }
+
+    // A JWT of a single sign-on, which grows with its owner's groups.
+    private static boolean isToken(HttpServletRequest request, String name) {
+        return name.equalsIgnoreCase(HttpHeaders.AUTHORIZATION)
+                && request.getHeader(name).startsWith("Bearer eyJ");
     }
 
     // A person cannot shorten these. Tomcat's limit of 8 KiB for all headers together bounds them.

@@ -106,7 +106,8 @@ public final class SignedPaths implements WebMvcConfigurer, HandlerInterceptor, 
             @Nullable ModelAndViewContainer view,
             NativeWebRequest request,
             @Nullable WebDataBinderFactory binders) {
-        return Objects.requireNonNull(request.getAttribute(BODY, NativeWebRequest.SCOPE_REQUEST), "the path is not signed");
+        return Objects.requireNonNull(
+                request.getAttribute(BODY, NativeWebRequest.SCOPE_REQUEST), "the path is not signed");
     }
 
     private static void take(@Nullable RequestNonce nonce) {

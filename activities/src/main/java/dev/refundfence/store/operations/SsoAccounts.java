@@ -1,0 +1,107 @@
+package dev.refundfence.store.operations;
+
+import static dev.refundfence.schema.Tables.SSO_ACCOUNTS;
+
+import dev.refundfence.core.Sha256;
+import dev.refundfence.schema.tables.records.SsoAccountsRecord;
+import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.Transactions;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jooq.Condition;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the issuer of a single sign-on has last said about each account. Once any instance has seen a token without a role, no older
+ * token or session has that role. Methods throw the store's exceptions. Thread-safe.
+ */
+public final class SsoAccounts {
+
+    // No token tells of an account that was deleted.
+    private static final Duration REMEMBERED = Duration.ofDays(7);
+
+    private final Transactions reads;
+    private final Transactions writes;
+    private final String issuer;
+
+    /**
+     * What a verified token says.
+     *
+     * @param subject the issuer's id of the account
+     * @param person whose account it is, in lower case
+     * @param issuedAt by the issuer's clock, in whole seconds
+     */
+    public record Claims(String subject, String person, List<String> roles, Instant issuedAt) {}
+
+    /** Two pools, so that known tokens work while writes are blocked. */
+    public SsoAccounts(Transactions reads, Transactions writes, String issuer) {
+        this.reads = reads;
+        this.writes = writes;
+        this.issuer = Sha256.hex(issuer);
+    }
+
+    /**
+     * Records the claims if they are the newest, and returns those of their roles that the newest have too. Null if the account has had
+     * roles as another person: under a second name it could approve its own proposals.
+     */
+    public @Nullable List<String> rolesStillHeld(Claims claims) {
+        Condition account = SSO_ACCOUNTS.ISSUER.eq(issuer).and(SSO_ACCOUNTS.SUBJECT.eq(Sha256.hex(claims.subject())));
+        SsoAccountsRecord newest = reads.read(sql -> sql.fetchOne(SSO_ACCOUNTS, account));
+        if (newest == null && claims.roles().isEmpty()) {
+            return List.of();
+        }
+        if (newest == null || update(newest, claims)) {
+            newest = writes.write(sql -> {
+                sql.execute(
+                        "INSERT INTO sso_accounts VALUES (?, ?, ?, '', '1970-01-01') ON DUPLICATE KEY UPDATE roles = roles",
+                        issuer,
+                        Sha256.hex(claims.subject()),
+                        claims.person());
+                SsoAccountsRecord row =
+                        sql.selectFrom(SSO_ACCOUNTS).where(account).forUpdate().fetchSingle();
+                if (update(row, claims)) {
+                    row.update();
+                }
+                return row;
+            });
+        }
+        return newest.getPerson().equals(claims.person()) ? common(newest, claims) : null;
+    }
+
+    /** Returns whether the row has changed. Of two tokens from the same second, the one with fewer roles counts. */
+    private static boolean update(SsoAccountsRecord row, Claims claims) {
+        boolean isNewer = claims.issuedAt().isAfter(row.getIssuedAt());
+        String roles = String.join(",", isNewer ? claims.roles() : common(row, claims));
+        boolean changes = isNewer || (claims.issuedAt().equals(row.getIssuedAt()) && !roles.equals(row.getRoles()));
+        if (changes) {
+            row.setRoles(roles);
+            row.setIssuedAt(claims.issuedAt());
+        }
+        return changes;
+    }
+
+    private static List<String> common(SsoAccountsRecord row, Claims claims) {
+        return roles(row.getRoles()).filter(claims.roles()::contains).toList();
+    }
+
+    /** The roles of all accounts of this person, as heard within the last week; empty if there is none. */
+    public Set<String> rolesOf(String person) {
+        return reads
+                .read(sql -> sql.select(SSO_ACCOUNTS.ROLES)
+                        .from(SSO_ACCOUNTS)
+                        .where(SSO_ACCOUNTS.ISSUER.eq(issuer), SSO_ACCOUNTS.PERSON.eq(person))
+                        .and(SSO_ACCOUNTS.ISSUED_AT.gt(DatabaseClock.in(REMEMBERED.negated())))
+                        .fetch(SSO_ACCOUNTS.ROLES))
+                .stream()
+                .flatMap(SsoAccounts::roles)
+                .collect(Collectors.toSet());
+    }
+
+    private static Stream<String> roles(String column) {
+        return Stream.of(column.split(",", -1)).filter(role -> !role.isEmpty());
+    }
+}

@@ -1,0 +1,18 @@
+# An example for src/main/helm/refund-fence; docs/deployment.md makes its two Secrets.
+image: {repository: registry.example/refund-fence}
+database: {url: "jdbc:mysql://mysql-router:6446/refunds"}
+temporal: {address: "temporal-frontend:7233"}
+migration: {secret: refunds-migration}
+secret: refunds
+subPath: /refunds
+ingress: {host: tools.example.com, tlsSecret: tools-tls}
+settings:
+  server:
+    forward-headers-strategy: native
+    # The addresses of the ingress controller's pods, and no others.
+    tomcat.remoteip.internal-proxies: 10\.42\.7\.\d+
+  refunds:
+    clients.shop.limits.EUR: 5000000
+    providers.ledger.base-url: https://ledger.example.com
+    operators:
+      - {name: ann, password: "${password-of-ann}", roles: [reviewer, approver]}

@@ -1,0 +1,52 @@
+package dev.refundfence.app.desk;
+
+import dev.refundfence.store.operations.BacklogCounts.Sends;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * One provider's sends of the last day, as stacked bars in a box of 240 by 40 units. Templates call the public methods.
+ *
+ * @param hours those in which something was sent
+ */
+record Plot(List<Sends> hours) {
+
+    private static final int HOURS = 24;
+    private static final int STEP = 10;
+    private static final double HEIGHT = 40;
+
+    /** A bar that stands on the bottom line, and covers those before it. {@code kind} is its class in the style sheet. */
+    record Bar(String kind, int x, double y, double height, Sends hour) {}
+
+    public List<Bar> bars() {
+        return hours.stream()
+                .flatMap(hour -> Stream.of(
+                        bar("sent", hour, hour.sent()),
+                        bar("unknown", hour, hour.unknown() + hour.failed()),
+                        bar("failed", hour, hour.failed())))
+                .filter(bar -> bar.height() > 0)
+                .toList();
+    }
+
+    // One failure among thousands of sends must still show.
+    private Bar bar(String kind, Sends hour, int count) {
+        double height = count == 0 ? 0 : Math.max(1, HEIGHT * count / most());
+        return new Bar(kind, (HOURS - 1 - hour.hoursAgo()) * STEP, HEIGHT - height, height, hour);
+    }
+
+    public int most() {
+        return hours.stream().mapToInt(Sends::sent).max().orElse(0);
+    }
+
+    public int sent() {
+        return hours.stream().mapToInt(Sends::sent).sum();
+    }
+
+    public int unknown() {
+        return hours.stream().mapToInt(Sends::unknown).sum();
+    }
+
+    public int failed() {
+        return hours.stream().mapToInt(Sends::failed).sum();
+    }
+}

@@ -1,0 +1,99 @@
+package dev.refundfence.app.settings;
+
+import jakarta.validation.constraints.Pattern;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.hibernate.validator.constraints.time.DurationMax;
+import org.hibernate.validator.constraints.time.DurationMin;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * Single sign-on by OpenID Connect (docs/single-sign-on.md). Immutable.
+ *
+ * @param issuer the issuer's address, exactly as its tokens name it; empty for no single sign-on
+ * @param clientId the desk's id at the issuer
+ * @param clientSecret its secret
+ * @param scopes what the desk asks for; they must bring both claims and a refresh token
+ * @param personClaim the claim that is the same in all accounts of one person, and that nobody can choose for themselves
+ * @param groupsClaim the claim that lists an account's groups
+ * @param roles the groups that have each role
+ * @param audience what an access token for the operator API must name as its audience; empty to accept none
+ * @param maxAge for how long a token's roles are believed
+ */
+public record SsoProperties(
+        @DefaultValue("")
+        @Pattern(
+                regexp = "|https://[^\\s?#]+|http://(localhost|127\\.0\\.0\\.1)(:\\d+)?(/[^\\s?#]*)?",
+                message = "must be like https://host/path; http is for this machine only")
+        String issuer,
+
+        @DefaultValue("") String clientId,
+        @DefaultValue("") String clientSecret,
+        @DefaultValue({"openid", "email", "offline_access"}) List<String> scopes,
+        @DefaultValue("") String personClaim,
+        @DefaultValue("groups") String groupsClaim,
+        @DefaultValue Map<String, List<String>> roles,
+        @DefaultValue("") String audience,
+
+        @DefaultValue("10m")
+        @DurationMin(seconds = 1, message = "must be 1s to 1h")
+        @DurationMax(hours = 1, message = "must be 1s to 1h")
+        Duration maxAge) {
+
+    private static final List<String> ROLES = List.of("viewer", "reviewer", "approver");
+    // It also signs and encrypts the desk's sessions.
+    private static final int SHORTEST_SECRET = 16;
+
+    public boolean isOn() {
+        return !issuer.isEmpty();
+    }
+
+    /** The roles of a member of these groups. */
+    public List<String> rolesOf(Collection<?> groups) {
+        return ROLES.stream()
+                .filter(role -> !Collections.disjoint(roles.getOrDefault(role, List.of()), groups))
+                .toList();
+    }
+
+    List<String> faults() {
+        List<String> faults = new ArrayList<>();
+        if (!isOn()) {
+            SettingsRules.require(
+                    faults,
+                    Stream.of(clientId, clientSecret, audience).allMatch(String::isEmpty) && roles.isEmpty(),
+                    "refunds.sso.issuer is not set, but other keys of refunds.sso are");
+            return faults;
+        }
+        SettingsRules.require(faults, !clientId.isBlank(), "refunds.sso.client-id must be the desk's id at the issuer");
+        SettingsRules.require(
+                faults,
+                clientSecret.length() >= SHORTEST_SECRET,
+                "refunds.sso.client-secret must have at least " + SHORTEST_SECRET + " characters");
+        SettingsRules.require(
+                faults,
+                !personClaim.isBlank(),
+                "refunds.sso.person-claim must name a claim that is the same in all accounts of one person, such as an employee's id;"
+                        + " email will do only if no person has two addresses");
+        SettingsRules.require(
+                faults,
+                !audience.equals(clientId) || audience.isEmpty(),
+                "refunds.sso.audience must differ from client-id, or the desk's ID tokens would open the operator API");
+        SettingsRules.require(faults, scopes.contains("openid"), "refunds.sso.scopes must include openid");
+        SettingsRules.require(
+                faults,
+                !roles.isEmpty() && ROLES.containsAll(roles.keySet()),
+                "refunds.sso.roles must name groups for some of " + ROLES + ", like refunds.sso.roles.viewer=support");
+        return faults;
+    }
+
+    /** Omits the secret. */
+    @Override
+    public String toString() {
+        return "Sso[issuer=" + issuer + ", clientId=" + clientId + "]";
+    }
+}

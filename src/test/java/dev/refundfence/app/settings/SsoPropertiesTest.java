@@ -1,0 +1,55 @@
+package dev.refundfence.app.settings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
+
+class SsoPropertiesTest {
+    private final Map<String, String> settings = new HashMap<>(Map.ofEntries(
+            Map.entry("refunds.db.url", "jdbc:mysql://h/refunds"),
+            Map.entry("refunds.db.user", "app"),
+            Map.entry("refunds.providers.ledger.secret", "s".repeat(32)),
+            Map.entry("refunds.sso.issuer", "https://login.example/shop"),
+            Map.entry("refunds.sso.client-id", "desk"),
+            Map.entry("refunds.sso.client-secret", "hidden".repeat(4)),
+            Map.entry("refunds.sso.person-claim", "employee_id"),
+            Map.entry("refunds.sso.roles.approver", "finance,treasury"),
+            Map.entry("refunds.operators[0].name", "robot"),
+            Map.entry("refunds.operators[0].password", "{noop}" + "s".repeat(32)),
+            Map.entry("refunds.operators[0].roles", "viewer")));
+
+    private RefundsProperties bound() {
+        return new Binder(new MapConfigurationPropertySource(settings))
+                .bindOrCreate("refunds", RefundsProperties.class);
+    }
+
+    @Test
+    void groups_give_roles_and_the_secret_is_not_printed() {
+        assertThat(bound().faults()).isEmpty();
+        assertThat(bound().sso().rolesOf(List.of("sales", "treasury"))).containsExactly("approver");
+        assertThat(bound().toString()).doesNotContain("hidden");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "refunds.sso.issuer, http://login.example, refunds.sso.issuer must be like https",
+        "refunds.sso.issuer, '', refunds.sso.issuer is not set",
+        "refunds.sso.client-secret, short, at least 16",
+        "refunds.sso.person-claim, '', all accounts of one person",
+        "refunds.sso.audience, desk, must differ from client-id",
+        "refunds.sso.roles.admin, it, refunds.sso.roles must name",
+        "refunds.operators[0].roles, reviewer, refunds.operators[].person must be set"
+    })
+    void unsafe_setting_is_refused_with_its_fix(String key, String value, String fault) {
+        settings.put(key, value);
+
+        assertThat(bound().faults()).singleElement().asString().contains(fault);
+    }
+}
