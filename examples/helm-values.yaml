@@ -1,11 +1,15 @@
 # An example for src/main/helm/refund-fence; docs/deployment.md makes its two Secrets.
-image: {repository: registry.example/refund-fence}
+image: {repository: registry.example/refund-fence, tag: a15e4a8}
 database: {url: "jdbc:mysql://mysql-router:6446/refunds"}
 temporal: {address: "temporal-frontend:7233"}
 migration: {secret: refunds-migration}
 secret: refunds
 subPath: /refunds
-ingress: {host: tools.example.com, tlsSecret: tools-tls}
+ingress:
+  host: tools.example.com
+  tlsSecret: tools-tls
+  # For settlement files.
+  annotations: {nginx.ingress.kubernetes.io/proxy-body-size: 1g}
 settings:
   server:
     forward-headers-strategy: native

@@ -3,7 +3,7 @@
 image:
   # Required. No image is published: build src/main/docker/Dockerfile and push it to your registry.
   repository: ""
-  # Empty means the chart's appVersion.
+  # Required, and new for each build: otherwise an upgrade would migrate the tables and keep the old pods.
   tag: ""
   pullSecrets: []
 

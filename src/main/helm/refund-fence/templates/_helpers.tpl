@@ -22,7 +22,7 @@ securityContext:
 {{- end }}
 
 {{- define "container" -}}
-image: {{ printf "%s:%s" (required "image.repository must name your image" .Values.image.repository) (toString (.Values.image.tag | default .Chart.AppVersion)) | quote }}
+image: {{ printf "%s:%s" (required "image.repository must name your image" .Values.image.repository) (toString (required "image.tag must name one build" .Values.image.tag)) | quote }}
 resources: {{ toJson .Values.resources }}
 securityContext:
   readOnlyRootFilesystem: true

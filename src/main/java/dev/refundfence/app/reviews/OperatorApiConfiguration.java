@@ -16,6 +16,7 @@ import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.StrictQuery;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
+import dev.refundfence.store.operations.SsoAccounts;
 import dev.refundfence.store.review.Resolutions;
 import io.github.bucket4j.TimeMeter;
 import jakarta.servlet.Filter;
@@ -69,6 +70,11 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
     @Bean
     Logins logins(RefundsProperties properties) {
         return new Logins(properties.operators(), BCrypt::checkpw, TimeMeter.SYSTEM_NANOTIME);
+    }
+
+    @Bean
+    SingleSignOn singleSignOn(RefundsProperties properties, SsoAccounts accounts) {
+        return new SingleSignOn(properties.sso(), accounts);
     }
 
     /** The principal is the configured name, not the typed one, so records always have the same spelling. */

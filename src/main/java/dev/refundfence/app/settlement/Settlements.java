@@ -128,10 +128,9 @@ public final class Settlements {
             SettlementFile file =
                     files.begin(check.content(sha256, Bounded.text(label.name(), LONGEST_NAME), doubt), operator);
             LOG.info(
-                    "Settlement file {} of {} brought by {}: {} refund lines",
+                    "Settlement file {} of {} has {} refund lines",
                     file.id(),
                     provider,
-                    operator,
                     file.content().refundLines());
             // A thread of its own also has the workers' connections, whose time-outs are longer than a request's.
             Runnable whenStored = leave;

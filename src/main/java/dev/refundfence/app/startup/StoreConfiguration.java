@@ -147,12 +147,11 @@ class StoreConfiguration {
     }
 
     @Bean
-    SingleSignOn singleSignOn(RefundsProperties properties, RequestPools pools) {
-        var accounts = new SsoAccounts(
+    SsoAccounts ssoAccounts(RefundsProperties properties, RequestPools pools) {
+        return new SsoAccounts(
                 new Transactions(pools.reads()),
                 new Transactions(pools.writes()),
                 properties.sso().issuer());
-        return new SingleSignOn(properties.sso(), accounts);
     }
 
     @Bean

@@ -1,4 +1,4 @@
-/** OpenTelemetry traces, from a caller's request through each step of its refund. Off unless an endpoint is set. */
+/** OpenTelemetry traces, from a caller's request through each step of its refund, if an endpoint is set. */
 @NullMarked
 package dev.refundfence.app.tracing;
 

@@ -16,6 +16,7 @@ import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.operations.DatabaseWatch;
 import dev.refundfence.store.operations.DeskSessions;
 import dev.refundfence.store.operations.ProviderControls;
+import dev.refundfence.store.operations.SsoAccounts;
 import dev.refundfence.store.outbox.UndeliveredEvents;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.query.PaymentQueries;
@@ -95,6 +96,7 @@ final class DeskFixture {
         beans.registerBean(
                 Approvals.class, () -> new Approvals(transactions, new DailyLimits(Map.of()), StoreFixture.STAFF));
         beans.registerBean(WorkflowWaker.class, () -> new WorkflowWaker(refund -> {}, refund -> {}, refunds));
+        beans.registerBean(SsoAccounts.class, () -> new SsoAccounts(transactions, transactions, ""));
         beans.registerBean(DatabaseWatch.class, () -> store.watch());
         List.of(
                         Reviews.class,

@@ -47,6 +47,7 @@ import dev.refundfence.store.job.ForcedWrites;
 import dev.refundfence.store.operations.DatabaseWatch;
 import dev.refundfence.store.operations.Owner;
 import dev.refundfence.store.operations.ProviderControls;
+import dev.refundfence.store.operations.SsoAccounts;
 import dev.refundfence.store.outbox.UndeliveredEvents;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments;
@@ -149,6 +150,7 @@ final class ReviewApiFixture implements AutoCloseable {
                     var beans = (org.springframework.context.support.GenericApplicationContext) empty;
                     RefundQueries refunds = new RefundQueries(transactions);
                     beans.registerBean(Bulkhead.class, () -> new Bulkhead(Duration.ofSeconds(2)));
+                    beans.registerBean(SsoAccounts.class, () -> new SsoAccounts(transactions, transactions, ""));
                     beans.registerBean(Reviews.class, () -> new Reviews(transactions));
                     beans.registerBean(
                             Approvals.class, () -> new Approvals(transactions, new DailyLimits(Map.of()), STAFF));

@@ -35,7 +35,7 @@ class BacklogFailoverIT {
     private LedgerRecord ledger;
 
     @Test
-    void backlog_is_paid_once_at_the_rate_limit() throws IOException, InterruptedException {
+    void backlog_is_paid_once_at_the_rate_limit() throws IOException {
         assumeFalse(Boolean.getBoolean("cluster.small"), "not at the daily size");
         try (MysqlGroup group = MysqlGroup.start();
                 FailoverScene started = new FailoverScene(group.members().getFirst(), MysqlGroup.GRANT);
@@ -117,9 +117,9 @@ class BacklogFailoverIT {
     }
 
     // The ledger forgets its nonces, so the calls are collected on the way.
-    private void watchUntil(BooleanSupplier done) throws InterruptedException {
+    private void watchUntil(BooleanSupplier done) {
         for (boolean isDone = false; !isDone; ) {
-            Thread.sleep(Duration.ofSeconds(10));
+            FailoverScene.pause(Duration.ofSeconds(10));
             int before = calls.size();
             scene.await("another call", () -> {
                 boolean isOver = done.getAsBoolean();

@@ -160,7 +160,15 @@ final class FailoverScene implements AutoCloseable {
     }
 
     static void pause() {
-        LockSupport.parkNanos(Duration.ofMillis(500).toNanos());
+        pause(Duration.ofMillis(500));
+    }
+
+    /** For the length of an outage, or between two looks. */
+    static void pause(Duration time) {
+        long end = System.nanoTime() + time.toNanos();
+        while (end - System.nanoTime() > 0) {
+            LockSupport.parkNanos(end - System.nanoTime());
+        }
     }
 
     private static boolean holds(BooleanSupplier condition) {

@@ -124,7 +124,7 @@ class GroupFailoverIT {
         List<MysqlNode> others = group.others(scene.primary());
         refundsAround("loneprimary", () -> {
             others.forEach(member -> member.freeze(true));
-            Thread.sleep(OUTAGE);
+            FailoverScene.pause(OUTAGE);
             others.forEach(member -> member.freeze(false));
         });
         group.awaitWhole(scene);
@@ -147,7 +147,7 @@ class GroupFailoverIT {
             scene.temporal.freeze(1, true);
             scene.balancer.routeTo(scene.temporal.port(0));
             scene.balancer.disconnect();
-            Thread.sleep(OUTAGE);
+            FailoverScene.pause(OUTAGE);
             scene.temporal.freeze(1, false);
         });
     }
@@ -158,7 +158,7 @@ class GroupFailoverIT {
         refundsAround("instances", () -> {
             second.kill();
             third.suspend();
-            Thread.sleep(OUTAGE);
+            FailoverScene.pause(OUTAGE);
             third.resume();
         });
         second.start();
@@ -169,7 +169,7 @@ class GroupFailoverIT {
     void instance_behind_a_partition_needs_no_person_and_says_that_it_does_not_send() throws Throwable {
         refundsAround("partition", () -> {
             networkOfThird.forEach(router -> router.partition(true));
-            Thread.sleep(OUTAGE);
+            FailoverScene.pause(OUTAGE);
             networkOfThird.getLast().partition(false);
             scene.await("the loss of its lease", () -> health(third, "temporal").contains("neither sends nor cancels"));
             networkOfThird.getFirst().partition(false);

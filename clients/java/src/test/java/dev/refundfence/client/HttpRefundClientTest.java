@@ -123,8 +123,8 @@ class HttpRefundClientTest {
         assertThatThrownBy(() -> new NewRefund("a key", "pay", ORDER.amount())).hasMessageStartingWith("key must be");
         assertThatThrownBy(() -> new NewRefund("key", "pay", new Money(0, "EUR")))
                 .hasMessageStartingWith("amount must be");
-        assertThatThrownBy(() -> new HttpRefundClient(URI.create("https://refunds.example/v1"), "shop", SECRET))
-                .hasMessageContaining("without a user or a path");
+        assertThatThrownBy(() -> new HttpRefundClient(URI.create("https://refunds.example/?a=b"), "shop", SECRET))
+                .hasMessageContaining("without a user or a query");
         assertThat(new NewRefund("key", "pay", ORDER.amount(), "Miller", Map.of("name", "Miller")))
                 .hasToString("refund key: 30.00 EUR of pay");
     }
