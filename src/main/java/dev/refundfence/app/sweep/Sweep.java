@@ -1,5 +1,6 @@
 package dev.refundfence.app.sweep;
 
+import dev.refundfence.app.temporal.Backpressure;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
@@ -156,7 +157,12 @@ public final class Sweep {
         if (page.isEmpty()) {
             return false;
         }
-        long started = page.stream().filter(this::wakeOrStart).count();
+        int started = 0;
+        for (Overdue refund : page) {
+            long began = System.nanoTime();
+            started += wakeOrStart(refund) ? 1 : 0;
+            Backpressure.relieve(began, page.size());
+        }
         LOG.info(
                 "swept {} refunds: {} had no run and got one, the others were woken or wait at a gate",
                 page.size(),

@@ -66,11 +66,13 @@ public final class WorkflowWaker implements AutoCloseable {
     private void inBackground(Runnable task) {
         // The request's trace goes on in the workflow.
         Context.current().wrap(threads).execute(() -> {
+            long started = System.nanoTime();
             try {
                 task.run();
             } catch (RuntimeException e) {
                 LOG.warn("A refund could not be woken, the sweep will retry: {}", e.getMessage());
             }
+            Backpressure.relieve(started, threads.getQueue().size());
         });
     }
 
