@@ -55,7 +55,11 @@ public class ProcessingConfiguration {
     @Bean
     RateLimitedClaims rateLimitedClaims(
             Transactions transactions, Claims claims, RateLimits rateLimits, Providers providers) {
-        return new RateLimitedClaims(transactions, claims, rateLimits.configured(), providers::permitsPerCall);
+        return new RateLimitedClaims(
+                transactions,
+                claims,
+                rateLimits.configured(),
+                name -> providers.permitsPerCall(name) * rateLimits.factor(name));
     }
 
     @Bean

@@ -37,7 +37,7 @@ class GateQueues {
     /**
      * Sets the rate limit if it differs from the current one.
      *
-     * @param callsPerSecond more than zero
+     * @param callsPerSecond zero to leave it to the workers' own setting
      * @param why the reason, shown with the queue in Temporal
      * @return false if the server does not support rate limits, like the embedded one
      * @throws StatusRuntimeException if Temporal is unavailable
@@ -46,7 +46,10 @@ class GateQueues {
         try {
             if (rate(provider) != (float) callsPerSecond) {
                 set(provider, callsPerSecond, why);
-                LOG.info("{} gets {} calls a second from now on", provider, callsPerSecond);
+                LOG.info(
+                        "{} gets {} claims a second from now on",
+                        provider,
+                        callsPerSecond == 0 ? "its configured" : callsPerSecond);
             }
             return true;
         } catch (StatusRuntimeException e) {
@@ -74,15 +77,17 @@ class GateQueues {
     }
 
     private void set(String provider, double callsPerSecond, String why) {
+        RateLimitUpdate.Builder update = RateLimitUpdate.newBuilder().setReason(why);
+        if (callsPerSecond > 0) {
+            update.setRateLimit(RateLimit.newBuilder().setRequestsPerSecond((float) callsPerSecond));
+        }
         var unused = stubs.blockingStub()
                 .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .updateTaskQueueConfig(UpdateTaskQueueConfigRequest.newBuilder()
                         .setNamespace(namespace)
                         .setTaskQueue(TaskQueues.gate(provider))
                         .setTaskQueueType(TaskQueueType.TASK_QUEUE_TYPE_ACTIVITY)
-                        .setUpdateQueueRateLimit(RateLimitUpdate.newBuilder()
-                                .setRateLimit(RateLimit.newBuilder().setRequestsPerSecond((float) callsPerSecond))
-                                .setReason(why))
+                        .setUpdateQueueRateLimit(update)
                         .build());
     }
 }

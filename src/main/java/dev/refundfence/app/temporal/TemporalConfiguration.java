@@ -10,6 +10,7 @@ import dev.refundfence.app.limits.RateLimits;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.settings.StartRefusedException;
 import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.rules.SendRules;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.RateLimitedClaims;
@@ -45,6 +46,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.ObjectProvider;
@@ -133,8 +135,15 @@ class TemporalConfiguration {
         }
         return new RateLimits(
                 rates,
+                providers.names().stream()
+                        .filter(name -> isReadWhenOld(providers.get(name).contract()))
+                        .collect(Collectors.toSet()),
                 controls,
                 (provider, rate, why) -> queues.apply(provider, rate / providers.permitsPerCall(provider), why));
+    }
+
+    private static boolean isReadWhenOld(ProviderContract contract) {
+        return SendRules.needsRead(contract, true) && !SendRules.needsRead(contract, false);
     }
 
     @Bean

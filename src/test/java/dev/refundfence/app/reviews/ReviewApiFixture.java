@@ -185,7 +185,8 @@ final class ReviewApiFixture implements AutoCloseable {
                                     new Owner.InMemory(),
                                     new DatabaseWatch.Times(Duration.ofHours(1), Duration.ZERO)));
                     beans.registerBean(
-                            RateLimits.class, () -> new RateLimits(Map.of("ledger", 100.0), controls, this::holds));
+                            RateLimits.class,
+                            () -> new RateLimits(Map.of("ledger", 100.0), Set.of(), controls, this::holds));
                     beans.registerBean(Transactions.class, () -> transactions);
                     beans.registerBean(Providers.class, () -> new Providers(Map.of("ledger", LEDGER)));
                 })

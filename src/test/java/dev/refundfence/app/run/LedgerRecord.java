@@ -73,7 +73,7 @@ record LedgerRecord(JdbcClient books) {
     Map<String, Long> recentCalls() {
         Map<String, Long> calls = new TreeMap<>();
         books.sql("SELECT nonce, UNIX_TIMESTAMP(seen_at) * 1000000 FROM request_nonces WHERE client = 'refunds'"
-                        + " AND (path = '/ledger/v1/refunds' OR path LIKE '/ledger/v1/transactions/%')")
+                        + " AND (path LIKE '%/refunds' OR path LIKE '/ledger/v1/transactions/%')")
                 .query((row, n) -> calls.put(row.getString(1), row.getLong(2)))
                 .list();
         return calls;

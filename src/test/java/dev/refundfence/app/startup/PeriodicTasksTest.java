@@ -9,6 +9,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -62,7 +63,7 @@ class PeriodicTasksTest {
 
     private static PeriodicTasks periodicTasks(Transactions transactions) {
         RateLimits rateLimits = new RateLimits(
-                Map.of("ledger", 1.0), new ProviderControls(transactions), (provider, rate, why) -> true);
+                Map.of("ledger", 1.0), Set.of(), new ProviderControls(transactions), (provider, rate, why) -> true);
         return new PeriodicTasks(rateLimits);
     }
 

@@ -22,6 +22,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.IntSupplier;
 import java.util.function.ToIntFunction;
 import org.jooq.DSLContext;
 import org.jooq.Field;
@@ -65,7 +66,7 @@ public final class RateLimitedClaims {
         this.transactions = transactions;
         this.claims = claims;
         callsPerSecond.forEach((provider, rate) ->
-                rateLimits.put(provider, new RateLimit(provider, rate, permitsPerCall.applyAsInt(provider))));
+                rateLimits.put(provider, new RateLimit(provider, rate, () -> permitsPerCall.applyAsInt(provider))));
     }
 
     /** The fast lane: like {@link Claims#claim}, with {@code NEEDS_GATE} if the rate limit has no room. */
@@ -144,7 +145,7 @@ public final class RateLimitedClaims {
     private final class RateLimit {
         private final String provider;
         private final double configured;
-        private final int permitsPerCall;
+        private final IntSupplier permitsPerCall;
         // One thread at a time, so that a burst takes one connection.
         private final ReentrantLock paying = new ReentrantLock(true);
         private volatile Allotment allotment = new Allotment(new AtomicLong(), System.nanoTime());
@@ -152,7 +153,7 @@ public final class RateLimitedClaims {
         private final AtomicLong used = new AtomicLong(1);
         private volatile long inDebtUntil = System.nanoTime();
 
-        RateLimit(String provider, double configured, int permitsPerCall) {
+        RateLimit(String provider, double configured, IntSupplier permitsPerCall) {
             this.provider = provider;
             this.configured = configured;
             this.permitsPerCall = permitsPerCall;
@@ -241,7 +242,7 @@ public final class RateLimitedClaims {
             if (row != null) {
                 double rate = row.value3() == null ? configured : row.value3().doubleValue();
                 return new Account(row.value1(), Duration.between(row.value1(), row.value2()), Duration.ofNanos((long)
-                        Math.ceil(1e9 * permitsPerCall / rate)));
+                        Math.ceil(1e9 * permitsPerCall.getAsInt() / rate)));
             }
             if (sql.fetchExists(PROVIDER_RATE_LIMITS, PROVIDER_RATE_LIMITS.PROVIDER.eq(provider))) {
                 return null;

@@ -55,6 +55,17 @@ class ProviderControlsTest {
     }
 
     @Test
+    void backlog_is_old_while_an_old_refund_waits_for_its_first_claim() {
+        long job = store.accepted();
+        store.asOwner("UPDATE refund_jobs SET created_at = created_at - INTERVAL 2 DAY WHERE id = " + job);
+
+        assertThat(switches.hasBacklogOlderThan(StoreFixture.LEDGER, Duration.ofDays(1)))
+                .isTrue();
+        assertThat(switches.hasBacklogOlderThan(StoreFixture.LEDGER, Duration.ofDays(3)))
+                .isFalse();
+    }
+
+    @Test
     void pause_holds_for_claims_until_the_resume_and_both_are_recorded() {
         long job = store.accepted();
         ProviderControl paused = switches.change(StoreFixture.LEDGER, PAUSE, ADA);

@@ -25,7 +25,7 @@ enum LongRun {
             "-Dsimulator.count=400",
             "-Dsimulator.from=100"),
     INSTANCES(6, 15, "-Drate-limit.backlog=100"),
-    CLUSTER(7, 35, "-Dcluster.small=true"),
+    CLUSTER(7, 50, "-Dcluster.small=true"),
     SOAK(7, 35, "-Dsoak.seconds=60");
 
     private static final int EVERY_DAY = 0;
