@@ -116,6 +116,8 @@ public final class SingleSignOn {
         try {
             login = (OAuth2LoginAuthenticationToken) Objects.requireNonNull(
                     provider.authenticate(new OAuth2LoginAuthenticationToken(issuer().registration(), exchange)));
+        } catch (IllegalArgumentException | ClassCastException malformed) {
+            throw unavailable("its answer is malformed");
         } catch (OAuth2AuthenticationException e) {
             LOG.warn("login_failed: single sign-on ended with {}", e.getError().getErrorCode());
             throw refusal(
@@ -155,6 +157,8 @@ public final class SingleSignOn {
             }
             OAuth2RefreshToken next = response.getRefreshToken();
             return new Grant(claims, next == null ? old.refreshToken() : next.getTokenValue(), Instant.now());
+        } catch (IllegalArgumentException malformed) {
+            throw unavailable("its answer is malformed");
         } catch (OAuth2AuthorizationException e) {
             throw e.getError().getErrorCode().equals(OAuth2ErrorCodes.INVALID_GRANT)
                     ? refusal("the issuer has ended this login")

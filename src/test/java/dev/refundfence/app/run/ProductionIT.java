@@ -168,6 +168,8 @@ class ProductionIT {
         issuer.accounts.put("cli", new Account("cli@shop.example", BOTH));
         assertThat(new HttpRefundClient(URI.create(url), SCOPE, SharedStack.SECRET + SCOPE).status("none"))
                 .isEmpty();
+        assertThat(RawRequest.call(instance.url(), "GET //refunds/desk", "Accept: text/html"))
+                .startsWith("HTTP/1.1 400");
         assertThat(send(token("cli"), "/settlements/ledger", "text/csv", "nothing")
                         .brief())
                 .isEqualTo("422 file_refused");

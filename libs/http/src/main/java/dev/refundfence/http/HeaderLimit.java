@@ -17,7 +17,7 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Refuses a request with a long header, before any other filter or controller parses it. Thread-safe. */
+/** Refuses a request with a long header or a misspelt sub-path, before any other filter or controller parses it. Thread-safe. */
 @Order(Ordered.HIGHEST_PRECEDENCE)
 public final class HeaderLimit implements Filter {
 
@@ -35,15 +35,24 @@ public final class HeaderLimit implements Filter {
                     && String.join(",", Collections.list(request.getHeaders(name)))
                                     .length()
                             > LONGEST) {
-                Problem problem = RequestProblem.REQUEST_INVALID.with(
-                        "the header " + name + " may have at most " + LONGEST + " characters");
-                ((HttpServletResponse) response).setStatus(problem.status());
-                response.setContentType(MediaType.APPLICATION_PROBLEM_JSON_VALUE);
-                response.getOutputStream().write(JsonMapper.shared().writeValueAsBytes(problem));
+                refuse(response, "the header " + name + " may have at most " + LONGEST + " characters");
                 return;
             }
         }
+        // Tomcat takes //refunds for /refunds, and Spring then throws.
+        String subPath = request.getServletContext().getContextPath();
+        if (!subPath.isEmpty() && !request.getRequestURI().startsWith(subPath)) {
+            refuse(response, "the path must begin with " + subPath);
+            return;
+        }
         chain.doFilter(inEnglish(request), response);
+    }
+
+    private static void refuse(ServletResponse response, String why) throws IOException {
+        Problem problem = RequestProblem.REQUEST_INVALID.with(why);
+        ((HttpServletResponse) response).setStatus(problem.status());
+        response.setContentType(MediaType.APPLICATION_PROBLEM_JSON_VALUE);
+        response.getOutputStream().write(JsonMapper.shared().writeValueAsBytes(problem));
     }
 
     // Spring asks for the locale of every request, and Tomcat throws if Accept-Language names more than ten.
