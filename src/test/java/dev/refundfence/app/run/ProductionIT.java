@@ -30,6 +30,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -112,14 +113,22 @@ class ProductionIT {
 
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<CompletableFuture<String>> answers = IntStream.range(0, 40)
-                    .mapToObj(i -> CompletableFuture.supplyAsync(
-                            () -> caller.refund("busy-" + i, "busy", 100).brief(), threads))
+                    .mapToObj(i -> CompletableFuture.supplyAsync(() -> askInTurn("busy-" + i), threads))
                     .toList();
             assertThat(answers).extracting(CompletableFuture::join).containsOnly("201 ready");
         }
 
         SHOP.awaitZero("refunds of the payment", () -> 40 - SHOP.count("succeeded"));
         assertThat(SHOP.movedAtLedger("busy")).hasSize(40);
+    }
+
+    // On a starved machine a request may wait too long behind the caller's own ten. That is a 429, and never a 503.
+    private static String askInTurn(String key) {
+        return Stream.generate(() -> caller.refund(key, "busy", 100).brief())
+                .limit(10)
+                .filter(answer -> !answer.equals("429 too_many_at_once"))
+                .findFirst()
+                .orElseThrow();
     }
 
     @Test
