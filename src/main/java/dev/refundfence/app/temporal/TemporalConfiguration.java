@@ -91,7 +91,7 @@ class TemporalConfiguration {
                 .forEach(spring::addGrpcMetadataProvider);
         Optional.ofNullable(environment.getSslContext()).ifPresent(spring::setSslContext);
         Optional.ofNullable(environment.getChannelInitializer()).ifPresent(spring::setChannelInitializer);
-        // Our messages are small, and compressing them costs both sides more than it saves.
+        // Our messages are small, so compressing them would save few bytes.
         return spring.setEnableHttps(given.getEnableHttps() || environment.getEnableHttps())
                 .setGrpcCompression(GrpcCompression.NONE);
     }

@@ -214,7 +214,18 @@ class DatabaseWatchTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"cancel", "repeated cancel", "pause", "dispute", "refusal", "recount"})
+    @ValueSource(
+            strings = {
+                "cancel",
+                "repeated cancel",
+                "pause",
+                "dispute",
+                "refusal",
+                "failure",
+                "review",
+                "automatic pause",
+                "recount"
+            })
     void loss_of_a_commit_that_stops_money_is_noticed_and_no_later_one_hides_it(String commit) {
         String payment = store.payment();
         String scope = StoreFixture.request(payment, 1).key().scope().value();
@@ -226,6 +237,9 @@ class DatabaseWatchTest {
             case "cancel" -> cancel();
             case "repeated cancel" -> store.cancels.cancel(cancelled);
             case "refusal" -> store.acceptances.accept(StoreFixture.request(payment, Money.MAX_MINOR));
+            case "failure" -> store.closedAsFailed();
+            case "review" -> store.inReview();
+            case "automatic pause" -> controls.pauseBecause("credentials_refused", "other");
             case "pause" -> controls.change("other", Change.PAUSE, ADA);
             case "dispute" -> new Payments(store.transactions).dispute(new Scope(scope), payment, true);
             default -> store.transactions.write(sql -> Balances.recount(sql, scope, payment));
