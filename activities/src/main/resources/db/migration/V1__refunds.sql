@@ -672,6 +672,8 @@ CREATE TABLE database_identity (
     -- A refund that was accepted before old_before may have lost a cancel or a decision; before doubt_until, a send.
     old_before      DATETIME(6)  NULL,
     doubt_until     DATETIME(6)  NULL,
+    -- How many records of bank transfers were lost, until an operator has been told.
+    lost_transfers  BIGINT       NOT NULL DEFAULT 0,
     CONSTRAINT pk_database_identity PRIMARY KEY (id),
     CONSTRAINT ck_database_identity_one_row CHECK (id = 1)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
@@ -681,5 +683,7 @@ CREATE TABLE heartbeats (
     instance CHAR(36)    NOT NULL,
     beat     BIGINT      NOT NULL,
     at       DATETIME(6) NOT NULL,
+    -- Whether the process is known to have ended, so that none of its commits can be newer than this row.
+    gone     BOOLEAN     NOT NULL DEFAULT FALSE,
     CONSTRAINT pk_heartbeats PRIMARY KEY (instance)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;

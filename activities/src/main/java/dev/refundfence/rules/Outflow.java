@@ -115,9 +115,12 @@ public record Outflow(
         }
     }
 
+    /** How the reference of every transfer begins. */
+    public static final String TRANSFER_PREFIX = "resolution-";
+
     /** The reference of the transfer that the proposal with this id has recorded. */
     public static String transferOf(long proposal) {
-        return "resolution-" + proposal;
+        return TRANSFER_PREFIX + proposal;
     }
 
     public State state() {

@@ -1,6 +1,7 @@
 package dev.refundfence.store;
 
 import static dev.refundfence.schema.Tables.CASES;
+import static dev.refundfence.schema.Tables.HEARTBEATS;
 import static dev.refundfence.schema.Tables.OUTBOX_EVENTS;
 import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.PAYMENTS;
@@ -212,6 +213,11 @@ public final class Rows {
                 StoreFixture.LEDGER,
                 reason,
                 reason));
+    }
+
+    /** The heartbeat of the only instance. Each witnessed commit raises it. */
+    public long heartbeat() {
+        return transactions.read(sql -> sql.fetchSingle(HEARTBEATS).get(HEARTBEATS.BEAT));
     }
 
     public void resumeSends() {

@@ -88,6 +88,8 @@ public final class ProviderService {
                     throw new ProblemException(
                             OperatorProblem.DATABASE_CHANGED, "another database is in use: stop its instances first");
             }
+        } catch (DatabaseWatch.TransfersLostException e) {
+            throw new ProblemException(OperatorProblem.DATABASE_CHANGED, String.valueOf(e.getMessage()));
         } catch (Owner.UnavailableException e) {
             throw new ProblemException(
                     OperatorProblem.TEMPORAL_UNAVAILABLE,

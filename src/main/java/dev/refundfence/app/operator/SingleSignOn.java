@@ -40,7 +40,6 @@ import org.springframework.security.oauth2.jwt.BadJwtException;
 import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
 import org.springframework.security.oauth2.jwt.JwtException;
-import org.springframework.web.client.RestClientException;
 
 /**
  * Turns an issuer's tokens into people and roles (docs/single-sign-on.md). The issuer is first asked when somebody logs in, so refunds go on
@@ -247,7 +246,8 @@ public final class SingleSignOn {
             }
             try {
                 known = Issuer.discover(settings);
-            } catch (RestClientException | IllegalArgumentException | MalformedURLException e) {
+            } catch (RuntimeException | MalformedURLException e) {
+                // Spring reports a missing field of the document by a plain RuntimeException.
                 nextDiscovery = System.nanoTime() + BETWEEN_DISCOVERIES.toNanos();
                 throw unavailable(e.toString());
             }

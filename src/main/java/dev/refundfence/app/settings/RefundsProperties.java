@@ -86,6 +86,7 @@ public record RefundsProperties(
      *     sender's other requests before it gets a 429
      * @param checkEvery how often each instance checks that the database has lost nothing and is still its namespace's
      * @param doubtFor the longest time for which a caller may repeat a request that a failover has lost
+     * @param diskMayLag whether the server may come back under its name on a copy of its disk that is a few seconds old
      */
     public record Db(
             @Nullable String url,
@@ -113,7 +114,9 @@ public record RefundsProperties(
             @DefaultValue("30d")
             @DurationMin(hours = 1, message = "must be 1h or more")
             @DurationMax(days = 3650, message = "must be 3650d or less")
-            Duration doubtFor) {
+            Duration doubtFor,
+
+            @DefaultValue("false") boolean diskMayLag) {
 
         public static final String URL_RULE =
                 "refunds.db.url (REFUNDS_DB_URL) must be set, like jdbc:mysql://host:3306/schema (for MariaDB too), with one host"

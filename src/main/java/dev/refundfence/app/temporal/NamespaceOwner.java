@@ -19,7 +19,7 @@ import org.springframework.scheduling.annotation.Scheduled;
  * Runs the {@link DatabaseWatch} at start-up and regularly, and ends a process whose database is not that of its namespace. Two databases
  * in one namespace would process each other's tasks. Thread-safe.
  */
-final class NamespaceOwner {
+final class NamespaceOwner implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NamespaceOwner.class);
 
     /** The lease of an instance, in intervals between two checks. Three in a row may fail before its sends stop. */
@@ -101,6 +101,17 @@ final class NamespaceOwner {
             return false;
         }
         return true;
+    }
+
+    /** Spring calls this once the workers and the web server have stopped. */
+    @Override
+    public void close() {
+        checking.acquireUninterruptibly();
+        try {
+            watch.leave();
+        } catch (DatabaseFailedException | CommitUnknownException e) {
+            LOG.warn("the database was not told that this instance has stopped: {}", e.getMessage());
+        }
     }
 
     private void pause(String provider) {

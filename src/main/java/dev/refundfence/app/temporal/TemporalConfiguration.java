@@ -154,7 +154,8 @@ class TemporalConfiguration {
                         client.getWorkflowServiceStubs(), client.getOptions().getNamespace()),
                 new DatabaseWatch.Times(
                         properties.db().checkEvery().multipliedBy(NamespaceOwner.CHECKS_PER_LEASE),
-                        properties.db().doubtFor()));
+                        properties.db().doubtFor()),
+                properties.db().diskMayLag());
     }
 
     /** Runs after the gates, whose check reports an unreachable server better, and before any polling or serving. */

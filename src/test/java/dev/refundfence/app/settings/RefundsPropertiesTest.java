@@ -255,7 +255,8 @@ class RefundsPropertiesTest {
                 "secret",
                 Duration.ZERO,
                 Duration.ZERO,
-                Duration.ZERO);
+                Duration.ZERO,
+                false);
 
         assertThat(db.where()).isEqualTo("jdbc:mysql://h:3306/refunds");
         assertThat(db.toString()).doesNotContain("secret");

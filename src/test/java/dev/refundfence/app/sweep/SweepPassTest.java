@@ -2,6 +2,7 @@ package dev.refundfence.app.sweep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.app.temporal.SlowServer;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
@@ -13,6 +14,7 @@ import io.temporal.api.common.v1.WorkflowExecution;
 import io.temporal.client.WorkflowServiceException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
@@ -84,6 +86,22 @@ class SweepPassTest {
                 () -> {});
         sweep.pass();
         assertThat(pages.get()).isEqualTo(1);
+    }
+
+    @Test
+    @Timeout(60)
+    void backlog_at_a_slow_server_is_woken_with_pauses() throws InterruptedException {
+        SlowServer server = new SlowServer();
+        Predicate<Overdue> wake = overdue -> {
+            server.request();
+            return false;
+        };
+        Sweep sweep = new Sweep(() -> Collections.nCopies(SlowServer.BACKLOG, PAGE.getFirst()), wake, () -> {});
+        Thread pass = Thread.ofPlatform().daemon().start(sweep::pass);
+
+        assertThat(server.seesACallerPause()).isTrue();
+
+        pass.join();
     }
 
     private void passFailingAt(String key, Status status) {

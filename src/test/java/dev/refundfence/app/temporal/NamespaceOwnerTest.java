@@ -81,8 +81,8 @@ class NamespaceOwnerTest {
 
     @Test
     void instance_that_stalled_after_its_read_cannot_undo_an_adoption() {
-        Owner old = new Owner("tables", "a", 0, "stalled", 1);
-        Owner adopted = new Owner("tables", "b", 1, "adopter", 1);
+        Owner old = new Owner("tables", "a", 0, "stalled", 1, 0);
+        Owner adopted = new Owner("tables", "b", 1, "adopter", 1, 0);
         registry.replace(registry.read(), old);
         Owner.Entry stale = registry.read();
         registry.replace(registry.read(), adopted);

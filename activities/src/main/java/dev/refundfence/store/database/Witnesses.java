@@ -41,6 +41,7 @@ public final class Witnesses {
     private long beat;
     private @Nullable Long leaseEnd;
     private long checkedServerStart = Long.MAX_VALUE;
+    private volatile Runnable transferPublisher = () -> {};
 
     /** This process's row in {@code heartbeats}. */
     public String instance() {
@@ -139,8 +140,14 @@ public final class Witnesses {
         return serverStart - 1 > checkedServerStart;
     }
 
-    /** From now on this process needs a lease. One that it has is kept. */
-    public synchronized void requireLease() {
+    /** Copies the number of recorded transfers out of the database. Throws {@code CommitUnknownException} if it cannot. */
+    public void publishTransfers() {
+        transferPublisher.run();
+    }
+
+    /** From now on this process needs a lease; one that it has is kept. {@code publisher} does what {@link #publishTransfers} says. */
+    public synchronized void watchedBy(Runnable publisher) {
+        transferPublisher = publisher;
         if (leaseEnd == null) {
             leaseEnd = System.nanoTime();
             checkedServerStart = 0;

@@ -5,6 +5,8 @@ import static dev.refundfence.schema.Tables.PROVIDER_CONTROLS;
 
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.StopReason;
+import dev.refundfence.schema.tables.records.DatabaseIdentityRecord;
+import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.OperatorActions;
@@ -16,6 +18,9 @@ import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.Change;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,14 +36,18 @@ public final class DatabaseWatch {
 
     // One change may have been on its way when the old server died.
     private static final int CHANGES_OF_A_LIVE_OWNER = 2;
-    private static final int ADOPTION_TRIES = 5;
+    private static final int REGISTRY_TRIES = 5;
+    private static final String NOT_PUBLISHED =
+            "the transfer is stored, but Temporal has not counted it, so a failover could lose it unnoticed: repeat the request";
 
     private final Transactions transactions;
     private final Witnesses witnesses;
     private final Owner.Registry registry;
     private final Times times;
+    private final boolean diskMayLag;
 
     private int ownerChanges;
+    private @Nullable RollCall lastRollCall;
 
     /**
      * How long things take.
@@ -47,6 +56,18 @@ public final class DatabaseWatch {
      * @param doubtFor how long after an adoption a new refund may be the repeated request for a lost one
      */
     public record Times(Duration lease, Duration doubtFor) {}
+
+    /** The database lacks records of bank transfers, which only operators can enter again. */
+    public static final class TransfersLostException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        TransfersLostException(long count, @Nullable Instant since) {
+            super("the database has lost " + count + " of the bank transfers that operators recorded"
+                    + (since == null ? "" : " after " + since.truncatedTo(ChronoUnit.SECONDS))
+                    + ", and a refund could pay those customers again: see that each is entered anew, with"
+                    + " record_transfer or paid_another_way, then repeat this");
+        }
+    }
 
     /** What a check has found. */
     public enum State {
@@ -70,7 +91,14 @@ public final class DatabaseWatch {
         }
     }
 
+    /** For a server that comes back on its own disk. */
     public DatabaseWatch(Transactions transactions, Owner.Registry registry, Times times) {
+        this(transactions, registry, times, false);
+    }
+
+    /** {@code diskMayLag}: whether the server may come back under its name on a copy of its disk that is a few seconds old. */
+    public DatabaseWatch(Transactions transactions, Owner.Registry registry, Times times, boolean diskMayLag) {
+        this.diskMayLag = diskMayLag;
         this.transactions = transactions;
         this.witnesses = transactions.witnesses();
         this.registry = registry;
@@ -80,7 +108,7 @@ public final class DatabaseWatch {
     /** Compares the database with the registry and with what this process remembers, and leaves a new heartbeat in all three. */
     public synchronized Finding check() {
         long started = System.nanoTime();
-        witnesses.requireLease();
+        witnesses.watchedBy(this::publishTransfers);
         Owner.Entry entry = registry.read();
         Finding found = compare(entry.owner());
         if (found.state() == State.INTACT || entry.owner() == null) {
@@ -92,6 +120,42 @@ public final class DatabaseWatch {
             witnesses.renewLease(started, times.lease());
         }
         return found;
+    }
+
+    private void publishTransfers() {
+        try {
+            for (int tries = 0; tries < REGISTRY_TRIES; tries++) {
+                Finding found = check();
+                Owner.Entry entry = registry.read();
+                Owner now = entry.owner();
+                long ours = found.ours().transfers();
+                if (!found.isOurs() || now == null) {
+                    break;
+                }
+                // While records are missing, an operator must answer for all of them before the adoption.
+                if (now.transfers() >= ours) {
+                    return;
+                }
+                registry.replace(
+                        entry, new Owner(now.tables(), now.server(), now.epoch(), now.instance(), now.beat(), ours));
+            }
+        } catch (Owner.UnavailableException e) {
+            throw new CommitUnknownException(NOT_PUBLISHED, e);
+        }
+        throw new CommitUnknownException(NOT_PUBLISHED, null);
+    }
+
+    /** Says that this process makes no more commits, so that nobody waits for it after a restart of the server. */
+    public synchronized void leave() {
+        witnesses.renewLease(System.nanoTime(), Duration.ZERO);
+        transactions.write(sql -> {
+            // A process that has missed a witness must not vouch for the database.
+            Identity identity = Identity.readIfSettled(sql);
+            if (identity != null && identity.signOfLoss(witnesses, null) == null) {
+                identity.leave(witnesses.instance());
+            }
+            return true;
+        });
     }
 
     // Instances on a new server learn from the registry for how long ours may still cancel. Another instance's
@@ -112,12 +176,20 @@ public final class DatabaseWatch {
     private Finding compare(@Nullable Owner owner) {
         long beat = witnesses.nextBeat();
         Compared compared = transactions.run(sql -> {
-            Compared intact = beatIfIntact(Identity.readIfSettled(sql), owner, beat);
-            Long start = Identity.startThatAllHaveChecked(sql, times.lease());
-            if (start != null) {
-                Transactions.afterCommit(sql, () -> witnesses.allHaveChecked(start));
+            RollCall others = RollCall.take(sql, witnesses.instance(), times.lease(), lastRollCall);
+            lastRollCall = others;
+            List<String> lacking = others.lacksAWitness(diskMayLag)
+                    ? List.copyOf(others.missing().keySet())
+                    : List.of();
+            Compared intact = lacking.isEmpty() ? beatIfIntact(Identity.readIfSettled(sql), owner, beat) : null;
+            TransactionResult<Compared> result = intact == null
+                    ? compare(Identity.lock(sql), owner, beat, lacking)
+                    : TransactionResult.commit(intact);
+            others.close(sql);
+            if (others.isOver()) {
+                Transactions.afterCommit(sql, () -> witnesses.allHaveChecked(others.serverStart()));
             }
-            return intact == null ? compare(Identity.lock(sql), owner, beat) : TransactionResult.commit(intact);
+            return result;
         });
         Finding found = compared.finding();
         if (!found.isOurs()) {
@@ -144,7 +216,8 @@ public final class DatabaseWatch {
         return new Compared(new Finding(State.INTACT, ours, owner), false, null);
     }
 
-    private TransactionResult<Compared> compare(Identity identity, @Nullable Owner owner, long beat) {
+    private TransactionResult<Compared> compare(
+            Identity identity, @Nullable Owner owner, long beat, List<String> lacking) {
         var row = identity.row;
         Owner ours = identity.asOwner(witnesses.instance(), beat);
         if (owner != null && !owner.tables().equals(ours.tables())) {
@@ -157,14 +230,20 @@ public final class DatabaseWatch {
             identity.touch();
             return TransactionResult.commit(new Compared(new Finding(State.REPLACED, ours, owner), false, null));
         }
-        String loss = row.getUnadopted() ? null : identity.signOfLoss(witnesses, owner);
+        String sign = lacking.isEmpty()
+                ? identity.signOfLoss(witnesses, owner)
+                : "a restart of this server can lose commits, and an instance has not come back to look for its own";
+        String loss = row.getUnadopted() ? null : sign;
         String heartbeat = owner == null ? ours.heartbeat() : owner.heartbeat();
         boolean registryChanged = row.getUnadopted() && owner != null && !heartbeat.equals(row.getOwnerHeartbeat());
         boolean ownerChanged = registryChanged && owner != null && !identity.hasHeartbeat(owner);
         String news = null;
         if (loss != null) {
             news = "the database may have lost commits: " + loss;
-            identity.markUnadopted(times.lease());
+            identity.markUnadopted(
+                    times.lease(),
+                    Stream.concat(lacking.stream(), Stream.of(ours.instance())).toList());
+            row.setLostTransfers(owner == null ? 0 : Math.max(0, owner.transfers() - ours.transfers()));
         } else if (registryChanged) {
             identity.otherMayCancelFor(times.lease());
         } else if (!row.getUnadopted()) {
@@ -207,20 +286,22 @@ public final class DatabaseWatch {
      * Makes an unadopted database the owner in a new epoch, puts its refunds in doubt, and lifts the pauses that waited for that.
      *
      * @return the state before; nothing is adopted unless that is {@link State#UNADOPTED}
+     * @throws TransfersLostException until operators have recorded as many transfers as there were
      */
     public synchronized State adopt(By by) {
-        for (int tries = 0; tries < ADOPTION_TRIES; tries++) {
+        for (int tries = 0; tries < REGISTRY_TRIES; tries++) {
             Owner.Entry entry = registry.read();
             Finding found = compare(entry.owner());
             if (found.state() != State.UNADOPTED) {
                 return found.state();
             }
             Owner ours = found.ours();
+            requireTransfers(entry.owner() == null ? 0 : entry.owner().transfers() - ours.transfers());
             long epoch = Math.max(
                             witnesses.epoch(),
                             entry.owner() == null ? 0 : entry.owner().epoch())
                     + 1;
-            Owner next = new Owner(ours.tables(), ours.server(), epoch, ours.instance(), ours.beat());
+            Owner next = new Owner(ours.tables(), ours.server(), epoch, ours.instance(), ours.beat(), ours.transfers());
             // The registry comes first, so that every lease on another server ends within the time that the database
             // records.
             registry.replace(entry, next);
@@ -229,6 +310,21 @@ public final class DatabaseWatch {
             }
         }
         throw new Owner.UnavailableException("the record of the namespace's database keeps changing", null);
+    }
+
+    // A new transfer can make up the count, so the first adoption after such a loss is refused in any case.
+    private void requireTransfers(long stillMissing) {
+        DatabaseIdentityRecord was = transactions.write(sql -> {
+            DatabaseIdentityRecord row = Identity.lock(sql).row;
+            sql.update(DATABASE_IDENTITY)
+                    .set(DATABASE_IDENTITY.LOST_TRANSFERS, 0L)
+                    .execute();
+            return row;
+        });
+        long lost = Math.max(was.getLostTransfers(), stillMissing);
+        if (lost > 0) {
+            throw new TransfersLostException(lost, was.getLostFrom());
+        }
     }
 
     private TransactionResult<Boolean> adopt(DSLContext sql, Owner next, By by) {

@@ -3,13 +3,16 @@ package dev.refundfence.store.operations;
 import static dev.refundfence.schema.Tables.DATABASE_ID;
 import static dev.refundfence.schema.Tables.DATABASE_IDENTITY;
 import static dev.refundfence.schema.Tables.HEARTBEATS;
+import static dev.refundfence.schema.Tables.OUTFLOWS;
 
+import dev.refundfence.rules.Outflow;
 import dev.refundfence.schema.tables.records.DatabaseIdentityRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.ReplicationGroup;
 import dev.refundfence.store.database.Witnesses;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
@@ -65,7 +68,14 @@ final class Identity {
 
     /** This database, with that heartbeat. */
     Owner asOwner(String instance, long beat) {
-        return new Owner(tables(), server, row.getEpoch(), instance, beat);
+        return new Owner(tables(), server, row.getEpoch(), instance, beat, transfers());
+    }
+
+    private int transfers() {
+        return sql.fetchCount(
+                OUTFLOWS,
+                OUTFLOWS.REFERENCE.like(Outflow.TRANSFER_PREFIX + "%"),
+                OUTFLOWS.KIND.eq(Outflow.Kind.TRANSFER.word()));
     }
 
     private String tables() {
@@ -101,16 +111,20 @@ final class Identity {
         return sql.fetchExists(HEARTBEATS, HEARTBEATS.INSTANCE.eq(owner.instance()), HEARTBEATS.BEAT.ge(owner.beat()));
     }
 
-    /** Stops all sends. */
-    void markUnadopted(Duration lease) {
+    /** Stops all sends. {@code witnesses}: the instances whose commits may be missing. */
+    void markUnadopted(Duration lease, List<String> witnesses) {
         row.setUnadopted(true);
         // Refunds that are in doubt from an earlier loss stay so.
         if (row.getDoubtUntil() == null || row.getDoubtUntil().isBefore(DatabaseClock.read(sql))) {
-            // Whatever was lost came after the newest heartbeat that has survived.
-            row.setLostFrom(sql.select(DSL.max(HEARTBEATS.AT))
+            // Whatever was lost came after every heartbeat that has survived. But others may have beaten since the
+            // loss.
+            Instant from = sql.fetchValue(DSL.select(DSL.min(HEARTBEATS.AT))
                     .from(HEARTBEATS)
-                    .fetchSingle()
-                    .value1());
+                    .where(HEARTBEATS.INSTANCE.in(witnesses), HEARTBEATS.AT.gt(Instant.EPOCH)));
+            row.setLostFrom(
+                    from == null
+                            ? sql.fetchValue(DSL.select(DSL.max(HEARTBEATS.AT)).from(HEARTBEATS))
+                            : from);
         }
         otherMayCancelFor(lease);
     }
@@ -129,19 +143,17 @@ final class Identity {
     void beat(String instance, long beat) {
         sql.execute(
                 "INSERT INTO heartbeats (instance, beat, at) VALUES (?, ?, UTC_TIMESTAMP(6))"
-                        + " ON DUPLICATE KEY UPDATE beat = GREATEST(beat, ?), at = UTC_TIMESTAMP(6)",
+                        + " ON DUPLICATE KEY UPDATE beat = GREATEST(beat, ?), at = UTC_TIMESTAMP(6), gone = FALSE",
                 instance,
                 beat,
                 beat);
     }
 
-    /** The server's {@link Witnesses#SERVER_START}; null while it is younger than {@code lease} and an instance has not checked it. */
-    static @Nullable Long startThatAllHaveChecked(DSLContext sql, Duration lease) {
-        long start = ((Number) Objects.requireNonNull(sql.fetchValue("SELECT " + Witnesses.SERVER_START))).longValue();
-        Instant started = Instant.ofEpochSecond(start);
-        boolean awaited = DatabaseClock.read(sql).isBefore(started.plus(lease))
-                && sql.fetchExists(HEARTBEATS, HEARTBEATS.AT.gt(Instant.EPOCH), HEARTBEATS.AT.lt(started));
-        return awaited ? null : start;
+    void leave(String instance) {
+        sql.update(HEARTBEATS)
+                .set(HEARTBEATS.GONE, true)
+                .where(HEARTBEATS.INSTANCE.eq(instance))
+                .execute();
     }
 
     /** Gives the transaction something to commit that does not pass for a sign of life. */

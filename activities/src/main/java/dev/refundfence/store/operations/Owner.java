@@ -12,11 +12,12 @@ import org.jspecify.annotations.Nullable;
  * @param epoch how often an operator has adopted it
  * @param instance the process that has written this record
  * @param beat a heartbeat of that process, which the database has confirmed
+ * @param transfers how many bank transfers operators have recorded; no provider could say which are lost
  */
-public record Owner(String tables, String server, long epoch, String instance, long beat) {
+public record Owner(String tables, String server, long epoch, String instance, long beat, long transfers) {
 
-    private static final Pattern TEXT =
-            Pattern.compile("(.+) on server (.+), epoch (\\d{1,18}), heartbeat ([^/]{1,36})/(\\d{1,18})");
+    private static final Pattern TEXT = Pattern.compile(
+            "(.+) on server (.+), epoch (\\d{1,18}), heartbeat ([^/]{1,36})/(\\d{1,18}), transfers (\\d{1,18})");
 
     /** Where the owner is kept. Implementations are thread-safe, and throw {@link UnavailableException}. */
     public interface Registry {
@@ -66,8 +67,9 @@ public record Owner(String tables, String server, long epoch, String instance, l
                         parts.group(2),
                         Long.parseLong(parts.group(3)),
                         parts.group(4),
-                        Long.parseLong(parts.group(5)))
-                : new Owner(text, "unknown", 0, "", 0);
+                        Long.parseLong(parts.group(5)),
+                        Long.parseLong(parts.group(6)))
+                : new Owner(text, "unknown", 0, "", 0, 0);
     }
 
     /** Tables and server, for people. */
@@ -81,6 +83,6 @@ public record Owner(String tables, String server, long epoch, String instance, l
 
     @Override
     public String toString() {
-        return database() + ", epoch " + epoch + ", heartbeat " + heartbeat();
+        return database() + ", epoch " + epoch + ", heartbeat " + heartbeat() + ", transfers " + transfers;
     }
 }

@@ -27,6 +27,10 @@ public enum Resolution {
     /** A transfer to the customer was made, whatever the rules would have said. It counts from this proposal on. */
     RECORD_TRANSFER;
 
+    boolean recordsTransfer() {
+        return this == PAID_ANOTHER_WAY || this == RECORD_TRANSFER;
+    }
+
     /** Whether it is about a payment and not about one refund. */
     public boolean isAboutPayment() {
         return switch (this) {

@@ -43,7 +43,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
     /** A transfer may be made as soon as it is proposed, so it counts from then on. */
     void countTransfer() {
         Resolution resolution = proposed.resolution();
-        if (resolution == Resolution.PAID_ANOTHER_WAY || resolution == Resolution.RECORD_TRANSFER) {
+        if (resolution.recordsTransfer()) {
             LockedOutflow transfer = transfer();
             if (!transfer.outflow().counts()) {
                 transfer.set(new OutflowStatus(Outflow.State.REPORTED, null, false, null));

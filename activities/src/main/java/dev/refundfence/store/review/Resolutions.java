@@ -99,7 +99,7 @@ public final class Resolutions {
         if (!staff.has(proposal.proposedBy(), Staff.Role.REVIEWER)) {
             return new Refused(Obstacle.ROLE_MISSING, "deciding needs the role reviewer");
         }
-        return run((sql, read) -> {
+        ResolutionAnswer answer = run((sql, read) -> {
             Locked locked = lock(sql, proposal.subject(), proposal.details().outflow(), read);
             if (locked == null) {
                 return refuse(new Refused(Obstacle.NOT_FOUND, "there is no such refund or payment"));
@@ -116,6 +116,11 @@ public final class Resolutions {
                     : CHANGED;
             return refused == null ? TransactionResult.commit(store(locked, proposal, hash, manner)) : refuse(refused);
         });
+        // The operator may pay as soon as this returns.
+        if (proposal.resolution().recordsTransfer() && !(answer instanceof Refused)) {
+            transactions.witnesses().publishTransfers();
+        }
+        return answer;
     }
 
     private ResolutionAnswer store(Locked locked, Proposal proposal, String hash, Manner manner) {

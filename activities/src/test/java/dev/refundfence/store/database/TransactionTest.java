@@ -26,6 +26,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import javax.sql.DataSource;
 import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
@@ -88,6 +89,29 @@ class TransactionTest {
             transactions.read(sql -> sql.execute("SET SESSION TRANSACTION READ ONLY"));
             assertThatThrownBy(() -> transactions.write(sql -> reserve(sql, payment, 1)))
                     .isInstanceOf(DatabaseFailedException.class);
+            int rows = transactions.write(sql -> reserve(sql, payment, 1));
+            assertThat(rows).as("rows written over a new connection").isEqualTo(1);
+        }
+    }
+
+    @Test
+    void one_refused_write_replaces_the_other_connections_too() {
+        String payment = store.payment();
+        try (HikariDataSource pool = Databases.pool(store.login(), "standby", 2)) {
+            // A pool is emptied at most once a second, and not in its first.
+            long oldEnough = System.nanoTime() + Duration.ofMillis(1_010).toNanos();
+            Transactions transactions = new Transactions(pool);
+            transactions.read(one -> {
+                transactions.read(other -> other.execute("SET SESSION TRANSACTION READ ONLY"));
+                return one.execute("SET SESSION TRANSACTION READ ONLY");
+            });
+            while (oldEnough - System.nanoTime() > 0) {
+                LockSupport.parkNanos(oldEnough - System.nanoTime());
+            }
+
+            assertThatThrownBy(() -> transactions.write(sql -> reserve(sql, payment, 1)))
+                    .isInstanceOf(DatabaseFailedException.class);
+
             int rows = transactions.write(sql -> reserve(sql, payment, 1));
             assertThat(rows).as("rows written over a new connection").isEqualTo(1);
         }

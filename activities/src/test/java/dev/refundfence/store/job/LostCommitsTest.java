@@ -26,6 +26,7 @@ import dev.refundfence.store.review.ResolutionAnswer;
 import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
 import dev.refundfence.store.review.ReviewFixture;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -137,6 +138,41 @@ class LostCommitsTest {
         lookUp(job, new ProviderOutcome.Succeeded("pr-lost"));
 
         assertThat(store.rows.job(job).getState()).isEqualTo("succeeded");
+    }
+
+    @Test
+    void failure_that_a_look_up_shows_is_not_final_while_a_lost_send_may_still_revive_it() {
+        ProviderContract reviving = StoreFixture.CONTRACT.with(new ProviderContract.KeyPromise(
+                ProviderContract.Alphabet.LETTERS_AND_DIGITS,
+                32,
+                Duration.ofDays(1),
+                ProviderContract.Resend.NO_PROMISE));
+        writes = new FencedWrites(store.transactions, "worker", any -> reviving);
+        long job = acceptedAfterTheLoss();
+        tryToSend(job);
+
+        lookUp(job, new ProviderOutcome.Failed("pr-lost", "expired"));
+        assertThat(store.rows.job(job).getState()).isEqualTo("ready");
+        passes("2 HOUR", job);
+        lookUp(job, new ProviderOutcome.Failed("pr-lost", "expired"));
+
+        assertThat(store.rows.job(job).getState()).isEqualTo("failed");
+    }
+
+    @Test
+    void payment_is_read_before_the_send_of_a_refund_that_was_in_doubt() {
+        long job = acceptedAfterTheLoss();
+        tryToSend(job);
+        confirmAbsence(job);
+        store.asOwner("UPDATE refund_jobs SET created_at = UTC_TIMESTAMP(6)");
+        ProviderContract listing = StoreFixture.CONTRACT.with(new ProviderContract.LookupPromise(
+                List.of(ProviderContract.Way.LIST_BY_PAYMENT), Duration.ofSeconds(5), 2, Duration.ofSeconds(30), 3));
+        var calls =
+                new FencedCalls(store.transactions, any -> listing, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
+        store.rows.isDue(job);
+
+        assertThat(calls.begin(store.claimed(job), SEND, order -> "request"))
+                .isEqualTo(new Refused(StopReason.PAYMENT_UNREAD));
     }
 
     @Test

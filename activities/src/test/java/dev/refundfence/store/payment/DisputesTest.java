@@ -97,6 +97,17 @@ class DisputesTest {
         assertThat(balance("pay")).isEqualTo("80 free");
     }
 
+    @Test
+    void report_that_names_no_payment_is_witnessed() {
+        store.watch().check();
+        long before = store.rows.heartbeat();
+        var report = new Dispute("a", List.of(), Dispute.Status.LOST, null, Instant.ofEpochSecond(1_796_040_000));
+
+        UnplacedDisputes.keep(store.transactions, StoreFixture.LEDGER, StoreFixture.ACCOUNT, report);
+
+        assertThat(store.rows.heartbeat()).isGreaterThan(before);
+    }
+
     private static long selects(Transactions session) {
         return session.read(
                 sql -> sql.fetchSingle("SHOW SESSION STATUS LIKE 'Com_select'").get(1, Long.class));

@@ -98,6 +98,17 @@ class ApprovalDecisionsTest {
     }
 
     @Test
+    void repeated_rejection_is_witnessed_because_the_first_commit_may_have_gone_unconfirmed() {
+        approvals.reject(key, digest, "no", "bob");
+        store.watch().check();
+        long before = store.rows.heartbeat();
+
+        assertThat(approvals.reject(key, digest, "no", "bob")).isEqualTo(Answer.ALREADY_APPLIED);
+
+        assertThat(store.rows.heartbeat()).isGreaterThan(before);
+    }
+
+    @Test
     void approval_waits_for_a_refund_that_is_being_accepted_and_is_then_refused() {
         try (var accepting = Paused.at(PausePoint.BEFORE_COMMIT, () -> store.accepted(payment))) {
             var approving = CompletableFuture.supplyAsync(() -> approvals.approve(key, digest, "bob"));

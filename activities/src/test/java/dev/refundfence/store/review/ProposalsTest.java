@@ -10,17 +10,23 @@ import static dev.refundfence.store.review.Resolution.SEND_AGAIN;
 import static dev.refundfence.store.review.ReviewFixture.obstacle;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Scope;
 import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.rules.CallResult;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.Blocked;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.Together;
 import dev.refundfence.store.database.PausePoint;
 import dev.refundfence.store.database.Paused;
+import dev.refundfence.store.operations.DatabaseWatch;
+import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.Proposal.Grounds;
 import dev.refundfence.store.review.ResolutionAnswer.Applied;
@@ -143,6 +149,42 @@ class ProposalsTest {
                 .map(proposal ->
                         limited.propose(proposal, Manner.SINGLY).getClass().getSimpleName())
                 .containsOnly(answer);
+    }
+
+    @Test
+    void unanswered_send_is_not_released_alone_while_its_look_up_is_unanswered_too() {
+        Fence sender = store.sending();
+        RefundKey key = store.rows.key(sender.jobId());
+        store.rows.sendsWereBegun(sender.jobId(), "2 HOUR");
+        Fence asker = store.takenOver(sender);
+        store.begin(asker, NextAction.RECONCILE);
+        store.calls.store(new CallResult(key, asker, NextAction.RECONCILE, new ProviderOutcome.Unknown("late"), null));
+        long silent = store.toReview(asker).jobId();
+
+        assertThat(desk.propose(desk.proposal(silent, CONFIRM_NOTHING_MOVED))).isInstanceOf(AwaitingApproval.class);
+        assertThat(desk.propose(desk.proposal(job, CONFIRM_NOTHING_MOVED))).isInstanceOf(Applied.class);
+    }
+
+    @Test
+    void send_that_may_be_lost_is_not_released_alone_where_there_is_no_look_up() {
+        DatabaseWatch watch = store.watch();
+        watch.check();
+        assertThat(releaseWithoutLookUp().needsApproval()).isFalse();
+
+        store.rows.execute("UPDATE database_identity SET server = 'the old primary'");
+        watch.adopt(new By("ann", "the replica was behind"));
+
+        assertThat(releaseWithoutLookUp().needsApproval()).isTrue();
+    }
+
+    private Standing.Choice releaseWithoutLookUp() {
+        ProviderContract blind = StoreFixture.CONTRACT.with(ProviderContract.LookupPromise.NONE);
+        var resolutions =
+                new Resolutions(store.transactions, any -> blind, query -> PaymentRead.NONE, StoreFixture.STAFF);
+        return resolutions.standing(subject).choices().stream()
+                .filter(choice -> choice.resolution() == CONFIRM_NOTHING_MOVED)
+                .findFirst()
+                .orElseThrow();
     }
 
     @Test

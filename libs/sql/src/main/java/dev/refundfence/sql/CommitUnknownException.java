@@ -1,5 +1,7 @@
 package dev.refundfence.sql;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * A COMMIT was sent but not acknowledged, so the transaction may or may not be committed. It is never retried automatically. Repeat the
  * operation with the same idempotency key or token; the stored rows then show what happened.
@@ -7,6 +9,11 @@ package dev.refundfence.sql;
 public final class CommitUnknownException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
+
+    /** For a commit that is not yet known to be safe in another way. {@code cause} may be null. */
+    public CommitUnknownException(String message, @Nullable Throwable cause) {
+        super(message, cause);
+    }
 
     CommitUnknownException(Throwable cause) {
         super(

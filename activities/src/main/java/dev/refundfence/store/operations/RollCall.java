@@ -1,0 +1,91 @@
+package dev.refundfence.store.operations;
+
+import static dev.refundfence.schema.Tables.HEARTBEATS;
+
+import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.Witnesses;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Record;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The other instances that have fallen silent. One that was running when the server stopped may be the only witness of a loss.
+ *
+ * @param serverStart {@link Witnesses#SERVER_START}
+ * @param firstReached when this process first reached the server after that start, which may have been followed by a long recovery
+ * @param isOver whether all have checked this server since it started, or have had a whole lease to do so
+ * @param missing those whose last heartbeat is from before that start, with its time
+ * @param dead those that fell silent on this running server more than a lease ago
+ * @param flushes whether the server flushes each commit to its disk
+ */
+record RollCall(
+        long serverStart,
+        Instant firstReached,
+        boolean isOver,
+        Map<String, Instant> missing,
+        Map<String, Instant> dead,
+        boolean flushes) {
+
+    /** {@code last}: this process's previous one; null if none. */
+    static RollCall take(DSLContext sql, String self, Duration lease, @Nullable RollCall last) {
+        Record server = sql.fetchSingle("SELECT " + Witnesses.SERVER_START + ", @@innodb_flush_log_at_trx_commit = 1");
+        Instant started = Instant.ofEpochSecond(server.get(0, Long.class));
+        Instant now = DatabaseClock.read(sql);
+        Instant aLeaseAgo = now.minus(lease);
+        Instant firstReached = last != null && last.serverStart == started.getEpochSecond() ? last.firstReached : now;
+        Map<String, Instant> others = sql.select(HEARTBEATS.INSTANCE, HEARTBEATS.AT)
+                .from(HEARTBEATS)
+                .where(HEARTBEATS.GONE.isFalse(), HEARTBEATS.AT.gt(Instant.EPOCH), HEARTBEATS.INSTANCE.ne(self))
+                .fetchMap(HEARTBEATS.INSTANCE, HEARTBEATS.AT);
+        Map<String, Instant> missing = between(others, Instant.EPOCH, started);
+        return new RollCall(
+                started.getEpochSecond(),
+                firstReached,
+                missing.isEmpty() || !firstReached.isAfter(aLeaseAgo),
+                missing,
+                between(others, started, aLeaseAgo),
+                server.get(1, Boolean.class));
+    }
+
+    private static Map<String, Instant> between(Map<String, Instant> beats, Instant from, Instant until) {
+        return beats.entrySet().stream()
+                .filter(beat ->
+                        !beat.getValue().isBefore(from) && beat.getValue().isBefore(until))
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    /** Whether the server may have lost its last commits, and an instance that could tell has not come back. */
+    boolean lacksAWitness(boolean diskMayLag) {
+        return isOver && !missing.isEmpty() && (diskMayLag || !flushes);
+    }
+
+    /** Stops waiting for the silent ones. A frozen instance may hold its row's lock, and is left for a later check. */
+    void close(DSLContext sql) {
+        markGone(sql, dead);
+        if (isOver) {
+            markGone(sql, missing);
+        }
+    }
+
+    private static void markGone(DSLContext sql, Map<String, Instant> lastBeats) {
+        lastBeats.forEach((instance, at) -> {
+            Condition stillSilent = HEARTBEATS.INSTANCE.eq(instance).and(HEARTBEATS.AT.eq(at));
+            if (sql.selectFrom(HEARTBEATS)
+                            .where(stillSilent)
+                            .forUpdate()
+                            .skipLocked()
+                            .fetchOne()
+                    != null) {
+                sql.update(HEARTBEATS)
+                        .set(HEARTBEATS.GONE, true)
+                        .where(stillSilent)
+                        .execute();
+            }
+        });
+    }
+}

@@ -1,0 +1,98 @@
+package dev.refundfence.store.review;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.refundfence.sql.CommitUnknownException;
+import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.operations.DatabaseWatch;
+import dev.refundfence.store.operations.Owner;
+import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
+import dev.refundfence.store.review.Proposal.Details;
+import java.time.Duration;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** No provider knows of a bank transfer, so Temporal counts their records. */
+@Tag("service")
+class LostTransfersTest {
+
+    private static final By ANN = new By("ann", "the replica was behind");
+
+    @AutoClose
+    private final StoreFixture store = StoreFixture.shared();
+
+    private final ReviewFixture review = new ReviewFixture(store);
+    private final Owner.Registry record = new Owner.InMemory();
+    private boolean temporalIsAway;
+
+    private final DatabaseWatch watch = new DatabaseWatch(
+            store.transactions,
+            new Owner.Registry() {
+                @Override
+                public Owner.Entry read() {
+                    return record.read();
+                }
+
+                @Override
+                public void replace(Owner.Entry read, Owner owner) {
+                    if (temporalIsAway) {
+                        throw new Owner.UnavailableException("away", null);
+                    }
+                    record.replace(read, owner);
+                }
+            },
+            new DatabaseWatch.Times(Duration.ofHours(1), Duration.ofDays(30)));
+
+    @BeforeEach
+    void start() {
+        watch.check();
+    }
+
+    private Proposal transfer(String payment) {
+        return review.proposal(payment, Resolution.RECORD_TRANSFER, new Details(null, 1_500L, null, null, null));
+    }
+
+    private void loseATransfer(String payment) {
+        review.waiting(transfer(payment));
+        store.asOwner("DELETE FROM outflows");
+        store.asOwner("DELETE FROM review_resolutions");
+        store.rows.execute("UPDATE database_identity SET server = 'the old primary'");
+    }
+
+    @Test
+    void database_that_has_lost_a_transfer_is_adopted_only_when_that_is_recorded_again() {
+        String payment = store.payment();
+        loseATransfer(payment);
+
+        assertThatThrownBy(() -> watch.adopt(ANN)).hasMessageContaining("has lost 1 of the bank transfers");
+        assertThatThrownBy(() -> watch.adopt(ANN)).hasMessageContaining("has lost 1 of the bank transfers");
+        review.waiting(transfer(payment));
+
+        assertThat(watch.adopt(ANN)).isEqualTo(DatabaseWatch.State.UNADOPTED);
+    }
+
+    @Test
+    void another_transfer_during_the_pause_does_not_hide_the_loss() {
+        loseATransfer(store.payment());
+        watch.check();
+        review.waiting(transfer(store.payment()));
+
+        assertThatThrownBy(() -> watch.adopt(ANN)).hasMessageContaining("has lost 1 of the bank transfers");
+        assertThat(watch.adopt(ANN)).isEqualTo(DatabaseWatch.State.UNADOPTED);
+    }
+
+    @Test
+    void transfer_is_not_confirmed_to_its_operator_until_temporal_has_counted_it() {
+        Proposal proposal = transfer(store.payment());
+        temporalIsAway = true;
+
+        assertThatThrownBy(() -> review.propose(proposal)).isInstanceOf(CommitUnknownException.class);
+        temporalIsAway = false;
+        review.waiting(proposal);
+
+        assertThat(record.read().owner().transfers()).isEqualTo(1);
+    }
+}
