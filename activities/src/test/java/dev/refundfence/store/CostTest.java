@@ -84,7 +84,7 @@ class CostTest {
                 .results()
                 .flatMap(CostTest::statements)
                 .toList();
-        assertThat(said).isEqualTo(documented).hasSizeLessThanOrEqualTo(29);
+        assertThat(said).isEqualTo(documented).hasSizeLessThanOrEqualTo(26);
         assertThat(said).filteredOn(statement -> statement.endsWith("COMMIT")).hasSize(5);
         assertThat(page).contains(said.size() + " round trips");
         assertThat(store.rows.job(fence.jobId()).getState()).isEqualTo("succeeded");

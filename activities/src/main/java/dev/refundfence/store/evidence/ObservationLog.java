@@ -8,6 +8,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.rules.CallResult;
 import dev.refundfence.store.database.PlainSql;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
@@ -60,6 +61,37 @@ public final class ObservationLog {
                 reply.payload(),
                 temporary == null ? null : temporary.word(),
                 declined != null && declined.replayed());
+    }
+
+    /**
+     * Locks the refund and stores the reply to its successful send, if that claim still holds it. Returns whether it does. A repeat fails
+     * as in {@link #append}.
+     */
+    public static boolean appendSuccessIfHeld(DSLContext sql, CallResult result, Reply reply) {
+        Money amount = reply.amount();
+        return PlainSql.execute(
+                        sql,
+                        "INSERT INTO provider_observations (provider, provider_account, provider_key, job_id, attempt, kind,"
+                                + " verified, received_at, dedup_key, outcome, provider_refund_id, status_word, amount_minor,"
+                                + " currency, bank_reference, payload) SELECT provider, provider_account, provider_key, id,"
+                                + " attempt, 'send', TRUE, UTC_TIMESTAMP(6), ?, ?, ?, ?, ?, ?, ?, ? FROM refund_jobs"
+                                + " WHERE id = ? AND claim_id = ? FOR UPDATE",
+                        replyKey("send", result.fence().claimId().toString()),
+                        result.outcome().word(),
+                        result.outcome().namedRefundId(),
+                        Bounded.text(reply.statusWord(), STATUS_WORD_LENGTH),
+                        amount == null ? null : amount.minor(),
+                        amount == null ? null : amount.currency(),
+                        reply.bankReference(),
+                        reply.payload(),
+                        result.fence().jobId(),
+                        result.fence().claimId().toString())
+                == 1;
+    }
+
+    /** The {@code dedup_key} of the reply to a claim's call. {@code kind}: {@code send} or {@code lookup}. */
+    public static String replyKey(String kind, String claimId) {
+        return kind + "/" + claimId;
     }
 
     /**

@@ -26,6 +26,7 @@ import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DuplicateKeyException;
 import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.database.MetricEvent;
+import dev.refundfence.store.database.PausePoint;
 import dev.refundfence.store.database.PlainSql;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.evidence.NewObservation;
@@ -40,6 +41,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -199,9 +201,7 @@ public final class FencedCalls {
             return StopReason.DATABASE_CHANGED;
         }
         if (!transactions.witnesses().holdsLease()
-                || transactions
-                        .witnesses()
-                        .awaitsChecks(refund.history().database().serverStart())) {
+                || refund.history().database().restarted()) {
             return StopReason.DATABASE_UNCHECKED;
         }
         StopReason inDoubt = doubt == null ? null : doubt.stopsSend(contract, refund.now());
@@ -251,10 +251,26 @@ public final class FencedCalls {
      */
     public Stored store(CallResult result) {
         try {
-            return transactions.write(sql -> store(LockedRefund.lock(sql, result.key()), result));
+            return transactions.write(sql ->
+                    storeUsual(sql, result) ? Stored.IN_TIME : store(LockedRefund.lock(sql, result.key()), result));
         } catch (DuplicateKeyException duplicate) {
             return Stored.SEEN_BEFORE;
         }
+    }
+
+    /** The holder's own success needs one statement. Its claim gets the outcome when it ends. */
+    private static boolean storeUsual(DSLContext sql, CallResult result) {
+        Reply reply = result.reply();
+        boolean stored = result.kind() == NextAction.SEND
+                && result.outcome() instanceof ProviderOutcome.Succeeded
+                && reply != null
+                && reply.hint() == null
+                && ObservationLog.appendSuccessIfHeld(sql, result, reply);
+        if (stored) {
+            PausePoint.ROW_LOCKED.reach();
+            Transactions.reportAfterCommit(sql, new MetricEvent.Observed("send", true));
+        }
+        return stored;
     }
 
     private Stored store(@Nullable LockedRefund refund, CallResult result) {
@@ -326,7 +342,11 @@ public final class FencedCalls {
     private static NewObservation.Source source(String provider, String account, CallResult result, boolean proof) {
         String kind = result.kind() == NextAction.SEND ? "send" : "lookup";
         return new NewObservation.Source(
-                provider, account, kind, kind + "/" + result.fence().claimId(), proof);
+                provider,
+                account,
+                kind,
+                ObservationLog.replyKey(kind, result.fence().claimId().toString()),
+                proof);
     }
 
     private void observe(LockedRefund refund, CallResult result, Reply reply, boolean late) {

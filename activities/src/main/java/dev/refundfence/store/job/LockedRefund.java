@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 public final class LockedRefund {
     private static final String LOCK = "SELECT " + PlainSql.columns(REFUND_JOBS) + " FROM refund_jobs WHERE ";
 
+    private static final String JOIN_CLAIM = " JOIN refund_attempts ON refund_attempts.job_id = refund_jobs.id"
+            + " AND refund_attempts.claim_id = refund_jobs.claim_id";
+
     public final DSLContext sql;
     /** Changes to it are written by {@link #update}. */
     public final RefundJobsRecord row;
@@ -141,6 +144,7 @@ public final class LockedRefund {
         if (row.getClaimId() != null) {
             claim.setEndedAt(now());
             claim.setEndedAs(endedAs);
+            claim.setOutcome(history().claims().getLast().call().outcome());
             row.setClaimId(null);
             row.setLeaseUntil(null);
         }
@@ -151,23 +155,37 @@ public final class LockedRefund {
      * is begun only once.
      */
     void update() {
+        var unused = update(null);
+    }
+
+    /**
+     * The same statement also frees the refund's reservation and books {@code refundedMinor}, unless that is null. Only for a refund that
+     * has closed, and has no other outflows.
+     *
+     * @return whether it did; if not, the payment needs a {@link Balances#recount}
+     */
+    boolean update(@Nullable Long refundedMinor) {
         row.setUpdatedAt(now());
         List<@Nullable Object> values = new ArrayList<>();
         boolean withClaim = claim.touched();
-        String text = withClaim
-                ? "UPDATE refund_jobs JOIN refund_attempts ON refund_attempts.job_id = refund_jobs.id"
-                        + " AND refund_attempts.claim_id = refund_jobs.claim_id"
-                        + PlainSql.assignments(values, row, claim)
-                : "UPDATE refund_jobs" + PlainSql.assignments(values, row);
+        String text = "UPDATE refund_jobs"
+                + (withClaim ? JOIN_CLAIM : "")
+                + (refundedMinor == null ? "" : Balances.JOIN_PLAIN_PAYMENT)
+                + PlainSql.assignments(values, row, claim);
+        if (refundedMinor != null) {
+            text += Balances.SETTLE;
+            values.add(refundedMinor);
+        }
         text += " WHERE id = ? AND state = ? AND refund_jobs.attempt = ? AND refund_jobs.claim_id <=> ?"
                 + (claim.touched(REFUND_ATTEMPTS.CALLED_AT) ? " AND called_at IS NULL" : "");
         Stream.of(REFUND_JOBS.ID, REFUND_JOBS.STATE, REFUND_JOBS.ATTEMPT, REFUND_JOBS.CLAIM_ID)
                 .forEach(column -> values.add(row.original(column)));
-        int rows = PlainSql.execute(sql, text, values.toArray());
-        if (rows != (withClaim ? 2 : 1)) {
+        int payments = PlainSql.execute(sql, text, values.toArray()) - (withClaim ? 2 : 1);
+        if (payments < 0) {
             throw new IllegalStateException("refund " + Jobs.key(row) + " changed under its lock; nothing is written");
         }
         row.touched(false);
         claim.touched(false);
+        return payments == 1;
     }
 }

@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param changed whether this is another server or lacks a witness, or that was noticed and no operator has adopted it yet
  * @param unadopted whether that was noticed and recorded
- * @param serverStart {@link Witnesses#SERVER_START}
+ * @param restarted whether the server has restarted, and another instance may be about to miss a witness
  */
 public record LostCommits(
         boolean changed,
         boolean unadopted,
         long epoch,
-        long serverStart,
+        boolean restarted,
         @Nullable Instant lostFrom,
         @Nullable Instant lostUntil,
         @Nullable Instant oldBefore,
@@ -41,16 +41,21 @@ public record LostCommits(
             .where(DATABASE_IDENTITY.EPOCH.gt(REFUND_JOBS.CLEARED_EPOCH))
             .and(DATABASE_IDENTITY.DOUBT_UNTIL.gt(REFUND_JOBS.CREATED_AT)));
 
-    static LostCommits of(ResultSet row) throws SQLException {
+    static LostCommits of(ResultSet row, Witnesses witnesses) throws SQLException {
         return new LostCommits(
                 row.getBoolean("database_changed"),
                 row.getBoolean("unadopted"),
                 row.getLong("epoch"),
-                row.getLong("server_start"),
+                witnesses.awaitsChecks(row.getLong("server_start")),
                 RefundHistory.timeOrNull(row, "lost_from"),
                 RefundHistory.timeOrNull(row, "lost_until"),
                 RefundHistory.timeOrNull(row, "old_before"),
                 RefundHistory.timeOrNull(row, "doubt_until"));
+    }
+
+    /** Whether the tables may lack a send that no adoption has accounted for. */
+    public boolean mayBeBehind() {
+        return changed || restarted;
     }
 
     /**

@@ -8,7 +8,9 @@ import dev.refundfence.rules.RefundFacts;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.PlainSql;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.database.Witnesses;
 import dev.refundfence.store.evidence.Observation;
+import dev.refundfence.store.evidence.ObservationLog;
 import dev.refundfence.store.evidence.OutcomeColumns;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -17,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,8 +63,8 @@ public record RefundHistory(
                 EXISTS (SELECT 1 FROM outflows f WHERE f.scope = p.scope AND f.payment_id = p.payment_id AND f.job_id = ?)
                     AS has_outflows, s.changed_at,
                 IF(s.sends_paused, COALESCE(s.pause_reason, 'sends_paused'), NULL) AS pause,
-                a.attempt, a.claim_id, a.kind, a.claimed_at, a.called_at, a.outcome AS call_outcome, a.stop_reason, a.detail, a.retry_after_ms,
-                o.id, o.kind AS source, o.attempt AS reply_to, o.outcome, o.provider_refund_id, o.detail AS words,
+                a.attempt, a.claim_id, a.kind, a.claimed_at, a.called_at, a.stop_reason, a.detail, a.retry_after_ms,
+                a.outcome AS call_outcome, o.id, o.dedup_key, o.kind AS source, o.attempt AS reply_to, o.outcome, o.provider_refund_id, o.detail AS words,
                 o.temporary_reason, o.replayed, o.verified, o.received_at, u.since
             FROM payments p
             LEFT JOIN provider_controls s ON s.provider = p.provider
@@ -112,7 +115,20 @@ public record RefundHistory(
             RefundFacts.Call call,
             @Nullable StopReason stopReason,
             @Nullable String detail,
-            Duration retryAfter) {}
+            Duration retryAfter) {
+
+        /** Until its claim ends, the outcome of a successful send is only in its reply. {@code reply}: null if there is none. */
+        Claim answered(@Nullable String reply) {
+            return reply == null || call.outcome() != null || call.calledAt() == null
+                    ? this
+                    : new Claim(
+                            claimId,
+                            new RefundFacts.Call(call.attempt(), call.kind(), call.claimedAt(), call.calledAt(), reply),
+                            stopReason,
+                            detail,
+                            retryAfter);
+        }
+    }
 
     /** Without a lock, it is for display only. */
     public static RefundHistory read(DSLContext sql, RefundJobsRecord job) {
@@ -122,10 +138,11 @@ public record RefundHistory(
     static RefundHistory read(DSLContext sql, RefundJobsRecord job, boolean withSigns) {
         long id = job.getId();
         List<Object> values = new ArrayList<>(withSigns ? List.of(id, job.getAmountMinor()) : List.of());
-        values.addAll(Transactions.of(sql).witnesses().values());
+        Witnesses witnesses = Transactions.of(sql).witnesses();
+        values.addAll(witnesses.values());
         values.addAll(List.of(id, id, id, id, job.getScope(), job.getPaymentId()));
         RefundHistory history = PlainSql.query(
-                sql, withSigns ? QUERY_WITH_SIGNS : QUERY, rows -> of(rows, withSigns), values.toArray());
+                sql, withSigns ? QUERY_WITH_SIGNS : QUERY, rows -> of(rows, withSigns, witnesses), values.toArray());
         if (history == null) {
             throw new IllegalStateException(
                     "the payment of refund " + Jobs.key(job) + " is missing: run ./refunds verify");
@@ -133,7 +150,7 @@ public record RefundHistory(
         return history;
     }
 
-    private static RefundHistory of(ResultSet rows, boolean withSigns) throws SQLException {
+    private static RefundHistory of(ResultSet rows, boolean withSigns, Witnesses witnesses) throws SQLException {
         RefundHistory history = new RefundHistory(
                 rows.getTimestamp("db_now").toInstant(),
                 rows.getString("provider_payment_id"),
@@ -144,21 +161,25 @@ public record RefundHistory(
                 withSigns ? new Signs(rows.getBoolean("may_be_settled"), rows.getBoolean("unplaced")) : null,
                 rows.getString("pause"),
                 timeOrNull(rows, "changed_at"),
-                LostCommits.of(rows),
+                LostCommits.of(rows, witnesses),
                 new ArrayList<>(),
                 new ArrayList<>(),
                 new LinkedHashMap<>());
+        Map<String, String> replies = new HashMap<>();
         do {
             if (rows.getString("claim_id") != null) {
                 history.claims.add(claim(rows));
             } else if (rows.getString("outcome") != null) {
                 history.observations.add(observation(rows));
+                replies.put(rows.getString("dedup_key"), rows.getString("outcome"));
                 Instant since = timeOrNull(rows, "since");
                 if (since != null) {
                     history.unread.put(history.observations.getLast(), since);
                 }
             }
         } while (rows.next());
+        history.claims.replaceAll(
+                claim -> claim.answered(replies.get(ObservationLog.replyKey("send", claim.claimId()))));
         history.claims.sort(Comparator.comparing(claim -> claim.call().attempt()));
         return history;
     }
@@ -219,7 +240,7 @@ public record RefundHistory(
 
     /** Whether the database may have lost a send of this refund. */
     public boolean mayHaveLostSend(RefundJobsRecord job) {
-        return database.changed() || database.doubt(job, now) != null;
+        return database.mayBeBehind() || database.doubt(job, now) != null;
     }
 
     /** Whether the provider may have carried out one of our sends. */

@@ -77,23 +77,19 @@ public final class Transitions {
         if (to.isClosed() || (transition.from() == RefundState.RUNNING && to != RefundState.RUNNING)) {
             EvidenceRule.markRead(refund);
         }
-        refund.update();
-        settle(refund, transition.money());
+        updateAndSettle(refund, transition.money());
         record(refund.sql, refund.row, transition, actor, reason);
     }
 
-    private static void settle(LockedRefund refund, RefundTransitions.Booking money) {
+    private static void updateAndSettle(LockedRefund refund, RefundTransitions.Booking money) {
         RefundJobsRecord row = refund.row;
-        boolean done = switch (money) {
-            case NONE, RESERVE -> true;
-            case BOOK ->
-                !refund.hasOutflows()
-                        && refund.history().maySendHavePaid()
-                        && Balances.tryToSettle(refund.sql, row, row.getAmountMinor());
-            case RELEASE -> !refund.hasOutflows() && Balances.tryToSettle(refund.sql, row, 0);
-            case RECOUNT -> false;
+        Long plain = switch (money) {
+            case BOOK -> !refund.hasOutflows() && refund.history().maySendHavePaid() ? row.getAmountMinor() : null;
+            case RELEASE -> refund.hasOutflows() ? null : 0L;
+            case NONE, RESERVE, RECOUNT -> null;
         };
-        if (!done) {
+        boolean settled = refund.update(plain);
+        if (!settled && money != RefundTransitions.Booking.NONE && money != RefundTransitions.Booking.RESERVE) {
             Balances.recount(refund.sql, row.getScope(), row.getPaymentId());
         }
     }

@@ -41,6 +41,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Balances {
 
+    /** For an UPDATE of {@code refund_jobs}: the refund's payment, if it needs no recount when the refund closes. */
+    public static final String JOIN_PLAIN_PAYMENT = " LEFT JOIN payments p ON p.scope = refund_jobs.scope"
+            + " AND p.payment_id = refund_jobs.payment_id AND p.reserved_minor >= refund_jobs.amount_minor"
+            + " AND p.irregular_outflows = 0 AND p.excess_minor = 0";
+
+    /** The assignments for that join. They free the reservation, and book the one parameter. */
+    public static final String SETTLE =
+            ", p.reserved_minor = p.reserved_minor - refund_jobs.amount_minor, p.refunded_minor = p.refunded_minor + ?";
+
     private static final Field<Long> NEWEST_SHOWN = DSL.field(DSL.select(DSL.max(REFUND_APPROVALS.NEWEST_SHOWN))
                     .from(REFUND_APPROVALS)
                     .where(REFUND_APPROVALS.JOB_ID.eq(REFUND_JOBS.ID)))
@@ -192,23 +201,6 @@ public final class Balances {
                 job.getScope(),
                 job.getPaymentId(),
                 amountMinor);
-        return rows == 1;
-    }
-
-    /**
-     * Frees the reservation of a refund that has closed, and books {@code refundedMinor}. Only for a refund without other outflows.
-     * Returns false and changes nothing if the payment needs a {@link #recount} instead.
-     */
-    public static boolean tryToSettle(DSLContext sql, RefundJobsRecord job, long refundedMinor) {
-        int rows = PlainSql.execute(
-                sql,
-                "UPDATE payments SET reserved_minor = reserved_minor - ?, refunded_minor = refunded_minor + ? WHERE scope = ?"
-                        + " AND payment_id = ? AND reserved_minor >= ? AND irregular_outflows = 0 AND excess_minor = 0",
-                job.getAmountMinor(),
-                refundedMinor,
-                job.getScope(),
-                job.getPaymentId(),
-                job.getAmountMinor());
         return rows == 1;
     }
 

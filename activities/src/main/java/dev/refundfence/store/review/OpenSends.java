@@ -29,7 +29,7 @@ record OpenSends(Situation situation, ProviderContract contract) {
     @Nullable
     Refused beforeOtherBooking() {
         return facts().lastUnansweredSendAt().isPresent()
-                        || situation.history().database().changed()
+                        || situation.history().database().mayBeBehind()
                 ? beforeEnd()
                 : null;
     }
@@ -63,6 +63,11 @@ record OpenSends(Situation situation, ProviderContract contract) {
     private @Nullable Refused inFlight() {
         if (situation.history().database().changed()) {
             return UNADOPTED;
+        }
+        if (situation.history().database().restarted()) {
+            return new Refused(
+                    Obstacle.TOO_EARLY,
+                    "the database has just restarted, and is checked for lost sends; decide in a minute");
         }
         Duration untilArrived = DatabaseClock.between(
                 situation.history().now(),

@@ -45,7 +45,10 @@ class CallResultTest {
         assertThat(store.answered(fence, SEND, StoreFixture.succeeded(fence))).isEqualTo(FencedCalls.Stored.IN_TIME);
         assertThat(store.answered(fence, SEND, StoreFixture.succeeded(fence)))
                 .isEqualTo(FencedCalls.Stored.SEEN_BEFORE);
-        assertThat(store.rows.attempt(fence).getOutcome()).isEqualTo("succeeded");
+        store.takenOver(fence);
+        assertThat(store.rows.attempt(fence).getOutcome())
+                .as("once the claim has ended")
+                .isEqualTo("succeeded");
         var row = store.transactions.read(
                 sql -> sql.fetchSingle(PROVIDER_OBSERVATIONS, PROVIDER_OBSERVATIONS.JOB_ID.eq(fence.jobId())));
         assertThat(row.getVerified()).isTrue();

@@ -22,7 +22,7 @@ class RowWritersTest {
     private static final Pattern STATEMENT =
             Pattern.compile("(update|insertInto|mergeInto|deleteFrom|delete|truncate)\\s*\\(\\s*REFUND_JOBS\\b"
                     + "|(?i:\\b(update|insert\\s+into|replace\\s+into|delete\\s+from)\\s+refund_jobs\\b)");
-    private static final Pattern THROUGH_THE_FENCE = Pattern.compile("refund\\s*\\.\\s*update\\(\\)");
+    private static final Pattern THROUGH_THE_FENCE = Pattern.compile("refund\\s*\\.\\s*update\\(");
     private static final Pattern METHOD = Pattern.compile(
             "(?m)^ {4,8}(?!return |throw |else |new )[\\w<>?@.,\\[\\] ]*\\b\\w+>* (\\w+)\\([^;{]*?\\{$");
 

@@ -100,7 +100,7 @@ final class ScriptedRefund {
         List<Snapshot.Claim> given = sql.selectFrom(REFUND_ATTEMPTS)
                 .where(REFUND_ATTEMPTS.JOB_ID.eq(id))
                 .orderBy(REFUND_ATTEMPTS.ATTEMPT)
-                .fetch(this::claim);
+                .fetch(attempt -> claim(attempt, outcome(sql, attempt)));
         Map<String, State> outflows = sql.select(OUTFLOWS.REFERENCE, OUTFLOWS.STATE)
                 .from(OUTFLOWS)
                 .where(OUTFLOWS.SCOPE.eq(row.get(REFUND_JOBS.SCOPE)))
@@ -151,14 +151,24 @@ final class ScriptedRefund {
                 .sum();
     }
 
-    private Snapshot.Claim claim(RefundAttemptsRecord row) {
+    /** Until a claim ends, the outcome of its successful send is only in the reply. */
+    private static @Nullable String outcome(DSLContext sql, RefundAttemptsRecord row) {
+        return row.getOutcome() != null || row.getEndedAs() != null || row.getCalledAt() == null
+                ? row.getOutcome()
+                : sql.fetchValue(
+                        PROVIDER_OBSERVATIONS.OUTCOME,
+                        PROVIDER_OBSERVATIONS
+                                .JOB_ID
+                                .eq(row.getJobId())
+                                .and(PROVIDER_OBSERVATIONS.DEDUP_KEY.eq("send/" + row.getClaimId())));
+    }
+
+    private Snapshot.Claim claim(RefundAttemptsRecord row, @Nullable String outcome) {
         return new Snapshot.Claim(
                 number(row.getClaimId()),
                 kind(row.getKind()),
                 row.getCalledAt() != null,
-                Objects.requireNonNullElse(row.getRetryAfterMs(), 0L) > 0
-                        ? CallOutcome.THROTTLED
-                        : heard(row.getOutcome()),
+                Objects.requireNonNullElse(row.getRetryAfterMs(), 0L) > 0 ? CallOutcome.THROTTLED : heard(outcome),
                 Objects.requireNonNullElse(row.getEndedAs(), ""));
     }
 

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How a loss is noticed. Rows are changed by hand here; {@code LossyFailoverIT} has real servers. */
@@ -137,7 +138,7 @@ class DatabaseWatchTest {
     @Test
     void old_primary_is_refused_once_another_server_is_adopted() {
         Object lastBeat = store.transactions.read(sql -> sql.fetchValue("SELECT MAX(at) FROM heartbeats"));
-        registry.replace(registry.read(), new Owner(owner().tables(), "the replica", 1, "other", 1));
+        registry.replace(registry.read(), new Owner(owner().tables(), "the replica", 1, "other", 1, 0));
 
         assertThat(watch.check().state()).isEqualTo(REPLACED);
         assertThat(send()).isEqualTo(new Refused(StopReason.DATABASE_UNCHECKED));
@@ -180,7 +181,7 @@ class DatabaseWatchTest {
     }
 
     private void originalBeats(long beat) {
-        registry.replace(registry.read(), new Owner(owner().tables(), "the old primary", 0, "other", beat));
+        registry.replace(registry.read(), new Owner(owner().tables(), "the old primary", 0, "other", beat, 0));
     }
 
     @Test
@@ -265,7 +266,7 @@ class DatabaseWatchTest {
     @Test
     void after_a_restart_of_the_server_no_instance_sends_until_all_have_looked_for_their_witnesses() {
         DatabaseWatch patient = watch(store.transactions, Duration.ofDays(3_650));
-        DatabaseWatch other = anotherInstance();
+        DatabaseWatch other = watch(new Transactions(store.pool), Duration.ofDays(3_650));
         other.check();
         // The server seems to have started after the last checks of both.
         store.rows.execute("UPDATE heartbeats SET at = '2000-01-01'");
@@ -273,10 +274,52 @@ class DatabaseWatchTest {
 
         patient.check();
         assertThat(send()).isEqualTo(new Refused(StopReason.DATABASE_UNCHECKED));
+        assertThat(cancel()).isInstanceOf(CancelAnswer.InProgress.class);
         other.check();
         patient.check();
 
         assertThat(send()).isInstanceOf(Begun.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"dies with the server, UNADOPTED", "stops in order, INTACT", "died long before, INTACT"})
+    void restart_that_can_lose_commits_is_a_loss_if_a_witness_does_not_come_back(
+            String fate, DatabaseWatch.State found) {
+        var times = new DatabaseWatch.Times(Duration.ZERO, Duration.ofDays(30));
+        var survivor = new DatabaseWatch(new Transactions(store.pool), registry, times, true);
+        if (fate.equals("stops in order")) {
+            watch.leave();
+        } else if (fate.equals("died long before")) {
+            survivor.check();
+        }
+        store.rows.execute("UPDATE heartbeats SET at = '2000-01-01'");
+
+        assertThat(survivor.check().state()).isEqualTo(found);
+
+        survivor.adopt(ADA);
+        assertThat(survivor.check().state()).as("nobody waits for it again").isEqualTo(INTACT);
+    }
+
+    @Test
+    void instance_that_misses_a_witness_does_not_stop_in_order() {
+        store.rows.execute(REWIND);
+
+        watch.leave();
+
+        assertThat(store.transactions.<Object>read(sql -> sql.fetchValue("SELECT COUNT(*) FROM heartbeats WHERE gone")))
+                .isEqualTo(0L);
+    }
+
+    @Test
+    void loss_begins_before_the_heartbeats_that_others_have_made_since() {
+        store.rows.execute(REWIND + ", at = '2000-01-01'");
+        store.rows.execute("INSERT INTO heartbeats VALUES ('other', 1, UTC_TIMESTAMP(6), FALSE)");
+
+        watch.check();
+
+        assertThat(store.transactions.<Object>read(
+                        sql -> sql.fetchValue("SELECT COUNT(*) FROM database_identity WHERE lost_from = '2000-01-01'")))
+                .isEqualTo(1L);
     }
 
     @Test
