@@ -39,6 +39,10 @@
     <module>providers/adyen</module>
     <module>providers/paypal</module>
     <module>providers/mollie</module>
+    <module>providers/linepay</module>
+    <module>providers/ecpay</module>
+    <module>providers/tappay</module>
+    <module>providers/newebpay</module>
     <module>clients/java</module>
     <module>clients/testkit</module>
     <module>workflows</module>
@@ -113,6 +117,10 @@
       <dependency><groupId>dev.refundfence</groupId><artifactId>provider-adyen</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.refundfence</groupId><artifactId>provider-paypal</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.refundfence</groupId><artifactId>provider-mollie</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.refundfence</groupId><artifactId>provider-linepay</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.refundfence</groupId><artifactId>provider-ecpay</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.refundfence</groupId><artifactId>provider-tappay</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.refundfence</groupId><artifactId>provider-newebpay</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.greenbytes.http</groupId><artifactId>structured-fields</artifactId><version>${structured-fields.version}</version></dependency>
       <dependency><groupId>com.standardwebhooks</groupId><artifactId>standardwebhooks</artifactId><version>${standardwebhooks.version}</version></dependency>
       <dependency><groupId>com.stripe</groupId><artifactId>stripe-java</artifactId><version>${stripe.version}</version></dependency>

@@ -40,7 +40,13 @@
     <dependency><groupId>dev.refundfence</groupId><artifactId>provider-ledger</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>provider-adyen</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>provider-paypal</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-testkit</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>stand-ins</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>provider-mollie</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-linepay</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-ecpay</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-tappay</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-newebpay</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.stripe</groupId><artifactId>stripe-java</artifactId><scope>test</scope></dependency>
     <!-- A real database server for the tests. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>services</artifactId><scope>test</scope></dependency>

@@ -21,6 +21,10 @@
     <dependency><groupId>dev.refundfence</groupId><artifactId>provider-adyen</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>provider-paypal</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>provider-mollie</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-linepay</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-ecpay</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-tappay</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-newebpay</artifactId><scope>runtime</scope></dependency>
     <!-- The workflow and its activities. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>workflows</artifactId></dependency>
     <!-- Comes with workflows; only the tests name it. -->

@@ -9,7 +9,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>stand-ins</artifactId>
-  <description>Stand-ins for Stripe, Adyen, PayPal and Mollie, for tests and the demo. Not part of production.</description>
+  <description>Stand-ins for the providers, for tests and the demo. Not part of production.</description>
 
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>

@@ -121,6 +121,10 @@ CREATE TABLE refund_attempts (
     detail         VARCHAR(500) NULL,
     -- The wait that the provider asked for.
     retry_after_ms BIGINT       NULL,
+    -- At a provider without keys: the payment's refunded total as this claim has read it, and the reply's fields.
+    -- That of a send is its baseline, and is committed with called_at.
+    refunded_minor BIGINT       NULL,
+    payment_read   VARCHAR(1000) NULL,
     ended_at       DATETIME(6)  NULL,
     ended_as       VARCHAR(32)  NULL,
     CONSTRAINT pk_refund_attempts PRIMARY KEY (job_id, attempt),
@@ -178,6 +182,8 @@ CREATE TABLE payments (
     reported_minor      BIGINT       NOT NULL DEFAULT 0,
     -- How many of its outflows are not plain, or may turn out not to be (PaymentBooks). While there are none, a send reads no outflow.
     irregular_outflows  INT          NOT NULL DEFAULT 0,
+    -- At a provider without keys: the one refund whose send may be paid and that has not ended. No other is sent meanwhile.
+    turn_job_id         BIGINT       NULL,
     created_at          DATETIME(6)  NOT NULL,
     CONSTRAINT pk_payments PRIMARY KEY (scope, payment_id),
     -- Otherwise any caller who knows a payment's id at the provider could register and refund it again.
@@ -571,8 +577,18 @@ CREATE TABLE provider_controls (
     calls_per_second DECIMAL(10,3) NULL,
     changed_by       VARCHAR(128)  NOT NULL,
     changed_at       DATETIME(6)   NOT NULL,
+    -- The end of its newest lock-out; null if it never had one.
+    locked_until     DATETIME(6)   NULL,
     CONSTRAINT pk_provider_controls PRIMARY KEY (provider),
     CONSTRAINT ck_provider_controls_rate CHECK (calls_per_second IS NULL OR calls_per_second >= 0)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+-- The times in which a provider took no call. They do not overlap, and count towards no refund's time limit. Append-only.
+CREATE TABLE provider_lock_outs (
+    provider     VARCHAR(32) NOT NULL,
+    locked_until DATETIME(6) NOT NULL,
+    locked_from  DATETIME(6) NOT NULL,
+    CONSTRAINT pk_provider_lock_outs PRIMARY KEY (provider, locked_until)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 -- The rate limit that all instances share. Each call to a provider moves paid_until on by 1 / (its calls a second).

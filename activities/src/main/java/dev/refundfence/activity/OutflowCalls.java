@@ -25,6 +25,7 @@ import dev.refundfence.store.inbox.OutflowLookUps;
 import dev.refundfence.store.inbox.OutflowLookUps.Claim;
 import dev.refundfence.store.payment.Payment;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -109,6 +110,9 @@ public final class OutflowCalls {
                     ? read(gateway, claim, payment)
                     : unshown(claim, NO_WAY, contract);
         }
+        if (contract.goesByDifference() && payment != null) {
+            return readTotal(claim, payment, contract);
+        }
         ProviderResult result = find(gateway, claim);
         if (payment != null) {
             inbox.storeListed(
@@ -135,6 +139,16 @@ public final class OutflowCalls {
             return unshown(claim, result.outcome(), contract);
         }
         lookUps.writeShown(claim, shown.get(), contract).ifPresent(wake);
+        return Ending.DONE;
+    }
+
+    private Ending readTotal(Claim claim, Payment payment, ProviderContract contract) {
+        PaymentRead read =
+                new PaymentReader(providers, inbox).read(query(payment)).read();
+        if (read instanceof PaymentRead.NoAnswer missing) {
+            return unshown(claim, missing.notSent(), contract);
+        }
+        lookUps.writeTotal(claim, Objects.requireNonNull(((PaymentRead.Shown) read).total()), contract);
         return Ending.DONE;
     }
 
@@ -229,6 +243,7 @@ public final class OutflowCalls {
                 at.providerPaymentId(),
                 new Money(0, payment.captured().currency()),
                 null,
-                null);
+                null,
+                payment.captured());
     }
 }

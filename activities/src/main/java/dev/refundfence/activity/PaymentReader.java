@@ -5,10 +5,12 @@ import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderGateway.PaymentResult;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.store.inbox.EvidenceInbox;
+import dev.refundfence.store.job.LockOuts;
 import java.time.Duration;
-import java.util.List;
+import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,7 +40,9 @@ public final class PaymentReader {
                 providers.get(query.provider()).contract());
         if (read instanceof PaymentRead.NoAnswer missing && missing.hint() != null) {
             inbox.store(source, missing.hint());
-        } else if (read instanceof PaymentRead.Shown shown && shown.refunds() == PaymentRead.Refunds.UNEXPLAINED) {
+        } else if (read instanceof PaymentRead.Shown shown
+                && shown.refunds() == PaymentRead.Refunds.UNEXPLAINED
+                && shown.total() == null) {
             inbox.followUp(source, query, result.refunds(), shown.hint());
         }
         return read;
@@ -56,7 +60,7 @@ public final class PaymentReader {
         long began = System.nanoTime();
         PaymentResult result;
         try {
-            result = gateway.readPayment(query);
+            result = gateway.contract().goesByDifference() ? readTotal(gateway, query) : gateway.readPayment(query);
         } catch (IllegalArgumentException e) {
             LOG.error("a payment at {} cannot be read: {}", query.provider(), e.getMessage());
             return noAnswer(StopReason.REQUEST_CANNOT_BE_RENDERED);
@@ -69,7 +73,29 @@ public final class PaymentReader {
         return result;
     }
 
+    private PaymentResult readTotal(ProviderGateway gateway, PaymentQuery query) {
+        LockOuts lockOuts = inbox.totals().lockOuts();
+        Duration left = lockOuts.left(query.provider());
+        if (left.isPositive()) {
+            return new PaymentResult(
+                    new PaymentRead.NoAnswer(new NotSent(StopReason.LOCKED_OUT, "the account is locked out", left)));
+        }
+        PaymentResult result = gateway.readPayment(query);
+        if (result.read() instanceof PaymentRead.Shown shown) {
+            RefundedTotal total = Objects.requireNonNull(shown.total(), "the adapter must show the total");
+            return inbox.totals().count(query, shown.captured(), total)
+                    ? new PaymentResult(new PaymentRead.Shown(
+                            shown.captured(), shown.unsupported(), false, PaymentRead.Refunds.EXPLAINED, null, total))
+                    : result;
+        }
+        Duration lockOut = ((PaymentRead.NoAnswer) result.read()).notSent().lockOut();
+        if (lockOut != null) {
+            lockOuts.begin(query.provider(), lockOut);
+        }
+        return result;
+    }
+
     private static PaymentResult noAnswer(StopReason reason) {
-        return new PaymentResult(new PaymentRead.NoAnswer(new NotSent(reason)), List.of(), List.of());
+        return new PaymentResult(new PaymentRead.NoAnswer(new NotSent(reason)));
     }
 }

@@ -5,12 +5,12 @@ import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
-import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.Sending;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.rules.BeginAnswer;
@@ -26,6 +26,7 @@ import dev.refundfence.store.operations.ProviderControls;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
@@ -76,15 +77,10 @@ public final class ProviderCall {
             case Refused refused when refused.reason() == StopReason.SUPERSEDED -> null;
             case Refused refused when refused.reason() == StopReason.ALREADY_BEGUN -> new Unknown(refused.note());
             case Refused refused -> new NotSent(refused.reason(), refused.note(), null);
-            case Begun(CallOrder order) -> {
-                ProviderResult result = exchange(order, kind, started);
+            case Begun(CallOrder order, Sending sending) -> {
+                ProviderResult result = exchange(fence, order, kind == NextAction.SEND ? sending : null, started);
                 LOG.info("{} of attempt {} returned {}", kind.word(), fence.attempt(), result.outcome());
-                unstored.put(
-                        fence,
-                        () -> store(
-                                order,
-                                new CallResult(order.key(), fence, kind, result.outcome(), result.reply()),
-                                result.reports()));
+                unstored.put(fence, () -> store(order, fence, kind, result));
                 if (!tryToStore(fence)) {
                     Thread.ofVirtual().name("store-call-result").start(() -> keepTrying(fence));
                 }
@@ -132,7 +128,8 @@ public final class ProviderCall {
         return null;
     }
 
-    private ProviderResult exchange(CallOrder order, NextAction kind, long started) {
+    /** {@code sending} is null for a look-up. */
+    private ProviderResult exchange(Fence fence, CallOrder order, @Nullable Sending sending, long started) {
         ProviderGateway gateway = providers.get(order.provider());
         PausePoint.CALL_BEGUN.reach();
         // After a stall, this request could arrive after a takeover. The check narrows that window but cannot close it.
@@ -140,33 +137,55 @@ public final class ProviderCall {
             return new ProviderResult(new NotSent(StopReason.STALLED_BEFORE_CALL), null);
         }
         PausePoint.CALL_LEAVING.reach();
-        ProviderResult result = kind == NextAction.SEND ? gateway.send(order) : lookUp(gateway, order);
+        ProviderResult result = sending == null ? lookUp(gateway, fence, order) : gateway.send(order, sending);
         PausePoint.REPLY_HEARD.reach();
-        calls.made(order, kind, result.outcome());
+        calls.made(order, sending == null ? NextAction.RECONCILE : NextAction.SEND, result.outcome());
         return result;
     }
 
     // Uses the most trusted usable way. If there is none, the write decides from the stored evidence alone.
-    private static ProviderResult lookUp(ProviderGateway gateway, CallOrder order) {
+    private ProviderResult lookUp(ProviderGateway gateway, Fence fence, CallOrder order) {
         return gateway.contract()
                 .lookup()
                 .way(order.providerRefundId() != null)
-                .map(way -> gateway.lookUp(order, way))
+                .map(way ->
+                        way == ProviderContract.Way.DIFFERENCE ? lookUpByDifference(fence) : gateway.lookUp(order, way))
                 .orElseGet(() -> new ProviderResult(Unknown.NO_WAY, null));
     }
 
-    private void store(CallOrder order, CallResult result, List<ProviderEvent> listed) {
+    private ProviderResult lookUpByDifference(Fence fence) {
+        return switch (readPayment(fence)) {
+            case PaymentRead.Shown shown ->
+                calls.judge(fence, shown.captured().minor(), Objects.requireNonNull(shown.total()))
+                        .map(judged -> new ProviderResult(judged.outcome(), judged.reply()))
+                        .orElse(new ProviderResult(new Unknown(StopReason.SUPERSEDED.word()), null));
+            // Only a reason to wait applies to a look-up as well. The reader has recorded any lock-out.
+            case PaymentRead.NoAnswer(NotSent notSent, var hint) ->
+                new ProviderResult(
+                        notSent.reason().effect() == StopReason.Effect.REVIEW ? new Unknown(notSent.why()) : notSent,
+                        null,
+                        List.of(),
+                        null);
+        };
+    }
+
+    private void store(CallOrder order, Fence fence, NextAction kind, ProviderResult heard) {
+        var result = new CallResult(order.key(), fence, kind, heard.outcome(), heard.reply());
         String provider = order.provider();
         // Before the result, because a not-found allows a resend, which must not go out on top of what was listed.
         inbox.storeListed(
                 provider,
                 providers.get(provider).account(),
                 providers.get(provider).contract(),
-                listed);
+                heard.reports());
         if (calls.store(result) == FencedCalls.Stored.NO_REFUND) {
             calls.storeOrphan(order, result);
         }
         pauseIfRefused(provider, result.outcome());
+        Duration lockOut = heard.lockOut();
+        if (lockOut != null) {
+            inbox.totals().lockOuts().begin(provider, lockOut);
+        }
     }
 
     // Without the pause, the whole backlog would be retried until its time limit and end in review.

@@ -7,7 +7,9 @@ public enum Hold {
     /** The payment is disputed. */
     DISPUTED("the payment is disputed; it is sent if the dispute is won, and fails if it is lost"),
     /** An operator must approve the refund. */
-    APPROVAL("it is sent when an operator has approved it");
+    APPROVAL("it is sent when an operator has approved it"),
+    /** Another refund of the payment is in flight at a provider without keys. */
+    TURN("it is sent when the payment's other refund has ended, because this provider cannot tell two apart");
 
     private final String explanation;
 

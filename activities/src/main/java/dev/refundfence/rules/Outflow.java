@@ -94,6 +94,8 @@ public record Outflow(
     public enum Source {
         SEND,
         LOOKUP,
+        /** Our send got no answer, and the payment's total has risen by its amount. */
+        INFERRED,
         EVENT,
         SETTLEMENT,
         CALLER,
@@ -113,6 +115,17 @@ public record Outflow(
         public static Source of(String word) {
             return valueOf(word.toUpperCase(Locale.ROOT));
         }
+    }
+
+    /** How the reference begins of refunds that only a rise of the payment's total has shown. */
+    public static final String DIFFERENCE_PREFIX = "difference-";
+
+    /** Whether it is such a rise and more than this amount, so that a refund of this amount may be a part of it. */
+    boolean mayContain(long minor) {
+        return kind == Kind.REFUND
+                && reference.startsWith(DIFFERENCE_PREFIX)
+                && amount != null
+                && amount.minor() > minor;
     }
 
     /** How the reference of every transfer begins. */
@@ -206,6 +219,11 @@ public record Outflow(
     public String describe() {
         String of = amount == null || amount.minor() == 0 ? "" : " of " + amount;
         return kind == Kind.UNEXPLAINED ? "an unexplained outflow" + of : kind.word() + " " + reference + of;
+    }
+
+    /** Adds two amounts. Thousands of false lines must not overflow a sum. */
+    static long plus(long sum, long minor) {
+        return Math.min(sum + minor, 1_000 * Money.MAX_MINOR);
     }
 
     static boolean isBefore(@Nullable Instant time, Instant than) {

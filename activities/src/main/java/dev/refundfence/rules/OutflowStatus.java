@@ -263,8 +263,13 @@ public record OutflowStatus(
     }
 
     /** When to look it up next, after a look-up: as long as it has been in doubt, within the contract's polling intervals. */
-    public Duration pause(Instant countedAt, TimeLimits limits, Instant now) {
+    public Duration pause(Instant countedAt, ProviderContract contract, Instant now) {
+        TimeLimits limits = contract.timeLimits();
         Duration age = Duration.between(doubt == null ? countedAt : doubt.since(), now);
+        // An inferred booking is read again when its request can no longer arrive, and then ever more rarely.
+        if (contract.goesByDifference() && !needsLookUp()) {
+            return Backoff.longer(limits.maxInFlight().plus(contract.lookup().visibilityDelay()), age);
+        }
         return Backoff.longer(
                 limits.polling().getFirst(),
                 Collections.min(List.of(age, limits.polling().getLast())));

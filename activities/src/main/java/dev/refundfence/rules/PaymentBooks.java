@@ -186,6 +186,10 @@ public final class PaymentBooks {
         return Objects.requireNonNull(find(id), "the refund is not of this payment");
     }
 
+    List<Refund> refunds() {
+        return List.copyOf(refunds.values());
+    }
+
     @Nullable
     Refund find(long id) {
         return refunds.get(id);
@@ -308,7 +312,7 @@ public final class PaymentBooks {
                         - paying(refund).stream()
                                 .filter(which)
                                 .mapToLong(this::counted)
-                                .reduce(0, PaymentBooks::plus));
+                                .reduce(0, Outflow::plus));
     }
 
     /** What the provider has proven as refunded. Hints, refunds in doubt, open sends and operators' bookings are left out: a false one would hide another. */
@@ -352,7 +356,7 @@ public final class PaymentBooks {
         List<Answer> owed = answers.stream()
                 .filter(answer -> answer.refundId() == refund.id() && !answer.paid())
                 .toList();
-        return new Suspects(this, List.copyOf(refunds.values()), refund, owed, firstRefusedAt);
+        return new Suspects(this, refunds(), refund, owed, firstRefusedAt);
     }
 
     /** All that a person must decide, except refunds in review. */
@@ -371,7 +375,7 @@ public final class PaymentBooks {
     }
 
     private CaseRules caseRules() {
-        return new CaseRules(this, captured, List.copyOf(refunds.values()), answers);
+        return new CaseRules(this, captured, refunds(), answers);
     }
 
     /** Those that count and are not plain, would cease to be if a request were refused, or rest on operators. */
@@ -391,10 +395,6 @@ public final class PaymentBooks {
     }
 
     long sum(Predicate<Outflow> which) {
-        return outflows.stream().filter(which).mapToLong(this::counted).reduce(0, PaymentBooks::plus);
-    }
-
-    private static long plus(long sum, long minor) {
-        return Math.min(sum + minor, 1_000 * Money.MAX_MINOR); // Thousands of false lines must not overflow it.
+        return outflows.stream().filter(which).mapToLong(this::counted).reduce(0, Outflow::plus);
     }
 }

@@ -132,6 +132,8 @@ record Payouts(PaymentBooks books, List<Answer> answers) {
     }
 
     private boolean hasOtherAmount(Outflow outflow, Refund sent) {
-        return books.hasKnownAmount(outflow) && books.counted(outflow) != sent.amountMinor();
+        return books.hasKnownAmount(outflow)
+                && books.counted(outflow) != sent.amountMinor()
+                && !outflow.mayContain(sent.amountMinor());
     }
 }

@@ -3,8 +3,11 @@ package dev.refundfence.rules;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Attempt;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -21,17 +24,61 @@ import org.jspecify.annotations.Nullable;
  * @param calls all claims, oldest first; the last is the current one, with its call's outcome already recorded
  * @param pauseChangedAt when sends to the provider were last paused or resumed; null if never
  * @param doubt what the database may have lost about it; null if nothing
+ * @param lockOuts the provider's, since the refund was accepted
  */
 public record RefundFacts(
         NextAction action,
         @Nullable Instant firstSentAt,
         List<Call> calls,
         @Nullable Instant pauseChangedAt,
-        @Nullable Doubt doubt) {
+        @Nullable Doubt doubt,
+        List<LockOut> lockOuts) {
+
+    /** Without lock-outs. */
+    public RefundFacts(
+            NextAction action,
+            @Nullable Instant firstSentAt,
+            List<Call> calls,
+            @Nullable Instant pauseChangedAt,
+            @Nullable Doubt doubt) {
+        this(action, firstSentAt, calls, pauseChangedAt, doubt, List.of());
+    }
 
     /** Takes a copy. */
     public RefundFacts {
         calls = List.copyOf(calls);
+        lockOuts = List.copyOf(lockOuts);
+    }
+
+    /** The time between the two that counts towards a time limit. Lock-outs do not, up to {@code mostLockedOut}. */
+    Duration counted(Instant start, Instant end, Duration mostLockedOut) {
+        Duration lockedOut =
+                lockOuts.stream().map(lockOut -> lockOut.between(start, end)).reduce(Duration.ZERO, Duration::plus);
+        return Duration.between(start, end).minus(Collections.min(List.of(lockedOut, mostLockedOut)));
+    }
+
+    /**
+     * When the present outage began: the first of the latest claims that reached nobody. It begins anew after a wait for the payment, but not
+     * after one for the account, which comes every day.
+     */
+    Optional<Instant> outageSince() {
+        return trailing(call -> call.isUnsent() && !call.waitedForPayment()).stream()
+                .filter(call ->
+                        call.stopReason() != StopReason.DAILY_BATCH && call.stopReason() != StopReason.LOCKED_OUT)
+                .findFirst()
+                .map(Call::claimedAt);
+    }
+
+    /** Whether a send was declined, and since then no read has shown a cause and no person has been asked. */
+    public boolean isRefusalUnexplained() {
+        List<Call> since = trailing(call -> !call.isDeclined());
+        return since.size() < calls.size()
+                && since.stream()
+                        .map(Call::stopReason)
+                        .noneMatch(reason -> reason == StopReason.NOT_CAPTURED
+                                || reason == StopReason.OTHER_REFUND_PENDING
+                                || reason == StopReason.TOTAL_DIFFERS
+                                || (reason != null && reason.effect() == StopReason.Effect.REVIEW));
     }
 
     /** The sends that may have reached the provider, oldest first. */
@@ -170,13 +217,25 @@ public record RefundFacts(
      * @param kind a send or a look-up
      * @param calledAt when its call began; null if it did not
      * @param outcome the outcome's {@link ProviderOutcome#word}; null if no call result was stored
+     * @param stopReason why it did not reach the provider; null if it did, or if that is unknown
      */
     public record Call(
             Attempt attempt,
             NextAction kind,
             Instant claimedAt,
             @Nullable Instant calledAt,
-            @Nullable String outcome) {
+            @Nullable String outcome,
+            @Nullable StopReason stopReason) {
+
+        /** Without a stop reason. */
+        public Call(
+                Attempt attempt,
+                NextAction kind,
+                Instant claimedAt,
+                @Nullable Instant calledAt,
+                @Nullable String outcome) {
+            this(attempt, kind, claimedAt, calledAt, outcome, null);
+        }
 
         private static final String NOT_SENT = new ProviderOutcome.NotSent("").word();
         private static final String NOT_FOUND = new ProviderOutcome.NotFound("").word();
@@ -207,6 +266,12 @@ public record RefundFacts(
                     && NOT_FOUND.equals(outcome)
                     && calledAt != null
                     && calledAt.isAfter(time);
+        }
+
+        private boolean waitedForPayment() {
+            return stopReason == StopReason.TURN_TAKEN
+                    || stopReason == StopReason.NOT_CAPTURED
+                    || stopReason == StopReason.OTHER_REFUND_PENDING;
         }
 
         private boolean isSuccessfulLookUp() {

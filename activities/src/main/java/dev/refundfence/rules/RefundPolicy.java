@@ -79,7 +79,11 @@ public final class RefundPolicy {
             case NotFound notFound -> onNotFound(notFound);
             // Booking the wrong candidate could pay this refund twice or not at all.
             case Ambiguous ambiguous ->
-                review(ReviewReason.AMBIGUOUS_LOOKUP, "the look-up found " + ambiguous.candidates());
+                contract.goesByDifference()
+                        ? review(
+                                ReviewReason.DIFFERENCE_UNCLEAR,
+                                "the payment's total does not tell whether our send was paid")
+                        : review(ReviewReason.AMBIGUOUS_LOOKUP, "the look-up found " + ambiguous.candidates());
             // Money moved or will move, but not as ordered: an operator must decide what to book.
             case Mismatch mismatch -> review(ReviewReason.AMOUNT_MISMATCH, "not as ordered: " + mismatch.what());
         };
@@ -126,6 +130,15 @@ public final class RefundPolicy {
         ReviewReason temporary = declined.temporaryReason();
         if (temporary == null) {
             return new Fail(declined.code());
+        }
+        // The next claim reads the payment first. It sends only after a wait for a cause that this read shows.
+        if (contract.goesByDifference()
+                && temporary == ReviewReason.REFUSED_FOR_NOW
+                && facts.action() == NextAction.SEND) {
+            return new Reschedule(
+                    NextAction.SEND,
+                    contract.lookup().visibilityDelay(),
+                    Why.because(text + "; the payment is read again"));
         }
         // An operator requested this send, and the provider replayed its old refusal without evaluating it.
         if (declined.replayed()
@@ -190,13 +203,13 @@ public final class RefundPolicy {
             case FAIL -> hasSendInDoubt() ? tryLater(notSent, why) : new Fail(reason.word());
             case LOOK_UP -> onUnknown(new Unknown(notSent.why()));
             case WAIT -> tryLater(notSent, why);
+            case WAIT_FOR_PROVIDER -> new ProviderWaits(facts, contract, now).decide(reason, why);
         };
     }
 
     private Decision tryLater(NotSent notSent, Why why) {
         // Count from the first claim of this outage, so that an outage that starts late gets the whole time limit.
-        Optional<Instant> since = facts.trailingUnsent().stream().findFirst().map(RefundFacts.Call::claimedAt);
-        if (hasExpired(contract.timeLimits().unknownFor(), since.map(this::restartedByPause))) {
+        if (hasExpired(contract.timeLimits().unknownFor(), facts.outageSince().map(this::restartedByPause))) {
             // This call was not sent, but an earlier send may have been executed.
             return new Review(
                     hasSendInDoubt()
@@ -346,13 +359,20 @@ public final class RefundPolicy {
     }
 
     /** A limit counts as expired at its exact end. */
-    private static boolean hasExpired(Duration limit, Optional<Instant> since, Instant at) {
-        return since.filter(start -> Duration.between(start, at).compareTo(limit) >= 0)
+    private boolean hasExpired(Duration limit, Optional<Instant> since, Instant at) {
+        return since.filter(
+                        start -> facts.counted(start, at, contract.timeLimits().pendingFor())
+                                        .compareTo(limit)
+                                >= 0)
                 .isPresent();
     }
 
     private Duration lookUpBackoff() {
-        return Backoff.after(facts.trailingInconclusive().size());
+        Duration backoff = Backoff.after(facts.trailingInconclusive().size());
+        // Providers without keys lock an account out that asks often.
+        return contract.goesByDifference()
+                ? Backoff.longer(backoff, contract.timeLimits().pollAfter(0))
+                : backoff;
     }
 
     private static Decision reconcile(Duration wait, String text) {

@@ -6,6 +6,7 @@ import dev.refundfence.provider.PaymentRead.NoAnswer;
 import dev.refundfence.provider.PaymentRead.Refunds;
 import dev.refundfence.provider.PaymentRead.Shown;
 import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.rules.BeginAnswer.Refused;
 import java.time.Duration;
@@ -81,8 +82,16 @@ public final class SendRules {
      *
      * @param registered what the caller says was captured
      * @param overruled the reasons of this refund's reviews that operators answered with a send
+     * @param bookedMinor what a {@link RefundedTotal} must be
+     * @param justDeclined as in {@link DifferenceRules#refusal}
      */
-    public record Read(PaymentRead answer, Money registered, Set<StopReason> overruled) {
+    public record Read(
+            PaymentRead answer, Money registered, Set<StopReason> overruled, long bookedMinor, boolean justDeclined) {
+
+        /** For an answer without a total. */
+        public Read(PaymentRead answer, Money registered, Set<StopReason> overruled) {
+            this(answer, registered, overruled, 0, false);
+        }
 
         /** Takes a copy. */
         public Read {
@@ -136,6 +145,16 @@ public final class SendRules {
         String unsupported = shown.unsupported();
         if (unsupported != null && !read.overruled().contains(StopReason.PAYMENT_UNSUPPORTED)) {
             return new Refused(StopReason.PAYMENT_UNSUPPORTED, unsupported);
+        }
+        RefundedTotal total = shown.total();
+        if (total != null
+                && captured > read.registered().minor()
+                && !read.overruled().contains(StopReason.CAPTURED_MORE)) {
+            return new Refused(StopReason.CAPTURED_MORE, difference(shown, read));
+        }
+        if (total != null) {
+            return DifferenceRules.refusal(
+                    total, new Money(read.bookedMinor(), read.registered().currency()), read.justDeclined());
         }
         return shown.refunds() == Refunds.UNEXPLAINED && !read.overruled().contains(StopReason.REFUNDS_UNEXPLAINED)
                 ? new Refused(

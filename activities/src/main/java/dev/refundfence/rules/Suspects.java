@@ -48,6 +48,7 @@ public final class Suspects {
                         || outflow.kind() == Outflow.Kind.DISPUTE
                         || (books.isBooked(outflow) && outflow.isPending())
                         || books.counted(outflow) == refund.amountMinor()
+                        || outflow.mayContain(refund.amountMinor())
                         || books.paying(refund).stream().anyMatch(own -> books.counted(own) == books.counted(outflow))
                         || !outflow.learntAt().isBefore(firstAsked))
                 .toList();

@@ -2,14 +2,20 @@ package dev.refundfence.contracts;
 
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.adyen.AdyenProvider;
+import dev.refundfence.provider.ecpay.EcPayProvider;
 import dev.refundfence.provider.ledger.LedgerContract;
+import dev.refundfence.provider.linepay.LinePayProvider;
 import dev.refundfence.provider.mollie.MollieProvider;
+import dev.refundfence.provider.newebpay.NewebPayProvider;
 import dev.refundfence.provider.paypal.PayPalProvider;
 import dev.refundfence.provider.stripe.StripeContract;
+import dev.refundfence.provider.tappay.TapPayProvider;
+import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,6 +39,10 @@ public final class ContractsPage {
         all.put("adyen", new AdyenProvider().contract());
         all.put("paypal", new PayPalProvider().contract());
         all.put("mollie", new MollieProvider().contract());
+        all.put("linepay", new LinePayProvider().contract());
+        all.put("ecpay", new EcPayProvider().contract());
+        all.put("tappay", new TapPayProvider().contract());
+        all.put("newebpay", new NewebPayProvider().contract());
         return all;
     }
 
@@ -129,11 +139,16 @@ public final class ContractsPage {
         all.put("read-timeout", Durations.time(contract.wire().read()));
         all.put(
                 "calls-per-second",
-                String.format(Locale.ROOT, "%.0f", contract.wire().callsPerSecond()));
+                BigDecimal.valueOf(contract.wire().callsPerSecond())
+                        .stripTrailingZeros()
+                        .toPlainString());
         all.put("webhook-is-proof", contract.terms().webhookIsProof() ? "yes" : "no, a look-up must confirm it");
         all.put("partial", contract.terms().partial() ? "yes" : "no, whole payments only");
         all.put("exponents", exponents(contract.terms().exponents()));
         all.put("reads-payment", contract.terms().readsPayment() ? "yes, before each send" : "no");
+        if (contract.goesByDifference()) {
+            all.put("no-sends", Objects.toString(contract.account().noSends(), "none"));
+        }
         return all;
     }
 

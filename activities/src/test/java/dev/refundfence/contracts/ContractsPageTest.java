@@ -3,6 +3,7 @@ package dev.refundfence.contracts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.stripe.Stripe;
+import dev.refundfence.provider.AccountTerms;
 import dev.refundfence.provider.ProviderContract;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
@@ -57,7 +58,9 @@ class ContractsPageTest {
 
     @Test
     void the_page_leaves_no_promise_out() {
-        assertThat(ContractsPage.promises(ProviderContract.SILENT)).hasSize(leaves(ProviderContract.class));
+        // The terms of the account are on the pages of the providers that have any.
+        assertThat(ContractsPage.promises(ProviderContract.SILENT))
+                .hasSize(leaves(ProviderContract.class) - leaves(AccountTerms.class));
     }
 
     @Test

@@ -4,6 +4,7 @@ import static dev.refundfence.core.NextAction.RECONCILE;
 import static dev.refundfence.core.NextAction.SEND;
 
 import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Attempt;
 import dev.refundfence.rules.RefundFacts.Call;
 import java.time.Instant;
@@ -55,12 +56,20 @@ record CallHistory(List<Call> calls) {
             history = switch (words[0]) {
                 case "send" -> history.send(seconds, outcome(words[2]));
                 case "look-up" -> history.lookUp(seconds, outcome(words[2]));
+                case "stopped" -> history.stopped(seconds, StopReason.of(words[2]));
                 case "claim-send" -> history.claimOnly(SEND, seconds);
                 case "claim-look-up" -> history.claimOnly(RECONCILE, seconds);
                 default -> throw new IllegalArgumentException("no such step: " + step);
             };
         }
         return history;
+    }
+
+    /** A claim for a send that begin-call has refused. */
+    private CallHistory stopped(double seconds, StopReason reason) {
+        List<Call> longer = new ArrayList<>(calls);
+        longer.add(new Call(new Attempt(calls.size() + 1L), SEND, at(seconds), null, null, reason));
+        return new CallHistory(List.copyOf(longer));
     }
 
     private static @Nullable String outcome(String word) {

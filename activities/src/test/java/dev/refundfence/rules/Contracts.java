@@ -42,6 +42,11 @@ final class Contracts {
     /** Look-up by the provider's id only, which is unknown after a lost reply. */
     static final ProviderContract BY_ID_ONLY = USUAL.with(LookupPromise.by(Way.PROVIDER_ID));
 
+    /** No key, and only the payment's total can be read. */
+    static final ProviderContract BY_DIFFERENCE = resending(Resend.NO_PROMISE)
+            .with(new Terms(false, true, Map.of(), true))
+            .with(new LookupPromise(List.of(Way.DIFFERENCE), VISIBILITY, 2, SPAN, 1));
+
     private Contracts() {}
 
     static ProviderContract resending(Resend resend) {

@@ -236,7 +236,7 @@ class OutflowStatusTest {
     @ParameterizedTest
     @CsvSource({"0, 5", "600, 600", "86400, 3600"})
     void the_pause_is_the_age_of_the_doubt_within_the_polling_intervals(int age, int seconds) {
-        assertThat(IN_A_WEBHOOK.pause(Instant.EPOCH, CONTRACT.timeLimits(), START.plusSeconds(age)))
+        assertThat(IN_A_WEBHOOK.pause(Instant.EPOCH, CONTRACT, START.plusSeconds(age)))
                 .isEqualTo(Duration.ofSeconds(seconds));
     }
 

@@ -19,6 +19,13 @@ enum PolicyRow {
             """
             ambiguous | send 0 unknown, look-up 60 ambiguous | ambiguous | usual | 61 | review ambiguous_lookup
             """),
+    DIFFERENCE_UNCLEAR(
+            "Ambiguous",
+            "[without keys](providers-without-keys.md): the payment's total does not tell",
+            "review difference_unclear",
+            """
+            unclear | send 0 unknown, look-up 4000 ambiguous | ambiguous | total | 4001 | review difference_unclear
+            """),
     MISMATCH("Mismatch", "amount, currency or payment differ from the order", "review amount_mismatch", """
             mismatch | send 0 mismatch | mismatch | usual | 1 | review amount_mismatch
             """),
@@ -74,9 +81,16 @@ enum PolicyRow {
             "Declined", "every send was refused, for another cause that can be fixed", "review refused_for_now", """
             the only send | send 0 declined | for_now | usual | 1 | review refused_for_now
             """),
+    DECLINED_READ_AGAIN(
+            "Declined",
+            "the same without keys: read the payment, and send only after a wait for a cause that it shows",
+            "reschedule send",
+            """
+            the only send | send 0 declined | for_now | total | 1 | reschedule send 60.0s
+            """),
     DECLINED_REPLAYED(
             "Declined",
-            "either of these, and the provider only replayed its stored reply; within `pending-for`",
+            "a cause that can be fixed, and the provider only replayed its stored reply; within `pending-for`",
             "reschedule send",
             """
             an hour at most | send 0 declined, send 9000 declined | replayed | usual | 9001 | reschedule send 3600.0s
@@ -172,12 +186,37 @@ enum PolicyRow {
     NOT_SENT_CAPTURED_LESS("NotSent", "the provider has captured less than is registered", "review captured_less", """
             at once | claim-send 0 | less | usual | 1 | review captured_less
             """),
+    NOT_SENT_CAPTURED_MORE(
+            "NotSent", "a provider without keys has captured more than is registered", "review captured_more", """
+            at once | claim-send 0 | captured_more | total | 1 | review captured_more
+            """),
     NOT_SENT_UNSUPPORTED(
             "NotSent", "the payment is of a kind that is not supported", "review payment_unsupported", """
             at once | claim-send 0 | unsupported | usual | 1 | review payment_unsupported
             """),
     NOT_SENT_NO_PAYMENT("NotSent", "the provider does not know the payment", "review refused_for_now", """
             at once | claim-send 0 | no_payment | usual | 1 | review refused_for_now
+            """),
+    NOT_SENT_WAITS(
+            "NotSent",
+            "a turn, a batch, a lock-out, a capture or a pending refund is awaited; `unknown-for` does not run",
+            "reschedule",
+            """
+            a turn                 | stopped 0 turn_taken, stopped 900000 turn_taken     | turn_taken   | total | 900001 | reschedule send 1.0s
+            a capture              | stopped 0 not_captured, stopped 259000 not_captured | not_captured | total | 259199 | reschedule send 300.0s
+            an outage after a wait | stopped 0 not_captured, claim-send 90000            | not_sent     | total | 90001  | reschedule send 2.0s
+            """),
+    NOT_SENT_NOT_CAPTURED(
+            "NotSent", "the payment is not captured after three days, or never will be", "review not_captured", """
+            three days | stopped 0 not_captured | not_captured | total | 259200 | review not_captured
+            """),
+    NOT_SENT_TOTAL_DIFFERS(
+            "NotSent",
+            "the total differs from our books for `unknown-for`, or is unsettled for `pending-for`",
+            "review total_differs",
+            """
+            differs   | stopped 0 total_differs        | total_differs        | total | 7200   | review total_differs
+            unsettled | stopped 0 other_refund_pending | other_refund_pending | total | 604800 | review total_differs
             """),
     NOT_SENT_DISPUTED(
             "NotSent",

@@ -83,6 +83,7 @@ class RefundPolicyTest {
             case "nothing" -> Contracts.resending(NO_PROMISE);
             case "keyless" ->
                 Contracts.USUAL.with(new KeyPromise(Alphabet.LETTERS_AND_DIGITS, 52, Duration.ZERO, NO_KEY));
+            case "total" -> Contracts.BY_DIFFERENCE;
             case "thrice" -> Contracts.THRICE;
             case "by-id" -> Contracts.BY_ID_ONLY;
             case "mute" ->
@@ -112,6 +113,8 @@ class RefundPolicyTest {
             case "currency" -> new NotSent(StopReason.PAYMENT_CURRENCY_DIFFERS);
             case "less" -> new NotSent(StopReason.CAPTURED_LESS);
             case "unsupported" -> new NotSent(StopReason.PAYMENT_UNSUPPORTED);
+            case "not_captured", "turn_taken", "other_refund_pending", "total_differs", "captured_more" ->
+                new NotSent(StopReason.of(words));
             case "no_payment" -> new NotSent(StopReason.PAYMENT_NOT_FOUND);
             case "not_found" -> new NotFound("by key");
             case "ambiguous" -> new Ambiguous(List.of("re_1", "re_2"));

@@ -123,10 +123,11 @@ public final class ProviderCheck {
                     + subject.provider() + " is not asked for it");
         }
         // Some providers refuse a second refund of one amount, so each run on a payment takes new amounts.
-        return new Money(unit(currency) * (earlier + 1), currency);
+        return new Money(unit(contract, currency) * (earlier + 1), currency);
     }
 
-    private long unit(String currency) {
+    /** The smallest amount that the provider takes, in minor units. */
+    static long unit(ProviderContract contract, String currency) {
         int decimals = Money.decimals(currency);
         return BigDecimal.ONE
                 .movePointRight(decimals - contract.terms().exponents().getOrDefault(currency, decimals))
@@ -134,13 +135,18 @@ public final class ProviderCheck {
     }
 
     private CallOrder order(Money smallest, int number) {
+        long minor = smallest.minor() + (number - 1) * unit(contract, smallest.currency());
+        return order(gateway, subject, new Money(minor, smallest.currency()));
+    }
+
+    /** A rendered order under a new key. */
+    static CallOrder order(ProviderGateway gateway, Subject subject, Money amount) {
         var key = new RefundKey(
                 new Scope("provider-check"), new OperationKey(UUID.randomUUID().toString()));
-        var amount = new Money(smallest.minor() + (number - 1) * unit(smallest.currency()), smallest.currency());
         Function<@Nullable String, CallOrder> with = request -> new CallOrder(
                 key,
                 subject.provider(),
-                contract.key().keyOf(key),
+                gateway.contract().key().keyOf(key),
                 subject.payment(),
                 amount,
                 null,

@@ -1,5 +1,6 @@
 package dev.refundfence.app.cli;
 
+import dev.refundfence.app.check.DifferenceCheck;
 import dev.refundfence.app.check.Finding;
 import dev.refundfence.app.check.ProviderCheck;
 import dev.refundfence.app.check.ProviderCheck.Subject;
@@ -7,15 +8,18 @@ import dev.refundfence.app.check.WebhookListener;
 import dev.refundfence.app.settings.ProviderProperties;
 import dev.refundfence.app.settings.SettingsCheck;
 import dev.refundfence.app.text.Cells;
+import dev.refundfence.core.Money;
 import dev.refundfence.provider.Json;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.ProviderType;
+import dev.refundfence.provider.WholeDollars;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcessor;
@@ -64,6 +68,13 @@ final class CheckCommand extends PrintingCommand {
     private @Nullable String currency;
 
     @Option(
+            names = "--captured",
+            paramLabel = "MINOR",
+            description =
+                    "Its amount in minor units, at a provider without keys: 150000 for NT$1,500. One refund is made there.")
+    private @Nullable Long captured;
+
+    @Option(
             names = "--listen",
             paramLabel = "PORT",
             description = "Take the webhooks on this port of 127.0.0.1, at any path.")
@@ -93,12 +104,19 @@ final class CheckCommand extends PrintingCommand {
         } catch (IllegalArgumentException malformed) {
             throw new IllegalArgumentException("--payment " + malformed.getMessage(), malformed);
         }
-        say("This makes two refunds of a few of the smallest coins of %s, in the test account %s at %s."
-                .formatted(payment, settings.account(), settings.baseUrl()));
+        var subject = new Subject(name, payment, currency, Duration.ofSeconds(waitSeconds));
+        String where =
+                " of %s, in the test account %s at %s.".formatted(payment, settings.account(), settings.baseUrl());
         List<Finding> findings;
-        try (WebhookListener listener = listen(type, settings)) {
-            var subject = new Subject(name, payment, currency, Duration.ofSeconds(waitSeconds));
-            findings = new ProviderCheck(gateway, subject, step -> say("  " + step)).run(listener);
+        if (gateway.contract().goesByDifference()) {
+            Money amount = captured(gateway);
+            say("This refunds " + (gateway.contract().terms().partial() ? "the smallest coin" : "all") + where);
+            findings = new DifferenceCheck(gateway, subject, amount, step -> say("  " + step)).run();
+        } else {
+            say("This makes two refunds of a few of the smallest coins" + where);
+            try (WebhookListener listener = listen(type, settings)) {
+                findings = new ProviderCheck(gateway, subject, step -> say("  " + step)).run(listener);
+            }
         }
         print(
                 json(type, findings),
@@ -110,6 +128,19 @@ final class CheckCommand extends PrintingCommand {
                         ? finding.verdict() != Finding.Verdict.HELD
                         : finding.verdict() == Finding.Verdict.BROKEN);
         return failed ? ExitStatus.WRONG : ExitStatus.DONE;
+    }
+
+    private Money captured(ProviderGateway gateway) {
+        if (captured == null || captured < 1 || captured > Money.MAX_MINOR) {
+            throw new IllegalArgumentException(
+                    "--captured must be the payment's amount in minor units, such as 150000 for NT$1,500");
+        }
+        var amount = new Money(captured, Objects.requireNonNullElse(currency, WholeDollars.TWD));
+        String fault = gateway.contract().terms().fault(amount);
+        if (fault != null) {
+            throw new IllegalArgumentException("--captured: " + fault);
+        }
+        return amount;
     }
 
     private ProviderProperties provider() {

@@ -1,13 +1,19 @@
 package dev.refundfence.app.settings;
 
+import dev.refundfence.provider.AccountTerms;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.KeyPromise;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
 import dev.refundfence.provider.ProviderContract.Terms;
 import dev.refundfence.provider.ProviderContract.TimeLimits;
+import java.time.DateTimeException;
 import java.time.Duration;
+import java.time.LocalTime;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * @param unknownFor how long an outcome may be unknown before the refund goes to review
  * @param maxInFlight the longest time after which an accepted request may still execute
  * @param webhookIsProof whether an authentic webhook is proof without a look-up
+ * @param onlyRefunder whether nobody else refunds on this account, not even in the dashboard
+ * @param noSends the provider's daily batch, such as {@code 20:05-20:35 Asia/Taipei}, or {@code none}
  */
 record ContractSettings(
         @Nullable Duration keyLife,
@@ -34,7 +42,11 @@ record ContractSettings(
         @Nullable Duration pendingFor,
         @Nullable Duration unknownFor,
         @Nullable Duration maxInFlight,
-        @Nullable Boolean webhookIsProof) {
+        @Nullable Boolean webhookIsProof,
+        @Nullable Boolean onlyRefunder,
+        @Nullable String noSends) {
+
+    private static final Pattern WINDOW = Pattern.compile("(\\d\\d:\\d\\d)-(\\d\\d:\\d\\d) (\\S+)");
 
     /** Applies the overrides. An invalid value throws an {@link IllegalArgumentException} that names its key. */
     ProviderContract on(ProviderContract contract) {
@@ -58,7 +70,27 @@ record ContractSettings(
                         or(webhookIsProof, terms.webhookIsProof()),
                         terms.partial(),
                         terms.exponents(),
-                        terms.readsPayment()));
+                        terms.readsPayment()))
+                .with(new AccountTerms(
+                        or(onlyRefunder, contract.account().onlyRefunder()),
+                        noSends == null ? contract.account().noSends() : window(noSends)));
+    }
+
+    private static AccountTerms.@Nullable Window window(String text) {
+        if (text.equals("none")) {
+            return null;
+        }
+        var fault = "contract.no-sends must be like 20:05-20:35 Asia/Taipei, or none";
+        Matcher parts = WINDOW.matcher(text);
+        if (!parts.matches()) {
+            throw new IllegalArgumentException(fault);
+        }
+        try {
+            return new AccountTerms.Window(
+                    LocalTime.parse(parts.group(1)), LocalTime.parse(parts.group(2)), ZoneId.of(parts.group(3)));
+        } catch (DateTimeException impossible) {
+            throw new IllegalArgumentException(fault, impossible);
+        }
     }
 
     private static <T> T or(@Nullable T override, T usual) {

@@ -125,7 +125,8 @@ class StoreConfiguration {
         return new Registrations(
                 payments,
                 accounts(providers),
-                (name, payment) -> providers.get(name).requirePaymentId(payment));
+                (name, payment) -> providers.get(name).requirePaymentId(payment),
+                providers::amountFault);
     }
 
     @Bean

@@ -6,6 +6,8 @@ import dev.refundfence.app.check.Finding.Promise;
 import dev.refundfence.app.check.Finding.Verdict;
 import dev.refundfence.app.cli.Commands;
 import dev.refundfence.app.settings.InstalledProviders;
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.AccountTerms;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.ProviderType;
@@ -70,6 +72,46 @@ class ProviderCheckTest {
     void each_broken_promise_shows_in_its_own_row(String name, Breach breach, String broken) throws Exception {
         assertThat(with(Verdict.BROKEN, check(name, breach)))
                 .isEqualTo(Stream.of(broken.split(" ")).map(Promise::valueOf).toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "linepay,,",
+        "ecpay,,",
+        "tappay,,",
+        "newebpay,,",
+        "linepay, REFUSES_CREDENTIALS, CREDENTIALS",
+        "ecpay, REFUNDS_A_HUNDREDFOLD, AMOUNTS LOST_REPLY",
+        "tappay, LISTS_NOTHING, DELAY"
+    })
+    void without_keys_the_total_must_rise_by_the_refund(String name, Breach breach, String broken) throws Exception {
+        ProviderType type = InstalledProviders.types().get(name);
+        try (StandIn standIn = StandIn.start(name)) {
+            ProviderSettings usual = new TestAccount(type, standIn.address(), standIn.settings()).settings();
+            ProviderContract atOnce = usual.contract()
+                    .with(AccountTerms.USUAL)
+                    .with(new ProviderContract.LookupPromise(
+                            usual.contract().lookup().ways(), Duration.ZERO, 1, Duration.ZERO, 1));
+            Stream.ofNullable(breach).forEach(standIn::commit);
+            standIn.capture(standIn.paymentId(1), 150_000, "TWD");
+
+            List<Finding> findings = new DifferenceCheck(
+                            type.open(new ProviderSettings(
+                                    usual.baseUrl(), usual.account(), atOnce, List.of(), usual.values())),
+                            new ProviderCheck.Subject(name, standIn.paymentId(1), null, Duration.ofMinutes(1)),
+                            new Money(150_000, "TWD"),
+                            step -> {})
+                    .run();
+
+            assertThat(with(Verdict.BROKEN, findings))
+                    .isEqualTo(Stream.ofNullable(broken)
+                            .flatMap(all -> Stream.of(all.split(" ")))
+                            .map(Promise::valueOf)
+                            .toList());
+            assertThat(with(Verdict.HELD, findings).size() == 4)
+                    .as("%s", findings)
+                    .isEqualTo(breach == null);
+        }
     }
 
     @Test

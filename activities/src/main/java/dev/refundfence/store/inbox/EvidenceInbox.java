@@ -110,6 +110,11 @@ public final class EvidenceInbox {
         record SeenBefore() implements InboxAnswer {}
     }
 
+    /** For what providers without keys show. */
+    public RefundedTotals totals() {
+        return new RefundedTotals(transactions);
+    }
+
     /** Stores a webhook and applies it to its refund. Idempotent, also after a {@link CommitUnknownException}. */
     public InboxAnswer store(EvidenceSource source, ProviderEvent event) {
         return store(source.origin(Outflow.Source.EVENT), dedupKey(source, event.id()), event);

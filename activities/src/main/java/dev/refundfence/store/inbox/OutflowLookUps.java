@@ -12,9 +12,11 @@ import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Backoff;
+import dev.refundfence.rules.DifferenceRules;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.OutflowStatus;
 import dev.refundfence.rules.PaymentBooks;
@@ -278,6 +280,30 @@ public final class OutflowLookUps {
                 outflow -> outflow.outflow().status().shown(shown, false, contract, outflow.now()));
     }
 
+    /** Ends a look-up at a provider without keys. A total that covers the books proves each refund in them, and a lower one doubts each. */
+    public void writeTotal(Claim claim, RefundedTotal total, ProviderContract contract) {
+        Payment of = Objects.requireNonNull(claim.payment());
+        PaymentsRecord payment = transactions.read(sql -> sql.fetchSingle(PAYMENTS, Balances.is(of.at())));
+        long booked = transactions.read(sql -> DifferenceRules.booked(Balances.books(sql, payment)));
+        boolean isSettled = payment.getTurnJobId() == null && !total.pending();
+        Outflow outflow = claim.outflow();
+        write(claim, null, contract, locked -> {
+            OutflowStatus status = locked.outflow().status();
+            if (total.listed().containsKey(outflow.reference())
+                    || (isSettled && outflow.isConfirmed() && total.minor() >= booked)) {
+                return status.shown(ReportedRefund.Status.SUCCEEDED, true, contract, locked.now());
+            }
+            // A file's line is no further money if the books account for the whole total.
+            if (isSettled && !outflow.isConfirmed() && total.minor() == booked) {
+                return status.notFound(outflow.source().isRefutable(), contract, locked.now());
+            }
+            return (isSettled && outflow.isConfirmed()
+                            ? status.hinted(ReportedRefund.Status.UNKNOWN, false, true, locked.now())
+                            : status)
+                    .unanswered(contract, locked.now());
+        });
+    }
+
     /** Ends a look-up that has shown an entry which is probably no refund. */
     public void writeNoRefund(Claim claim, boolean ofAnotherPayment, ProviderContract contract) {
         write(claim, null, contract, locked -> locked.outflow().status().noRefund(ofAnotherPayment, locked.now()));
@@ -339,9 +365,7 @@ public final class OutflowLookUps {
                         || !outflow.outflow().counts())
                 && outflow.now().isAfter(countedAt.plus(contract.timeLimits().pendingFor()));
         outflow.lookUpAgainAfter(
-                pointless || staysOrphan || givenUp
-                        ? null
-                        : status.pause(countedAt, contract.timeLimits(), outflow.now()),
+                pointless || staysOrphan || givenUp ? null : status.pause(countedAt, contract, outflow.now()),
                 retryAfter == null ? Duration.ZERO : Collections.min(List.of(retryAfter, Backoff.LONGEST_ASKED_FOR)));
     }
 

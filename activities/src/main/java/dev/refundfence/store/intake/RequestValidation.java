@@ -71,29 +71,14 @@ sealed interface RequestValidation {
         if (amount.minor() > Money.MAX_MINOR) {
             return "amount_minor must be at most " + Money.MAX_MINOR;
         }
-        if (!isExpressible(amount, contract)) {
-            return "amount_minor: the payment's provider takes " + amount.currency() + " only with "
-                    + contract.terms().exponents().get(amount.currency()) + " decimals, and " + amount
-                    + " has more; it is never rounded";
+        String inexpressible = contract.terms().fault(amount);
+        if (inexpressible != null) {
+            return "amount_minor: " + inexpressible;
         }
         if (amount.minor() != captured && !contract.terms().partial()) {
             return "amount_minor: the payment's provider is not known to refund a part of a payment; the whole is "
                     + captured;
         }
         return null;
-    }
-
-    // If the provider uses fewer decimals than ISO 4217, the dropped digits must be zeros.
-    private static boolean isExpressible(Money amount, ProviderContract contract) {
-        int iso = Money.decimals(amount.currency());
-        int surplus = iso - contract.terms().exponents().getOrDefault(amount.currency(), iso);
-        long rest = amount.minor();
-        for (int digit = 0; digit < surplus; digit++) {
-            if (rest % 10 != 0) {
-                return false;
-            }
-            rest /= 10;
-        }
-        return true;
     }
 }

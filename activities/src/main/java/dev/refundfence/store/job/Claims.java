@@ -101,6 +101,12 @@ public final class Claims {
         if (isForAnotherAccount(refund)) {
             return paused(refund, StopReason.WRONG_ACCOUNT.word(), Jobs.dueAt(refund.row));
         }
+        if (history.lockOutLeft().isPositive() && !EvidenceRule.hasUnreadProof(refund)) {
+            return new ClaimAnswer(
+                    Result.PAUSED,
+                    status.delayed(history.lockOutLeft(), "paused: " + StopReason.LOCKED_OUT.word()),
+                    null);
+        }
         if (history.pause() != null && action(refund) == NextAction.SEND) {
             return paused(refund, history.pause(), history.pauseChangedAt());
         }

@@ -7,11 +7,12 @@ import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.Sending;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.rules.Backoff;
 import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.rules.BeginAnswer.Begun;
 import dev.refundfence.rules.BeginAnswer.Refused;
@@ -26,22 +27,17 @@ import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DuplicateKeyException;
 import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.database.MetricEvent;
-import dev.refundfence.store.database.PausePoint;
-import dev.refundfence.store.database.PlainSql;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.evidence.NewObservation;
 import dev.refundfence.store.evidence.ObservationLog;
 import dev.refundfence.store.evidence.OutcomeColumns;
-import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.payment.Origin;
 import dev.refundfence.store.payment.Outflows;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
-import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -99,7 +95,7 @@ public final class FencedCalls {
     public BeginAnswer begin(
             Fence fence, NextAction kind, PaymentRead read, Function<CallOrder, @Nullable String> request) {
         BeginAnswer answer = transactions.run(sql -> {
-            LockedRefund refund = LockedRefund.lockForCall(sql, fence);
+            LockedRefund refund = LockedRefund.lockForCall(sql, fence, this::takesTurns);
             if (refund == null) {
                 return TransactionResult.rollBack(new Refused(StopReason.SUPERSEDED));
             }
@@ -116,24 +112,51 @@ public final class FencedCalls {
                 return TransactionResult.rollBack(new Refused(StopReason.PAYMENT_UNREAD));
             }
             if (refusal == null && kind == NextAction.SEND) {
-                refusal = prepareSend(refund, request);
+                refusal = prepareSend(refund, read, request);
             }
             refund.claim.setCalledAt(refusal == null ? refund.now() : null);
             refund.claim.setStopReason(refusal == null ? null : refusal.reason().word());
             refund.claim.setDetail(refusal == null ? null : Bounded.text(refusal.note(), OutcomeColumns.DETAIL_LENGTH));
             refund.claim.setRetryAfterMs(
-                    read instanceof PaymentRead.NoAnswer missing ? retryAfterMillis(missing.notSent()) : null);
+                    read instanceof PaymentRead.NoAnswer missing
+                            ? CallResults.retryAfterMillis(missing.notSent())
+                            : null);
             refund.update();
             if (refusal == null && kind == NextAction.SEND) {
                 long epoch = refund.history().database().epoch();
                 Transactions.afterCommit(sql, () -> transactions.witnesses().sendBegun(epoch, fence.claimId()));
             }
-            return TransactionResult.commit(refusal == null ? new Begun(refund.order()) : refusal);
+            return TransactionResult.commit(refusal == null ? begun(refund) : refusal);
         });
         if (!needsRead(answer)) {
             transactions.report(new MetricEvent.CallRequested(answer));
         }
         return answer;
+    }
+
+    private boolean takesTurns(String provider) {
+        ProviderContract contract = contracts.apply(provider);
+        return contract != null && contract.goesByDifference();
+    }
+
+    private static Begun begun(LockedRefund refund) {
+        long refused = refund.history().claims().stream()
+                .filter(claim -> claim.call().isDeclined())
+                .count();
+        return new Begun(refund.order(), new Sending(refund.now(), (int) refused));
+    }
+
+    /**
+     * Judges the payment's total that this claim's look-up has read. The fence shows that the refund still had the turn at that read, so a
+     * superseded claim gets no result.
+     */
+    public Optional<CallResult> judge(Fence fence, long capturedMinor, RefundedTotal total) {
+        return transactions.write(sql -> Optional.ofNullable(LockedRefund.lock(sql, fence))
+                .map(refund -> Turns.judge(
+                        refund,
+                        capturedMinor,
+                        total,
+                        Objects.requireNonNull(contracts.apply(refund.row.getProvider())))));
     }
 
     /** Whether begin-call asks for a read of the payment. */
@@ -144,7 +167,7 @@ public final class FencedCalls {
     /** What to ask the provider before this claim's send; null if the claim was superseded. */
     public @Nullable PaymentQuery paymentToRead(Fence fence) {
         return transactions
-                .read(sql -> Optional.ofNullable(LockedRefund.lockForCall(sql, fence))
+                .read(sql -> Optional.ofNullable(LockedRefund.lockForCall(sql, fence, provider -> false))
                         .map(SendFacts::query))
                 .orElse(null);
     }
@@ -158,6 +181,21 @@ public final class FencedCalls {
         ProviderContract contract = contracts.apply(row.getProvider());
         if (contract == null || !row.getProviderAccount().equals(accounts.apply(row.getProvider()))) {
             return new Refused(StopReason.WRONG_ACCOUNT);
+        }
+        if (refund.history().lockOutLeft().isPositive()) {
+            return new Refused(StopReason.LOCKED_OUT);
+        }
+        if (send
+                && contract.account()
+                        .waitForBatch(refund.now(), contract.longestCall())
+                        .isPositive()) {
+            return new Refused(
+                    StopReason.DAILY_BATCH,
+                    "the provider's daily batch runs " + contract.account().noSends());
+        }
+        // A refund in doubt is not held, and is refused below until it has been looked up.
+        if (send && Turns.isTakenByAnother(refund) && !refund.history().mayHaveLostSend(refund.row)) {
+            return new Refused(StopReason.TURN_TAKEN, "another refund of the payment is in flight");
         }
         Refused refusal = send ? sendRefusal(refund, contract, read) : null;
         if (refusal != null && !needsRead(refusal)) {
@@ -212,7 +250,8 @@ public final class FencedCalls {
     }
 
     /** The first send stores its request, and later sends repeat it byte for byte. */
-    private static @Nullable Refused prepareSend(LockedRefund refund, Function<CallOrder, @Nullable String> request) {
+    private @Nullable Refused prepareSend(
+            LockedRefund refund, PaymentRead read, Function<CallOrder, @Nullable String> request) {
         String text;
         try {
             text = request.apply(refund.order());
@@ -222,6 +261,11 @@ public final class FencedCalls {
         }
         if (text == null) {
             return new Refused(StopReason.REQUEST_ALTERED);
+        }
+        if (takesTurns(refund.row.getProvider())) {
+            Turns.take(
+                    refund,
+                    Objects.requireNonNull(((PaymentRead.Shown) read).total(), "the adapter must show the total"));
         }
         refund.row.setSentRequest(Objects.requireNonNullElse(refund.row.getSentRequest(), text));
         refund.row.setFirstSentAt(Objects.requireNonNullElse(refund.row.getFirstSentAt(), refund.now()));
@@ -251,61 +295,10 @@ public final class FencedCalls {
      */
     public Stored store(CallResult result) {
         try {
-            return transactions.write(sql ->
-                    storeUsual(sql, result) ? Stored.IN_TIME : store(LockedRefund.lock(sql, result.key()), result));
+            return transactions.write(sql -> new CallResults(contracts).store(sql, result));
         } catch (DuplicateKeyException duplicate) {
             return Stored.SEEN_BEFORE;
         }
-    }
-
-    /** The holder's own success needs one statement. Its claim gets the outcome when it ends. */
-    private static boolean storeUsual(DSLContext sql, CallResult result) {
-        Reply reply = result.reply();
-        boolean stored = result.kind() == NextAction.SEND
-                && result.outcome() instanceof ProviderOutcome.Succeeded
-                && reply != null
-                && reply.hint() == null
-                && ObservationLog.appendSuccessIfHeld(sql, result, reply);
-        if (stored) {
-            PausePoint.ROW_LOCKED.reach();
-            Transactions.reportAfterCommit(sql, new MetricEvent.Observed("send", true));
-        }
-        return stored;
-    }
-
-    private Stored store(@Nullable LockedRefund refund, CallResult result) {
-        ProviderOutcome outcome = result.outcome();
-        if (refund == null) {
-            LOG.error("the database has lost refund {}, whose call ended as {}", result.key(), outcome);
-            return Stored.NO_REFUND;
-        }
-        ProviderOutcome.NotSent notSent = outcome instanceof ProviderOutcome.NotSent stopped ? stopped : null;
-        // By claim id, because after lost commits another claim may have the same attempt number.
-        PlainSql.execute(
-                refund.sql,
-                "UPDATE refund_attempts SET outcome = ?, stop_reason = ?, detail = ?, retry_after_ms = ? WHERE claim_id = ? AND "
-                        + "called_at IS NOT NULL AND outcome IS NULL",
-                outcome.word(),
-                notSent == null ? null : notSent.reason().word(),
-                OutcomeColumns.detail(outcome),
-                notSent == null ? null : retryAfterMillis(notSent),
-                result.fence().claimId().toString());
-        boolean late = !result.fence().equals(refund.holder());
-        if (result.reply() != null) {
-            observe(refund, result, result.reply(), late);
-        }
-        // What was booked meanwhile may turn out not to be our send.
-        if ((notSent != null || outcome instanceof ProviderOutcome.Declined) && (late || refund.hasOutflows())) {
-            Balances.recount(refund.sql, refund.row.getScope(), refund.row.getPaymentId());
-        }
-        return late ? Stored.LATE : Stored.IN_TIME;
-    }
-
-    private static @Nullable Long retryAfterMillis(ProviderOutcome.NotSent notSent) {
-        Duration requested = notSent.retryAfter();
-        return requested == null
-                ? null
-                : Collections.min(List.of(requested, Backoff.LONGEST_ASKED_FOR)).toMillis();
     }
 
     /**
@@ -316,7 +309,8 @@ public final class FencedCalls {
         if (reply == null) {
             return;
         }
-        var source = source(order.provider(), Objects.requireNonNull(accounts.apply(order.provider())), result, false);
+        var source = CallResults.source(
+                order.provider(), Objects.requireNonNull(accounts.apply(order.provider())), result, false);
         var about = new NewObservation.About(null, null, order.providerKey().value(), null);
         try {
             transactions.write(sql -> {
@@ -336,53 +330,6 @@ public final class FencedCalls {
             });
         } catch (DuplicateKeyException duplicate) {
             LOG.debug("the call result of {} was already stored", result.key());
-        }
-    }
-
-    private static NewObservation.Source source(String provider, String account, CallResult result, boolean proof) {
-        String kind = result.kind() == NextAction.SEND ? "send" : "lookup";
-        return new NewObservation.Source(
-                provider,
-                account,
-                kind,
-                ObservationLog.replyKey(kind, result.fence().claimId().toString()),
-                proof);
-    }
-
-    private void observe(LockedRefund refund, CallResult result, Reply reply, boolean late) {
-        RefundJobsRecord row = refund.row;
-        long attempt = result.fence().attempt().number();
-        // The reply to our own call is a proof.
-        var source = source(row.getProvider(), row.getProviderAccount(), result, true);
-        long id = ObservationLog.append(
-                refund.sql,
-                new NewObservation(
-                        source,
-                        NewObservation.About.job(row.getId(), attempt, row.getProviderKey()),
-                        result.outcome(),
-                        reply));
-        Transactions.reportAfterCommit(refund.sql, new MetricEvent.Observed(source.kind(), true));
-        if (late) {
-            Transactions.reportAfterCommit(refund.sql, new MetricEvent.LateReply());
-        }
-        // The holder's own reply need not be marked unread: the next write evaluates all evidence, and no send can come
-        // before it.
-        if (late) {
-            EvidenceRule.arrived(refund, refund.history().observation(id));
-        }
-        ProviderContract contract = contracts.apply(row.getProvider());
-        var origin = new Origin(
-                row.getProvider(),
-                row.getProviderAccount(),
-                Outflow.Source.of(source.kind()),
-                late ? Origin.Grade.PROOF : Origin.Grade.CURRENT,
-                contract == null || contract.isFailureFinal());
-        // Until that write, the reservation stands for the holder's own success.
-        if (late || !(result.outcome() instanceof ProviderOutcome.Succeeded)) {
-            EvidenceRule.count(refund, result.outcome(), reply, origin);
-        }
-        if (reply.hint() != null) {
-            Outflows.hint(refund.sql, origin, refund.payment(), reply.hint());
         }
     }
 }

@@ -206,8 +206,13 @@ public final class FencedWrites {
         row.setProviderRefundId(providerRefundId);
         row.setMovedMinor(row.getAmountMinor());
         Origin origin = origin(refund, Origin.Grade.CURRENT, contract.isFailureFinal());
+        boolean inferred = contract.goesByDifference() && !refund.history().hasAnsweredSend();
+        if (inferred) {
+            origin = new Origin(origin.provider(), origin.account(), Outflow.Source.INFERRED, origin.grade(), true);
+        }
         boolean mayBeReplayed = refund.history().facts(row).maySuccessBeReplayed();
         if (!mayBeReplayed
+                && !inferred
                 && !refund.hasOutflows()
                 && Outflows.tryToAddBooked(refund.sql, row, origin.source(), refund.now())) {
             Transitions.apply(refund, Cause.COMPLETED, worker, providerRefundId);
@@ -223,6 +228,10 @@ public final class FencedWrites {
         }
         if (mayBeReplayed) {
             outflow.askAgain(origin);
+        }
+        // If the rise was somebody else's, our request may still be carried out, and only a later read shows that.
+        if (inferred) {
+            outflow.watch();
         }
         outflow.bookAs(row, refund.now());
         outflow.save();

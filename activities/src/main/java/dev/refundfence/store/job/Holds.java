@@ -108,10 +108,13 @@ public final class Holds {
             return null;
         }
         Hold hold = SendRules.hold(SendFacts.refund(refund), SendFacts.payment(refund));
-        if (hold == null) {
+        if (hold == null && !Turns.isTakenByAnother(refund)) {
             return null;
         }
         RefundFacts facts = refund.history().facts(refund.row);
+        if (hold == null) {
+            return facts.doubt() == null ? Hold.TURN : null;
+        }
         return facts.openSends().isEmpty() && facts.doubt() == null ? hold : null;
     }
 
@@ -129,12 +132,13 @@ public final class Holds {
     }
 
     /**
-     * Lifts at most {@code limit} holds: those that outlived their dispute, because a process died between the two commits, and those whose
+     * Lifts at most {@code limit} holds: those whose payment's turn is free, those that outlived their dispute, because a process died between the two commits, and those whose
      * end and send may be among lost commits.
      */
     public List<Long> liftLeftOver(int limit) {
         Condition outlived = REFUND_JOBS.HOLD.eq(Hold.DISPUTED.word()).and(PAYMENTS.DISPUTED.isFalse());
-        return recheck(REFUND_JOBS.HOLD.isNotNull().and(outlived.or(LostCommits.IS_IN_DOUBT)), limit);
+        Condition free = REFUND_JOBS.HOLD.eq(Hold.TURN.word()).and(PAYMENTS.TURN_JOB_ID.isNull());
+        return recheck(REFUND_JOBS.HOLD.isNotNull().and(outlived.or(free).or(LostCommits.IS_IN_DOUBT)), limit);
     }
 
     // Each refund has a transaction of its own, because a refund is locked before its payment and never after.

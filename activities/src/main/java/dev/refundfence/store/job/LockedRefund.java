@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
@@ -66,10 +67,13 @@ public final class LockedRefund {
                 fence.claimId().toString());
     }
 
-    /** The same, for a provider call, which also needs its {@link #signs}. */
-    static @Nullable LockedRefund lockForCall(DSLContext sql, Fence fence) {
+    /** The same, for a provider call, which also needs its {@link #signs}. {@code takesTurns}: by provider, whether the payment is locked too. */
+    static @Nullable LockedRefund lockForCall(DSLContext sql, Fence fence, Predicate<String> takesTurns) {
         LockedRefund refund = lock(sql, fence);
         if (refund != null) {
+            if (takesTurns.test(refund.row.getProvider())) {
+                Balances.lock(sql, refund.row.getScope(), refund.row.getPaymentId());
+            }
             refund.history = RefundHistory.read(sql, refund.row, true);
         }
         return refund;

@@ -4,8 +4,10 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Attempt;
+import dev.refundfence.rules.LockOut;
 import dev.refundfence.rules.RefundFacts;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.PlainSql;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.database.Witnesses;
@@ -37,6 +39,8 @@ import org.jspecify.annotations.Nullable;
  * @param signs null unless it was read for a provider call
  * @param pause why sends to the provider are paused; null if they are not
  * @param pauseChangedAt when sends were last paused or resumed; null if never
+ * @param turn the id of the payment's refund that has the {@linkplain Turns turn}; null if none has
+ * @param lockOuts the provider's since the refund was accepted, the oldest first
  * @param database what the database may have lost
  * @param claims oldest first
  * @param unread the observations that no write has evaluated, each with the time since when; updated by
@@ -52,6 +56,8 @@ public record RefundHistory(
         @Nullable Signs signs,
         @Nullable String pause,
         @Nullable Instant pauseChangedAt,
+        @Nullable Long turn,
+        List<LockOut> lockOuts,
         LostCommits database,
         List<Claim> claims,
         List<Observation> observations,
@@ -61,7 +67,7 @@ public record RefundHistory(
     private static final String COLUMNS_AND_TABLES = LostCommits.COLUMNS + """
             UTC_TIMESTAMP(6) AS db_now, p.provider_payment_id, p.disputed, p.excess_minor, p.irregular_outflows,
                 EXISTS (SELECT 1 FROM outflows f WHERE f.scope = p.scope AND f.payment_id = p.payment_id AND f.job_id = ?)
-                    AS has_outflows, s.changed_at,
+                    AS has_outflows, p.turn_job_id, s.changed_at, s.locked_until,
                 IF(s.sends_paused, COALESCE(s.pause_reason, 'sends_paused'), NULL) AS pause,
                 a.attempt, a.claim_id, a.kind, a.claimed_at, a.called_at, a.stop_reason, a.detail, a.retry_after_ms,
                 a.outcome AS call_outcome, o.id, o.dedup_key, o.kind AS source, o.attempt AS reply_to, o.outcome, o.provider_refund_id, o.detail AS words,
@@ -111,11 +117,7 @@ public record RefundHistory(
 
     /** A row of {@code refund_attempts}. */
     record Claim(
-            String claimId,
-            RefundFacts.Call call,
-            @Nullable StopReason stopReason,
-            @Nullable String detail,
-            Duration retryAfter) {
+            String claimId, RefundFacts.Call call, @Nullable String detail, Duration retryAfter) {
 
         /** Until its claim ends, the outcome of a successful send is only in its reply. {@code reply}: null if there is none. */
         Claim answered(@Nullable String reply) {
@@ -124,7 +126,6 @@ public record RefundHistory(
                     : new Claim(
                             claimId,
                             new RefundFacts.Call(call.attempt(), call.kind(), call.claimedAt(), call.calledAt(), reply),
-                            stopReason,
                             detail,
                             retryAfter);
         }
@@ -142,15 +143,24 @@ public record RefundHistory(
         values.addAll(witnesses.values());
         values.addAll(List.of(id, id, id, id, job.getScope(), job.getPaymentId()));
         RefundHistory history = PlainSql.query(
-                sql, withSigns ? QUERY_WITH_SIGNS : QUERY, rows -> of(rows, withSigns, witnesses), values.toArray());
+                sql,
+                withSigns ? QUERY_WITH_SIGNS : QUERY,
+                rows -> of(rows, withSigns, witnesses, job),
+                values.toArray());
         if (history == null) {
             throw new IllegalStateException(
                     "the payment of refund " + Jobs.key(job) + " is missing: run ./refunds verify");
         }
+        // The row only says that there are some, so that other providers need no second statement.
+        if (!history.lockOuts.isEmpty()) {
+            history.lockOuts.clear();
+            history.lockOuts.addAll(LockOuts.since(sql, job.getProvider(), job.getCreatedAt()));
+        }
         return history;
     }
 
-    private static RefundHistory of(ResultSet rows, boolean withSigns, Witnesses witnesses) throws SQLException {
+    private static RefundHistory of(ResultSet rows, boolean withSigns, Witnesses witnesses, RefundJobsRecord job)
+            throws SQLException {
         RefundHistory history = new RefundHistory(
                 rows.getTimestamp("db_now").toInstant(),
                 rows.getString("provider_payment_id"),
@@ -161,10 +171,16 @@ public record RefundHistory(
                 withSigns ? new Signs(rows.getBoolean("may_be_settled"), rows.getBoolean("unplaced")) : null,
                 rows.getString("pause"),
                 timeOrNull(rows, "changed_at"),
+                rows.getObject("turn_job_id", Long.class),
+                new ArrayList<>(),
                 LostCommits.of(rows, witnesses),
                 new ArrayList<>(),
                 new ArrayList<>(),
                 new LinkedHashMap<>());
+        Instant lockedUntil = timeOrNull(rows, "locked_until");
+        if (lockedUntil != null && lockedUntil.isAfter(job.getCreatedAt())) {
+            history.lockOuts.add(new LockOut(job.getCreatedAt(), lockedUntil));
+        }
         Map<String, String> replies = new HashMap<>();
         do {
             if (rows.getString("claim_id") != null) {
@@ -185,17 +201,17 @@ public record RefundHistory(
     }
 
     private static Claim claim(ResultSet row) throws SQLException {
+        String stopReason = row.getString("stop_reason");
         RefundFacts.Call call = new RefundFacts.Call(
                 new Attempt(row.getLong("attempt")),
                 NextAction.of(row.getString("kind")),
                 row.getTimestamp("claimed_at").toInstant(),
                 timeOrNull(row, "called_at"),
-                row.getString("call_outcome"));
-        String stopReason = row.getString("stop_reason");
+                row.getString("call_outcome"),
+                stopReason == null ? null : StopReason.of(stopReason));
         return new Claim(
                 row.getString("claim_id"),
                 call,
-                stopReason == null ? null : StopReason.of(stopReason),
                 row.getString("detail"),
                 Duration.ofMillis(row.getLong("retry_after_ms")));
     }
@@ -235,7 +251,14 @@ public record RefundHistory(
                 job.getFirstSentAt(),
                 claims.stream().map(Claim::call).toList(),
                 pauseChangedAt,
-                database.doubt(job, now));
+                database.doubt(job, now),
+                lockOuts);
+    }
+
+    /** What is left of the provider's lock-out; zero if it has none. */
+    Duration lockOutLeft() {
+        return DatabaseClock.between(
+                now, lockOuts.isEmpty() ? null : lockOuts.getLast().until());
     }
 
     /** Whether the database may have lost a send of this refund. */
@@ -248,9 +271,18 @@ public record RefundHistory(
         return claims.stream().map(Claim::call).anyMatch(call -> call.isOpenSend() && !call.isDeclined());
     }
 
+    /** Whether the provider has replied to a send that it has made or accepted the refund. */
+    boolean hasAnsweredSend() {
+        return observations.stream()
+                .filter(reply -> reply.kind().equals("send"))
+                .map(Observation::outcome)
+                .anyMatch(outcome ->
+                        outcome instanceof ProviderOutcome.Succeeded || outcome instanceof ProviderOutcome.Pending);
+    }
+
     /** Whether the newest claim found that the refund's account is no longer configured, so that nothing can be asked. */
     public boolean isAccountGone() {
-        return !claims.isEmpty() && claims.getLast().stopReason() == StopReason.WRONG_ACCOUNT;
+        return !claims.isEmpty() && claims.getLast().call().stopReason() == StopReason.WRONG_ACCOUNT;
     }
 
     /** The outcome of the newest claim's call. Read from the claim's record, which all copies of the activity share. */
@@ -260,7 +292,7 @@ public record RefundHistory(
         String why = Objects.requireNonNullElse(
                 claim.detail(), call.isUnsent() ? "no call was begun" : "no answer is stored");
         if (call.isUnsent()) {
-            StopReason reason = Objects.requireNonNullElse(claim.stopReason(), StopReason.UNREACHABLE);
+            StopReason reason = Objects.requireNonNullElse(call.stopReason(), StopReason.UNREACHABLE);
             // Unknown already here, so that it is ranked as that among the other evidence.
             return reason.effect() == StopReason.Effect.LOOK_UP
                     ? new ProviderOutcome.Unknown(why)

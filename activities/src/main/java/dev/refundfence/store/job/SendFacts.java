@@ -7,12 +7,17 @@ import dev.refundfence.core.Money;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.rules.Cause;
+import dev.refundfence.rules.DifferenceRules;
 import dev.refundfence.rules.SendRules;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
+import dev.refundfence.store.evidence.Observation;
 import dev.refundfence.store.payment.Balances;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -65,10 +70,23 @@ final class SendFacts {
     static SendRules.Read read(LockedRefund refund, PaymentRead answer) {
         PaymentsRecord payment = refund.payment();
         Set<StopReason> overruled = refund.row.getAttempt() > 1 ? overruled(refund) : Set.of();
+        boolean hasTotal = answer instanceof PaymentRead.Shown shown && shown.total() != null;
         return new SendRules.Read(
                 hasMissedADispute(refund, answer) ? PaymentRead.NONE : answer,
                 new Money(payment.getCapturedMinor(), payment.getCurrency()),
-                overruled);
+                overruled,
+                hasTotal ? DifferenceRules.booked(Balances.books(refund.sql, payment)) : 0,
+                hasTotal && wasJustDeclined(refund));
+    }
+
+    private static boolean wasJustDeclined(LockedRefund refund) {
+        return refund.history().facts(refund.row).isRefusalUnexplained()
+                && refund.history().observations().stream()
+                        .filter(reply -> reply.outcome() instanceof ProviderOutcome.Declined)
+                        .max(Comparator.comparingLong(Observation::id))
+                        .filter(last -> ((ProviderOutcome.Declined) last.outcome()).temporaryReason()
+                                == ReviewReason.REFUSED_FOR_NOW)
+                        .isPresent();
     }
 
     /** Whether the caller has cleared the flag since the claim. That dispute may be newer than the read, and open or lost. */
@@ -87,7 +105,8 @@ final class SendFacts {
                 payment.getProviderPaymentId(),
                 Jobs.amount(refund.row),
                 refund.order().providerKey(),
-                knownTotal(refund));
+                knownTotal(refund),
+                new Money(payment.getCapturedMinor(), payment.getCurrency()));
     }
 
     /** Null while a refund is unplaced, so that the refunds are listed: an unreported return could hide it in the total. */

@@ -78,6 +78,7 @@ public final class Transitions {
             EvidenceRule.markRead(refund);
         }
         updateAndSettle(refund, transition.money());
+        Turns.releaseIfOver(refund);
         record(refund.sql, refund.row, transition, actor, reason);
     }
 

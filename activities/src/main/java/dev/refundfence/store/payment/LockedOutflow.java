@@ -287,7 +287,7 @@ public final class LockedOutflow {
     }
 
     /** Has it polled from now on. */
-    void watch() {
+    public void watch() {
         row.setWatched(true);
         hinted |= row.getNextLookUpAt() == null;
     }

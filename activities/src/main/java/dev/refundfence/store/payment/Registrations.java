@@ -7,6 +7,7 @@ import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.store.payment.Payments.RegisterAnswer;
 import dev.refundfence.store.payment.Payments.StoredPayment;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -19,18 +20,30 @@ public final class Registrations {
     private final Payments payments;
     private final Function<String, @Nullable String> accounts;
     private final BiConsumer<String, String> requirePaymentId;
+    private final BiFunction<String, Money, @Nullable String> amountFault;
 
-    /**
-     * Both functions take a provider's name first.
-     *
-     * @param accounts returns the configured account; null if the provider is not configured
-     * @param requirePaymentId throws {@link IllegalArgumentException} if the id is not a valid payment id of that
-     *     provider
-     */
+    /** For providers that take any amount. */
     public Registrations(
             Payments payments,
             Function<String, @Nullable String> accounts,
             BiConsumer<String, String> requirePaymentId) {
+        this(payments, accounts, requirePaymentId, (provider, captured) -> null);
+    }
+
+    /**
+     * The functions take a provider's name first.
+     *
+     * @param accounts returns the configured account; null if the provider is not configured
+     * @param requirePaymentId throws {@link IllegalArgumentException} if the id is not a valid payment id of that
+     *     provider
+     * @param amountFault returns why that provider cannot have captured this amount, beginning with the field; null if it can
+     */
+    public Registrations(
+            Payments payments,
+            Function<String, @Nullable String> accounts,
+            BiConsumer<String, String> requirePaymentId,
+            BiFunction<String, Money, @Nullable String> amountFault) {
+        this.amountFault = amountFault;
         this.payments = payments;
         this.accounts = accounts;
         this.requirePaymentId = requirePaymentId;
@@ -57,6 +70,10 @@ public final class Registrations {
             return knownOr(
                     request,
                     new RegisterAnswer.Malformed(PaymentRefusal.BODY_INVALID, String.valueOf(malformed.getMessage())));
+        }
+        String impossible = amountFault.apply(provider, request.captured());
+        if (impossible != null) {
+            return knownOr(request, new RegisterAnswer.Malformed(PaymentRefusal.BODY_INVALID, impossible));
         }
         String account =
                 request.at().account() == null ? configured : request.at().account();

@@ -65,7 +65,7 @@ public record RefundDetails(
             Instant updatedAt,
             @Nullable Instant closedAt) {}
 
-    /** A row of {@code refund_attempts}. */
+    /** A row of {@code refund_attempts}. At a provider without keys, {@code refundedMinor} is the total that it has read, and {@code paymentRead} that reply; else both are null. */
     public record Claim(
             long attempt,
             String kind,
@@ -74,7 +74,9 @@ public record RefundDetails(
             @Nullable String outcome,
             @Nullable Instant endedAt,
             @Nullable String endedAs,
-            String worker) {}
+            String worker,
+            @Nullable Long refundedMinor,
+            @Nullable String paymentRead) {}
 
     /** A row of {@code provider_observations}. {@code payload} is cut after {@link Reviews#LONGEST_PAYLOAD} characters. */
     public record Observation(

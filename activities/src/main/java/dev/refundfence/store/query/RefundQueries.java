@@ -287,7 +287,9 @@ public final class RefundQueries {
                         REFUND_ATTEMPTS.OUTCOME,
                         REFUND_ATTEMPTS.ENDED_AT,
                         REFUND_ATTEMPTS.ENDED_AS,
-                        REFUND_ATTEMPTS.WORKER)
+                        REFUND_ATTEMPTS.WORKER,
+                        REFUND_ATTEMPTS.REFUNDED_MINOR,
+                        REFUND_ATTEMPTS.PAYMENT_READ)
                 .from(REFUND_ATTEMPTS)
                 .where(REFUND_ATTEMPTS.JOB_ID.eq(jobId))
                 .orderBy(REFUND_ATTEMPTS.ATTEMPT)

@@ -230,8 +230,8 @@ public final class WorkList {
                                 .as(CAUSE))
                 .from(Reviews.table())
                 .unionAll(refunds(DSL.inline(RETURNED)).where(isOpenReturn()))
-                .unionAll(
-                        refunds(DSL.concat(DSL.inline(HELD), REFUND_JOBS.HOLD)).where(REFUND_JOBS.HOLD.isNotNull()))
+                .unionAll(refunds(DSL.concat(DSL.inline(HELD), REFUND_JOBS.HOLD))
+                        .where(REFUND_JOBS.HOLD.in(Hold.APPROVAL.word(), Hold.DISPUTED.word())))
                 .asTable("work");
     }
 

@@ -3,14 +3,17 @@ package dev.refundfence.store.review;
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.rules.CaseReason;
+import dev.refundfence.rules.DifferenceRules;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.Outflow.Kind;
 import dev.refundfence.schema.tables.records.OutflowsRecord;
+import dev.refundfence.store.evidence.Observation;
 import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.payment.Outflows;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
 import dev.refundfence.store.review.ResolutionAnswer.Refused;
+import java.util.Comparator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +43,12 @@ record BookingRules(Situation situation) {
 
     /** For the list of choices: the outflow that pays the refund, or else one that may have. */
     Details likelyDetails() {
+        Observation unclear = unclearDifference();
+        if (unclear != null
+                && unclear.providerRefundId() != null
+                && situation.own(Kind.REFUND).isEmpty()) {
+            return Details.booking(unclear.providerRefundId(), null);
+        }
         return Stream.concat(
                         situation.own(Kind.REFUND).stream(),
                         situation.suspects().mayHavePaid().stream()
@@ -54,6 +63,15 @@ record BookingRules(Situation situation) {
                                 null,
                                 null))
                 .orElse(Details.NONE);
+    }
+
+    /** The newest look-up whose total may or may not include our send; null if there is none. */
+    @Nullable
+    Observation unclearDifference() {
+        return situation.history().observations().stream()
+                .filter(observation -> observation.outcome().equals(DifferenceRules.UNCLEAR))
+                .max(Comparator.comparingLong(Observation::id))
+                .orElse(null);
     }
 
     @Nullable

@@ -6,6 +6,7 @@ import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.rules.DifferenceRules;
 import dev.refundfence.rules.Outflow.Kind;
 import dev.refundfence.rules.SendRules.Unseen;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
@@ -37,7 +38,8 @@ record ReadRules(Situation situation, ProviderContract contract) {
                         payment.getProviderPaymentId(),
                         situation.job() == null ? new Money(0, payment.getCurrency()) : situation.ordered(),
                         null,
-                        null)
+                        null,
+                        new Money(payment.getCapturedMinor(), payment.getCurrency()))
                 : null;
     }
 
@@ -83,7 +85,13 @@ record ReadRules(Situation situation, ProviderContract contract) {
     private @Nullable Refused refusal(Resolution resolution, PaymentRead read) {
         // It moves no money, and must stay possible when the provider is gone.
         if (resolution == Resolution.ALREADY_PAID) {
-            return null;
+            return read instanceof PaymentRead.Shown shown
+                            && shown.total() != null
+                            && shown.total().minor() < DifferenceRules.booked(situation.books())
+                    ? new Refused(
+                            Obstacle.MAY_BE_PAID,
+                            "the provider shows less as refunded than our books, so that money may have come back: dismiss what has")
+                    : null;
         }
         if (read instanceof PaymentRead.Shown shown && shown.captured().minor() == 0) {
             return WRONG_ID;

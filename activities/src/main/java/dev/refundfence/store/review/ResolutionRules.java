@@ -249,6 +249,7 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
                 !isInReview()
                         || !staff.mayDecideAlone(situation.ordered())
                         || isPayingWithoutId()
+                        || booking().unclearDifference() != null
                         || sends().isProviderSilent();
             case CONFIRM_SUCCEEDED -> booking().needsTwo(details, staff);
             default -> true;

@@ -7,6 +7,7 @@ import static dev.refundfence.schema.Tables.SETTLEMENT_LINES;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.SettlementLine.Status;
+import dev.refundfence.provider.ShownRefund;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.store.database.Transactions;
@@ -91,6 +92,8 @@ record AbsentRefunds(Transactions transactions, Content account) {
                         bookedAt)
                 .from(bookings)
                 .where(which, bookedAt.isNotNull(), OUTFLOWS.KIND.eq(Outflow.Kind.REFUND.word()))
+                // No file can name a refund that has no id at its provider.
+                .and(OUTFLOWS.REFERENCE.ne(DSL.concat(DSL.inline(ShownRefund.LOCAL), REFUND_JOBS.PROVIDER_KEY)))
                 .and(REFUND_JOBS.PROVIDER.eq(account.provider()))
                 .and(REFUND_JOBS.PROVIDER_ACCOUNT.eq(account.account()))
                 .andNotExists(DSL.selectOne()

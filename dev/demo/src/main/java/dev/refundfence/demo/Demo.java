@@ -50,7 +50,7 @@ final class Demo implements Callable<Integer> {
             names = "--provider",
             paramLabel = "NAME",
             description =
-                    "In place of the ledger, our stand-in for stripe, adyen, paypal or mollie. No account is needed.")
+                    "In place of the ledger, our stand-in for stripe, adyen, paypal, mollie, linepay, ecpay, tappay or newebpay. No account is needed.")
     private String provider = LEDGER;
 
     @Option(names = "--keep", description = "Leave the stack up afterwards, until Ctrl-C, and print its addresses.")
@@ -138,8 +138,8 @@ final class Demo implements Callable<Integer> {
             out.println("the provider is our own stand-in for " + provider
                     + ", and the contract's waits are cut to seconds");
             shop.sendWebhooksTo(stack);
-            return new Demonstration(stack, shop, !noKill, out)
-                    .run(StandInShop.orders(orders), shop.payments(payments));
+            List<PaidOrder> taken = shop.payments(payments);
+            return new Demonstration(stack, shop, !noKill, out).run(shop.orders(orders, taken), taken);
         }
         LedgerShop ledger =
                 new LedgerShop(stack.ledger().url(), new Signer(LEDGER_CLIENT, SigningSecret.of(stack.ledgerSecret())));

@@ -37,7 +37,12 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
      * @param paid all payments of the shop; only those that {@code orders} refer to are captured
      */
     boolean run(List<RefundOrder> orders, List<PaidOrder> paid) throws SQLException {
-        return run(orders, paid, payments -> Scenario.all(orders, payments, provider.hasLookUp()));
+        return run(
+                orders,
+                paid,
+                payments -> provider.takesKeys()
+                        ? Scenario.all(orders, payments, provider.hasLookUp())
+                        : Scenario.withoutKeys());
     }
 
     /** The same with the faults that {@code plan} chooses for the payments. */
@@ -160,7 +165,11 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
                 if (Report.undecided(states) == 0 && books.failedOrReturned() >= returned) {
                     return;
                 }
-                reviewer.lookUpAgain();
+                if (provider.takesKeys()) {
+                    reviewer.lookUpAgain();
+                } else {
+                    askAgain(reviewer.decideByTheTotal());
+                }
                 // On a busy machine that server can refuse a run's tasks for ever ("invalid history builder state").
                 if (stack.temporal().isEmbedded() && System.nanoTime() > stuckAt) {
                     out.println("the embedded Temporal server may have lost track of a run: starting new runs");
@@ -169,6 +178,15 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
                 }
                 LockSupport.parkNanos(POLL_INTERVAL.toNanos());
             }
+        }
+    }
+
+    private void askAgain(List<RefundOrder> unsent) {
+        if (!unsent.isEmpty()) {
+            unsent.forEach(order ->
+                    out.println("a request never left, and operators have ended its refund; the shop asks again: "
+                            + order.operationKey()));
+            submit(unsent, () -> {});
         }
     }
 

@@ -15,6 +15,11 @@ interface FaultyProvider {
         return true;
     }
 
+    /** Whether it takes a key with each refund. */
+    default boolean takesKeys() {
+        return true;
+    }
+
     /** Replaces the active faults. */
     void inject(List<Scenario> scenarios);
 

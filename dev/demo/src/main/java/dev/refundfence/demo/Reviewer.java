@@ -1,28 +1,45 @@
 package dev.refundfence.demo;
 
+import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.ProviderKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Scope;
 import dev.refundfence.services.Stack;
 import dev.refundfence.workflow.contract.RefundOrder;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.client.support.BasicAuthenticationInterceptor;
+import org.springframework.web.client.HttpClientErrorException;
 import org.springframework.web.client.RestClient;
 
 /** Plays the second operator, so that the first, who is the user, may approve its proposal. */
 final class Reviewer {
 
     private final RestClient desk;
+    private final RestClient approver;
 
     Reviewer(Stack stack) {
-        var operator = stack.operators().second();
-        desk = RestClient.builder()
+        desk = login(
+                stack,
+                stack.operators().second().name(),
+                stack.operators().second().secret());
+        approver = login(
+                stack,
+                stack.operators().first().name(),
+                stack.operators().first().secret());
+    }
+
+    private static RestClient login(Stack stack, String name, String password) {
+        return RestClient.builder()
                 .baseUrl(stack.applicationUrl() + "/operator/v1")
-                .requestInterceptor(new BasicAuthenticationInterceptor(operator.name(), operator.secret()))
+                .requestInterceptor(new BasicAuthenticationInterceptor(name, password))
                 .build();
     }
 
@@ -47,6 +64,78 @@ final class Reviewer {
     /** Resolves every open review with another look-up. */
     void lookUpAgain() {
         open().forEach(this::lookUpAgain);
+    }
+
+    private record Refund(String payment_id, long amount_minor, String currency) {}
+
+    private record Evidence(@Nullable String provider_refund_id) {}
+
+    private record Details(Refund refund, List<Evidence> evidence) {}
+
+    private record Proposed(long id, String status) {}
+
+    /**
+     * Has two operators decide each review at a provider without keys, where the kill can stop a request that was about to leave.
+     * The demo's shop never refunds in the dashboard, so a total that has risen was ours.
+     *
+     * @return a new order for each refund that they have ended unpaid
+     */
+    List<RefundOrder> decideByTheTotal() {
+        List<RefundOrder> again = new ArrayList<>();
+        for (Review review : open()) {
+            Details details = Objects.requireNonNull(desk.get()
+                    .uri("/refunds/{scope}/{key}", review.scope(), review.operation_key())
+                    .retrieve()
+                    .body(Details.class));
+            Refund refund = details.refund();
+            String paidAs = details.evidence().isEmpty()
+                    ? null
+                    : details.evidence().getLast().provider_refund_id();
+            try {
+                decide(review, paidAs, new Money(refund.amount_minor(), refund.currency()));
+            } catch (HttpClientErrorException.Conflict tooEarly) {
+                lookUpAgain(review);
+                continue;
+            }
+            if (paidAs == null) {
+                again.add(RefundOrder.of(
+                        review.scope(),
+                        review.operation_key() + "-again",
+                        refund.payment_id(),
+                        refund.amount_minor(),
+                        refund.currency()));
+            }
+        }
+        return again;
+    }
+
+    private void decide(Review review, @Nullable String paidAs, Money amount) {
+        Map<String, String> body = new HashMap<>(Map.of(
+                "resolution",
+                paidAs == null ? "confirm_nothing_moved" : "confirm_succeeded",
+                "version",
+                review.version(),
+                "evidence",
+                "the provider's dashboard",
+                "reason",
+                paidAs == null ? "it shows no such refund" : "the refund came from our system"));
+        if (paidAs != null) {
+            body.put("provider_refund_id", paidAs);
+        }
+        Proposed proposed = Objects.requireNonNull(desk.post()
+                .uri("/reviews/{scope}/{key}/resolutions", review.scope(), review.operation_key())
+                .contentType(MediaType.APPLICATION_JSON)
+                .body(body)
+                .retrieve()
+                .body(Proposed.class));
+        if (!proposed.status().equals("applied")) {
+            approver.post()
+                    .uri("/resolutions/{id}/approve", proposed.id())
+                    .contentType(MediaType.APPLICATION_JSON)
+                    .body(Map.of("effect", (paidAs == null ? "release " : "book ") + amount))
+                    .retrieve()
+                    .toBodilessEntity();
+        }
     }
 
     /** Proposes to book the refund as ordered, if it is in review. The ledger's id of a refund is our provider key. */

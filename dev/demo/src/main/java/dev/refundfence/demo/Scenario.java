@@ -51,6 +51,17 @@ record Scenario(List<Map<String, Object>> faults, String what, String then) {
                         .toList();
     }
 
+    /** For a provider of which only a payment's total can be read. */
+    static List<Scenario> withoutKeys() {
+        String told = "told by the rise of the payment's total";
+        return List.of(
+                new Scenario(Map.of("do", "cut_reply", "every", 5), "replies cut after the money moved", told),
+                new Scenario(
+                        Map.of("do", "delay_after", "ms", TOO_LATE_MILLIS, "every", 17),
+                        "answers that came too late",
+                        told));
+    }
+
     private Scenario withoutLookUp() {
         String told = then.replace(LOOKED_UP, "told by its webhook, or by a resend with the same key")
                 .replace("a look-up", "its webhook")

@@ -8,15 +8,19 @@ import dev.refundfence.demo.ShopFiles.PaidOrder;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackPlan;
 import dev.refundfence.standin.StandIn;
+import dev.refundfence.standin.StandInWithoutKeys;
 import dev.refundfence.workflow.contract.RefundOrder;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -46,6 +50,8 @@ final class StandInShop implements FaultyProvider, AutoCloseable {
         }
     }
 
+    private static final long CENTS = 100;
+
     private final String name;
     private final StandIn standIn;
     private List<Fault> faults = List.of();
@@ -61,7 +67,9 @@ final class StandInShop implements FaultyProvider, AutoCloseable {
     /** Adds this provider to the plan. The contract's waits are cut from minutes and hours to what a stand-in needs. */
     StackPlan addTo(StackPlan plan) {
         String contract = "REFUNDS_PROVIDERS_" + name.toUpperCase(Locale.ROOT) + "_CONTRACT_";
-        return plan.with(standIn.environment(name))
+        // The demo's shop never refunds in the dashboard.
+        return (takesKeys() ? plan : plan.with(contract + "ONLY_REFUNDER", "true"))
+                .with(standIn.environment(name))
                 // What is hidden from the first look-up is looked for once more, and not sent again.
                 .with(contract + "NOT_FOUND_TIMES", "2")
                 .with(contract + "POLLING", "2s")
@@ -73,20 +81,47 @@ final class StandInShop implements FaultyProvider, AutoCloseable {
         standIn.sendWebhooksTo(URI.create(stack.applicationUrl() + "/webhooks/" + name));
     }
 
-    /** The example's payments as if this provider had taken them, all in euros, which every provider takes with cents. */
+    /** The example's payments as if this provider had taken them, all in euros, or in whole dollars of TWD at a provider without keys. */
     List<PaidOrder> payments(List<PaidOrder> atTheLedger) {
         return IntStream.range(0, atTheLedger.size())
                 .mapToObj(number -> new PaidOrder(
                         atTheLedger.get(number).paymentId(),
                         name,
                         standIn.paymentId(number),
-                        atTheLedger.get(number).capturedMinor(),
-                        "EUR"))
+                        takesKeys()
+                                ? atTheLedger.get(number).capturedMinor()
+                                : atTheLedger.get(number).capturedMinor() * CENTS,
+                        takesKeys() ? "EUR" : "TWD"))
                 .toList();
     }
 
+    /** The example's refunds for these payments. NewebPay refunds only whole payments, so there each has one. */
+    List<RefundOrder> orders(List<RefundOrder> atTheLedger, List<PaidOrder> payments) {
+        if (takesKeys()) {
+            return orders(atTheLedger);
+        }
+        Map<String, Long> captured =
+                payments.stream().collect(Collectors.toMap(PaidOrder::paymentId, PaidOrder::capturedMinor));
+        boolean whole = name.equals("newebpay");
+        Set<String> refunded = new HashSet<>();
+        return atTheLedger.stream()
+                .filter(order -> refunded.add(order.paymentId()) || !whole)
+                .map(order -> RefundOrder.of(
+                        order.scope(),
+                        order.operationKey(),
+                        order.paymentId(),
+                        whole ? Objects.requireNonNull(captured.get(order.paymentId())) : order.amountMinor() * CENTS,
+                        "TWD"))
+                .toList();
+    }
+
+    @Override
+    public boolean takesKeys() {
+        return !(standIn instanceof StandInWithoutKeys);
+    }
+
     /** The example's refunds in euros. Equal ones of a payment differ by a cent, because Mollie makes the second wait an hour. */
-    static List<RefundOrder> orders(List<RefundOrder> atTheLedger) {
+    private static List<RefundOrder> orders(List<RefundOrder> atTheLedger) {
         Map<List<Object>, Long> equal = new HashMap<>();
         List<RefundOrder> orders = new ArrayList<>();
         for (RefundOrder order : atTheLedger) {

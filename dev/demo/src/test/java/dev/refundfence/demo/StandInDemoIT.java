@@ -7,6 +7,7 @@ import dev.refundfence.demo.ShopFiles.PaidOrder;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
 import dev.refundfence.standin.StandIn;
+import dev.refundfence.standin.StandInWithoutKeys;
 import dev.refundfence.workflow.contract.RefundOrder;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -61,6 +62,27 @@ class StandInDemoIT {
                 .containsPattern("1 +answer with a wrong amount")
                 .containsPattern("1 +refund whose money came back")
                 .containsPattern("1 +reply cut, and the money back at once");
+    }
+
+    static Stream<String> providersWithoutKeys() {
+        return providers().map(name -> StandInWithoutKeys.PROVIDERS.get(StandIn.NAMES.indexOf(name)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("providersWithoutKeys")
+    @Timeout(600)
+    void the_demo_agrees_with_a_provider_without_keys(String provider) throws Exception {
+        var said = new ByteArrayOutputStream();
+
+        boolean clean = CommandLine.populateCommand(new Demo(), "--provider", provider)
+                .run(new PrintStream(said, true, StandardCharsets.UTF_8));
+
+        String text = said.toString(StandardCharsets.UTF_8);
+        System.out.println(text);
+        assertThat(clean).as(text).isTrue();
+        assertThat(text)
+                .containsPattern("[1-9]\\d* +replies cut after the money moved")
+                .containsPattern("1 +kill of the application");
     }
 
     /** Only Adyen, which has nothing else, sends webhooks here. */

@@ -8,7 +8,7 @@ import java.util.function.Function;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Checks the signatures of webhooks. */
+/** Makes and checks signatures. */
 public final class Hmac {
 
     private static final String ALGORITHM = "HmacSHA256";
@@ -29,7 +29,8 @@ public final class Hmac {
                 .anyMatch(expected -> MessageDigest.isEqual(expected, given));
     }
 
-    private static byte[] of(byte[] key, byte[] signed) {
+    /** The HMAC-SHA256 of {@code signed}. {@code key} must not be empty. */
+    public static byte[] of(byte[] key, byte[] signed) {
         try {
             Mac mac = Mac.getInstance(ALGORITHM);
             mac.init(new SecretKeySpec(key, ALGORITHM));

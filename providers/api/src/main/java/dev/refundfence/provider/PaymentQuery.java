@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param key of the refund that is about to be sent; null if none is
  * @param knownRefundedMinor what the provider had proven as refunded before the read; if that and its total are zero, its refunds need not be listed.
  *     With null they are always listed
+ * @param registered the payment's amount as its caller has registered it; null if unknown
  */
 public record PaymentQuery(
         String provider,
@@ -20,4 +21,17 @@ public record PaymentQuery(
         String providerPaymentId,
         Money amount,
         @Nullable ProviderKey key,
-        @Nullable Long knownRefundedMinor) {}
+        @Nullable Long knownRefundedMinor,
+        @Nullable Money registered) {
+
+    /** For a provider that finds a payment without being told its amount. */
+    public PaymentQuery(
+            String provider,
+            String account,
+            String providerPaymentId,
+            Money amount,
+            @Nullable ProviderKey key,
+            @Nullable Long knownRefundedMinor) {
+        this(provider, account, providerPaymentId, amount, key, knownRefundedMinor, null);
+    }
+}

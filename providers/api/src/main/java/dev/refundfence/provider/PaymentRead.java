@@ -23,14 +23,35 @@ public sealed interface PaymentRead {
      * @param unsupported for people: why our request would not refund this kind of payment properly; null if it would
      * @param disputeOpen whether it has a dispute that is not decided
      * @param hint its refunded total, which must be followed up if the list shows less; else null
+     * @param total null unless the contract {@link ProviderContract#goesByDifference}
      */
     record Shown(
             Money captured,
             @Nullable String unsupported,
             boolean disputeOpen,
             Refunds refunds,
-            @Nullable PaymentHint hint)
+            @Nullable PaymentHint hint,
+            @Nullable RefundedTotal total)
             implements PaymentRead {
+
+        /** For a provider that lists refunds with their keys. */
+        public Shown(
+                Money captured,
+                @Nullable String unsupported,
+                boolean disputeOpen,
+                Refunds refunds,
+                @Nullable PaymentHint hint) {
+            this(captured, unsupported, disputeOpen, refunds, hint, null);
+        }
+
+        /**
+         * For a provider without keys. The application compares the total with its books.
+         *
+         * @param amount the payment's, even if it is not captured yet
+         */
+        public Shown(Money amount, RefundedTotal total) {
+            this(amount, null, false, Refunds.UNEXPLAINED, null, total);
+        }
 
         /** Without a total that is left to explain. */
         public Shown(Money captured, @Nullable String unsupported, boolean disputeOpen, Refunds refunds) {

@@ -3,12 +3,13 @@ package dev.refundfence.provider;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.ProviderKey;
 import dev.refundfence.core.RefundKey;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a provider guarantees, as data. Where its documentation is silent, use the safe values of {@link #SILENT}.
@@ -22,8 +23,31 @@ import java.util.UUID;
  * @param timeLimits how often and how long a pending or unknown refund is looked up
  * @param wire HTTP time-outs and the rate limit
  * @param terms webhooks and amounts
+ * @param account what else happens on the merchant's account
  */
-public record ProviderContract(KeyPromise key, LookupPromise lookup, TimeLimits timeLimits, Wire wire, Terms terms) {
+public record ProviderContract(
+        KeyPromise key, LookupPromise lookup, TimeLimits timeLimits, Wire wire, Terms terms, AccountTerms account) {
+
+    /** Refuses terms that do not fit a look-up by {@link Way#DIFFERENCE}. */
+    public ProviderContract {
+        boolean byDifference = lookup.ways().contains(Way.DIFFERENCE);
+        if (byDifference
+                && (lookup.ways().size() > 1
+                        || !terms.readsPayment()
+                        || key.resend().isAllowed())) {
+            throw new IllegalArgumentException(
+                    "contract.lookup-ways: the difference is the only way of a provider whose payment is read, and that allows no resend");
+        }
+        if (account.onlyRefunder() && !byDifference) {
+            throw new IllegalArgumentException(
+                    "contract.only-refunder must not be set, because this provider's refunds are not found by a difference");
+        }
+    }
+
+    /** For an account without a daily batch, on which others may refund too. */
+    public ProviderContract(KeyPromise key, LookupPromise lookup, TimeLimits timeLimits, Wire wire, Terms terms) {
+        this(key, lookup, timeLimits, wire, terms, AccountTerms.USUAL);
+    }
 
     /**
      * The assumptions for a provider whose documentation says nothing: no idempotency key, no look-up, an hour in flight,
@@ -42,27 +66,32 @@ public record ProviderContract(KeyPromise key, LookupPromise lookup, TimeLimits 
 
     /** A copy with this key promise. */
     public ProviderContract with(KeyPromise promised) {
-        return new ProviderContract(promised, lookup, timeLimits, wire, terms);
+        return new ProviderContract(promised, lookup, timeLimits, wire, terms, account);
     }
 
     /** A copy with this look-up promise. */
     public ProviderContract with(LookupPromise promised) {
-        return new ProviderContract(key, promised, timeLimits, wire, terms);
+        return new ProviderContract(key, promised, timeLimits, wire, terms, account);
     }
 
     /** A copy with these time limits. */
     public ProviderContract with(TimeLimits promised) {
-        return new ProviderContract(key, lookup, promised, wire, terms);
+        return new ProviderContract(key, lookup, promised, wire, terms, account);
     }
 
     /** A copy with these time-outs and this rate limit. */
     public ProviderContract with(Wire promised) {
-        return new ProviderContract(key, lookup, timeLimits, promised, terms);
+        return new ProviderContract(key, lookup, timeLimits, promised, terms, account);
     }
 
     /** A copy with these terms. */
     public ProviderContract with(Terms promised) {
-        return new ProviderContract(key, lookup, timeLimits, wire, promised);
+        return new ProviderContract(key, lookup, timeLimits, wire, promised, account);
+    }
+
+    /** A copy with these terms of the account. */
+    public ProviderContract with(AccountTerms promised) {
+        return new ProviderContract(key, lookup, timeLimits, wire, terms, promised);
     }
 
     /** What the provider does when it receives the same key and parameters again. */
@@ -149,7 +178,12 @@ public record ProviderContract(KeyPromise key, LookupPromise lookup, TimeLimits 
         /** By our key, which the provider keeps as its reference. */
         MERCHANT_REFERENCE,
         /** By listing the payment's refunds, and finding our key or the known refund id among them. */
-        LIST_BY_PAYMENT
+        LIST_BY_PAYMENT,
+        /**
+         * By how much the payment's {@link RefundedTotal} has risen since the send. The adapter only reads the payment. Such a payment has
+         * one refund in flight at a time (docs/providers-without-keys.md).
+         */
+        DIFFERENCE
     }
 
     /**
@@ -264,6 +298,20 @@ public record ProviderContract(KeyPromise key, LookupPromise lookup, TimeLimits 
             exponents = Map.copyOf(exponents);
             exponents.forEach(ContractValidation::exponent);
         }
+
+        /** Why the provider cannot take this amount, and what it takes; null if it can. An amount is never rounded. */
+        public @Nullable String fault(Money amount) {
+            int iso = Money.decimals(amount.currency());
+            int taken = exponents.getOrDefault(amount.currency(), iso);
+            long step = BigInteger.TEN.pow(Math.max(0, iso - taken)).longValueExact();
+            return amount.minor() % step == 0
+                    ? null
+                    : "the payment's provider takes " + amount.currency() + " only with " + taken + " decimals, and "
+                            + amount
+                            + " has more; it is never rounded. Give minor units that are a multiple of " + step
+                            + ", such as "
+                            + 1_500 * step + " for " + new Money(1_500 * step, amount.currency());
+        }
     }
 
     /** The longest delay between begin-call and the request's first byte. After a longer one nothing is sent. */
@@ -293,6 +341,11 @@ public record ProviderContract(KeyPromise key, LookupPromise lookup, TimeLimits 
         return terms.readsPayment() || lookup.ways().contains(Way.LIST_BY_PAYMENT);
     }
 
+    /** Whether nothing but the payment's refunded total shows what became of a send. */
+    public boolean goesByDifference() {
+        return lookup.ways().contains(Way.DIFFERENCE);
+    }
+
     /** Whether a refund that has failed can never pay under the same id. */
     public boolean isFailureFinal() {
         return key.resend() != Resend.EXECUTES_FAILED_AGAIN;
@@ -306,77 +359,5 @@ public record ProviderContract(KeyPromise key, LookupPromise lookup, TimeLimits 
     /** How long after the first send a resend may still begin; zero or less means never. */
     public Duration resendWindow() {
         return key.resend().isAllowed() ? key.life().minus(margin()) : Duration.ZERO;
-    }
-
-    /** Validates a contract's fields. Each message names the field by its configuration key. */
-    private static final class ContractValidation {
-
-        // Longer than any real value, and short enough that sums cannot overflow. A larger value probably has the wrong
-        // unit.
-        static final Duration LONGEST = Duration.ofDays(36_500);
-
-        // ISO 4217 has at most four decimals, and no known provider uses more.
-        private static final int MOST_DECIMALS = 4;
-
-        private ContractValidation() {}
-
-        static void notNegative(String field, Duration value) {
-            if (value.isNegative() || value.compareTo(LONGEST) > 0) {
-                throw invalid(field, "must be from 0s to " + LONGEST.toDays() + "d", value);
-            }
-        }
-
-        static void positive(String field, Duration value) {
-            notNegative(field, value);
-            if (value.isZero()) {
-                throw invalid(field, "must be longer than zero", value);
-            }
-        }
-
-        static void zero(String field, Duration value) {
-            if (!value.isZero()) {
-                throw invalid(field, "must be zero where no key is taken", value);
-            }
-        }
-
-        static void eachOnce(String field, List<?> value) {
-            if (Set.copyOf(value).size() < value.size()) {
-                throw invalid(field, "must name each way once", value);
-            }
-        }
-
-        static void notEmpty(String field, List<Duration> value) {
-            if (value.isEmpty()) {
-                throw invalid(field, "must have at least one delay", value);
-            }
-        }
-
-        static void atLeast(String field, int value, int least) {
-            if (value < least) {
-                throw invalid(field, "must be at least " + least, value);
-            }
-        }
-
-        static void rate(String field, double value) {
-            // Written so that NaN is refused too.
-            if (!(value > 0 && value < Double.POSITIVE_INFINITY)) {
-                throw invalid(field, "must be a number above zero", value);
-            }
-        }
-
-        static void exponent(String currency, int decimals) {
-            if (!Money.isCurrency(currency)) {
-                throw invalid("exponents", "must be named by upper-case ISO 4217 codes", currency);
-            }
-            if (decimals < 0 || decimals > MOST_DECIMALS) {
-                throw invalid("exponents." + currency, "must be from 0 to " + MOST_DECIMALS, decimals);
-            }
-        }
-
-        private static IllegalArgumentException invalid(String field, String rule, Object value) {
-            // These three are set beside the contract's overrides, not among them.
-            String group = field.matches("(connect|read)-timeout|calls-per-second") ? "" : "contract.";
-            return new IllegalArgumentException(group + field + " " + rule + ", not " + value);
-        }
     }
 }

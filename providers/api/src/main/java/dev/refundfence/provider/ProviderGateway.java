@@ -2,6 +2,7 @@ package dev.refundfence.provider;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.ProviderContract.Way;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,11 @@ public interface ProviderGateway {
      */
     default void requirePaymentId(String providerPaymentId) {}
 
+    /** Whether its payments can be in that currency. No other is registered. */
+    default boolean takes(String currency) {
+        return true;
+    }
+
     /** Renders the request without secrets, to be stored before the first send. The same order must give the same text. */
     String render(CallOrder order);
 
@@ -41,10 +47,15 @@ public interface ProviderGateway {
     /** Sends {@code order.sentRequest()}, which must not be null, under the order's provider key. */
     ProviderResult send(CallOrder order);
 
+    /** What the application calls. Override it if a request has a time, or if a refusal uses its key up. */
+    default ProviderResult send(CallOrder order, Sending sending) {
+        return send(order);
+    }
+
     /**
      * Looks the refund up, using only {@code way}.
      *
-     * @param way one of the contract's; {@code PROVIDER_ID} only where {@code order.providerRefundId()} is not null
+     * @param way one of the contract's; {@code PROVIDER_ID} only where {@code order.providerRefundId()} is not null, and never {@code DIFFERENCE}
      */
     default ProviderResult lookUp(CallOrder order, Way way) {
         return new ProviderResult(ProviderOutcome.Unknown.NO_WAY, null);
@@ -101,6 +112,11 @@ public interface ProviderGateway {
             refunds = List.copyOf(refunds);
             disputes = List.copyOf(disputes);
         }
+
+        /** Without refunds or disputes. */
+        public PaymentResult(PaymentRead read) {
+            this(read, List.of(), List.of());
+        }
     }
 
     /**
@@ -109,12 +125,26 @@ public interface ProviderGateway {
      * @param outcome the adapter's interpretation
      * @param reply the parts of the reply to store as evidence; null if there was no reply
      * @param reports the refunds that a look-up has shown besides ours
+     * @param lockOut for how long the provider takes no further call of the account; null if it has not locked us out
      */
-    record ProviderResult(ProviderOutcome outcome, @Nullable Reply reply, List<ProviderEvent> reports) {
+    record ProviderResult(
+            ProviderOutcome outcome,
+            @Nullable Reply reply,
+            List<ProviderEvent> reports,
+            @Nullable Duration lockOut) {
 
         /** Takes a copy. */
         public ProviderResult {
             reports = List.copyOf(reports);
+        }
+
+        /** With the lock-out that the outcome names, if any. */
+        public ProviderResult(ProviderOutcome outcome, @Nullable Reply reply, List<ProviderEvent> reports) {
+            this(
+                    outcome,
+                    reply,
+                    reports,
+                    outcome instanceof ProviderOutcome.NotSent notSent ? notSent.lockOut() : null);
         }
 
         /** Without other refunds. */

@@ -98,6 +98,11 @@ public sealed interface ProviderOutcome {
         public NotSent(String why) {
             this(why, null);
         }
+
+        /** For how long the provider takes no call of the account; null unless the reason is {@link StopReason#LOCKED_OUT}. */
+        public @Nullable Duration lockOut() {
+            return reason == StopReason.LOCKED_OUT ? retryAfter : null;
+        }
     }
 
     /** A look-up found nothing. This is not proof: the refund may not be visible yet. {@code how}: the kind of look-up. */

@@ -14,6 +14,12 @@ public enum ReviewReason {
     NO_RESEND_GUARANTEE,
     /** A look-up found several refunds, or one that could be another operation's. */
     AMBIGUOUS_LOOKUP,
+    /** A provider without keys shows a total from which it cannot be told whether our send was paid. */
+    DIFFERENCE_UNCLEAR,
+    /** Such a provider's total before the send has differed from our books, or has not settled, for too long. */
+    TOTAL_DIFFERS,
+    /** The payment was not captured within three days, or never will be. */
+    NOT_CAPTURED,
     /** The provider's refund has another amount, currency or payment than was ordered. */
     AMOUNT_MISMATCH,
     /** No send reached the provider within {@code unknown-for}. */
@@ -26,6 +32,8 @@ public enum ReviewReason {
     REFUNDED_OUTSIDE,
     /** The provider has captured less of the payment than the caller has registered. */
     CAPTURED_LESS,
+    /** A provider without keys has captured more than is registered, so the refund may be too small by a factor of 100. */
+    CAPTURED_MORE,
     /** The payment is of a kind that we do not support, such as one whose money went to a marketplace's seller. */
     PAYMENT_UNSUPPORTED,
     /** An operator has recorded that the refund was paid another way, and a second one must approve or dismiss that. */

@@ -32,9 +32,12 @@ public record ShownRefund(
         ReportedRefund.Status status,
         String reason) {
 
+    /** How a {@link #localId} begins. */
+    public static final String LOCAL = "local:";
+
     /** What stands for the provider's id of a refund that has none. */
     public static String localId(ProviderKey key) {
-        return "local:" + key.value();
+        return LOCAL + key.value();
     }
 
     /** What it means for that order. Any difference is a mismatch. Without an id it is booked as {@code local:} and our key. */

@@ -56,10 +56,28 @@ public enum StopReason {
     PAYMENT_CURRENCY_DIFFERS(Effect.FAIL),
     /** The provider has captured less than the caller has registered. */
     CAPTURED_LESS(Effect.REVIEW, ReviewReason.CAPTURED_LESS),
+    /** A provider without keys has captured more than is registered, as when dollars were given as minor units. */
+    CAPTURED_MORE(Effect.REVIEW, ReviewReason.CAPTURED_MORE),
     /** Our request would not refund this kind of payment properly. The note says why. */
     PAYMENT_UNSUPPORTED(Effect.REVIEW, ReviewReason.PAYMENT_UNSUPPORTED),
     /** The provider has refunded more of the payment than our books and its own list explain. */
     REFUNDS_UNEXPLAINED(Effect.WAIT, ReviewReason.REFUNDED_OUTSIDE),
+    /** Another refund of the payment is in flight, and only one at a time can be told by a difference. */
+    TURN_TAKEN(Effect.WAIT_FOR_PROVIDER),
+    /** The provider's daily batch is running or about to. */
+    DAILY_BATCH(Effect.WAIT_FOR_PROVIDER),
+    /** The provider takes no call of the account for a time that it has named. */
+    LOCKED_OUT(Effect.WAIT_FOR_PROVIDER),
+    /** The payment is not captured yet. It is never voided. */
+    NOT_CAPTURED(Effect.WAIT_FOR_PROVIDER, ReviewReason.NOT_CAPTURED),
+    /** The payment is unpaid, voided or has failed. */
+    CAPTURE_ENDED(Effect.REVIEW, ReviewReason.NOT_CAPTURED),
+    /** Somebody's refund of the payment is still on its way, so that its total may yet change. */
+    OTHER_REFUND_PENDING(Effect.WAIT_FOR_PROVIDER, ReviewReason.TOTAL_DIFFERS),
+    /** The payment's refunded total is not that of our books: the read is stale, or a refund has come back. */
+    TOTAL_DIFFERS(Effect.WAIT, ReviewReason.TOTAL_DIFFERS),
+    /** The provider has declined the last send, and a new read of the payment shows no cause. */
+    REFUSAL_UNEXPLAINED(Effect.REVIEW, ReviewReason.REFUSED_FOR_NOW),
     /** An earlier send is open, and the provider may have forgotten its key. */
     KEY_TOO_OLD(Effect.LOOK_UP),
 
@@ -84,6 +102,8 @@ public enum StopReason {
     public enum Effect {
         /** Try again with backoff. When the contract's {@code unknown-for} has passed, a person is asked. */
         WAIT,
+        /** Wait for something that takes its own time. That time does not count towards {@code unknown-for}. */
+        WAIT_FOR_PROVIDER,
         /** Treat the outcome as unknown, so that a look-up comes next. */
         LOOK_UP,
         /** Ask a person now. */

@@ -2,6 +2,7 @@ package dev.refundfence.standin;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Currency;
 import java.util.HashMap;
@@ -38,6 +39,7 @@ public abstract class Records {
     final Words words;
 
     private Duration passed = Duration.ZERO;
+    private InstantSource clock = InstantSource.system();
 
     Records(Words words) {
         this.words = words;
@@ -54,6 +56,11 @@ public abstract class Records {
     /** The same for a payment's dispute. */
     abstract void disputed(Payment payment, String status);
 
+    /** The status in which a refund starts. */
+    String usualStatus() {
+        return words.paid();
+    }
+
     /** Adds a payment. */
     public synchronized void capture(String payment, long captured, String currency) {
         payments.put(payment, new Payment(payment, captured, currency.toUpperCase(Locale.ROOT)));
@@ -61,7 +68,7 @@ public abstract class Records {
 
     /** Adds a refund as if it had been made in the provider's dashboard. */
     public synchronized void refundByHand(String payment, long amount) {
-        add(payment, amount, Map.of(), words.paid());
+        add(payment, amount, Map.of(), usualStatus());
     }
 
     /** Sets the status of all of this payment's refunds, in the provider's word. */
@@ -86,6 +93,11 @@ public abstract class Records {
     /** Moves the provider's clock, by which it forgets keys and tokens. */
     public synchronized void passTime(Duration time) {
         passed = passed.plus(time);
+    }
+
+    /** Replaces the provider's clock. */
+    public synchronized void use(InstantSource other) {
+        clock = other;
     }
 
     /** The amounts of this payment's refunds that are paid or on their way. */
@@ -135,7 +147,7 @@ public abstract class Records {
     }
 
     synchronized Instant now() {
-        return Instant.now().plus(passed);
+        return clock.instant().plus(passed);
     }
 
     static int decimals(String currency) {

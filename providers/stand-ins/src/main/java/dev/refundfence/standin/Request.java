@@ -63,6 +63,6 @@ public record Request(String method, String path, Map<String, String> query, Map
                 .map(field -> field.split("=", 2))
                 .collect(Collectors.toMap(
                         field -> URLDecoder.decode(field[0], StandardCharsets.UTF_8),
-                        field -> URLDecoder.decode(field[1], StandardCharsets.UTF_8)));
+                        field -> URLDecoder.decode(field.length > 1 ? field[1] : "", StandardCharsets.UTF_8)));
     }
 }

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class StandIn extends Records implements AutoCloseable {
 
-    /** The providers that have one. */
+    /** The providers that have one, and that take a key. The others are {@link StandInWithoutKeys#PROVIDERS}. */
     public static final List<String> NAMES = List.of("stripe", "adyen", "paypal", "mollie");
 
     /** What goes wrong with one request for a refund. */
@@ -105,14 +105,20 @@ public abstract class StandIn extends Records implements AutoCloseable {
         server.setExecutor(threads);
     }
 
-    /** Starts the stand-in of one of {@link #NAMES}. Throws {@link IllegalArgumentException} for another name. */
+    /** Starts the stand-in of a provider. Throws {@link IllegalArgumentException} for another name. */
     public static StandIn start(String name) throws IOException {
         return switch (name) {
             case "stripe" -> new StandInStripe();
             case "adyen" -> new StandInAdyen();
             case "paypal" -> new StandInPayPal();
             case "mollie" -> new StandInMollie();
-            default -> throw new IllegalArgumentException("there is no stand-in for " + name + "; there are " + NAMES);
+            case "linepay" -> new StandInLinePay();
+            case "ecpay" -> new StandInEcPay();
+            case "tappay" -> new StandInTapPay();
+            case "newebpay" -> new StandInNewebPay();
+            default ->
+                throw new IllegalArgumentException("there is no stand-in for " + name + "; there are " + NAMES + " and "
+                        + StandInWithoutKeys.PROVIDERS);
         };
     }
 
@@ -146,6 +152,12 @@ public abstract class StandIn extends Records implements AutoCloseable {
     /** What a repeated key gets. */
     Reply replay(Order order, Reply first) {
         return new Reply(first.status(), first.body(), true);
+    }
+
+    /** The reply to every request during a lock-out; null if there is none. */
+    @Nullable
+    Reply lockedOut() {
+        return null;
     }
 
     String contentType() {
@@ -229,7 +241,7 @@ public abstract class StandIn extends Records implements AutoCloseable {
 
     /** Makes the order's refund. */
     final Reply make(Order order) {
-        return make(order, firstStatus.getOrDefault(order.payment(), words.paid()));
+        return make(order, firstStatus.getOrDefault(order.payment(), usualStatus()));
     }
 
     final Reply make(Order order, String status) {
@@ -290,6 +302,10 @@ public abstract class StandIn extends Records implements AutoCloseable {
 
     // Listeners run outside the lock, because they may call this server.
     private Reply answer(Request request) {
+        Reply lockedOut = lockedOut();
+        if (lockedOut != null) {
+            return lockedOut;
+        }
         if (!isAuthenticated(request)) {
             return error(Refusal.UNAUTHENTICATED);
         }

@@ -97,6 +97,7 @@ public final class LedgerGateway implements ProviderGateway {
     @Override
     public ProviderResult lookUp(CallOrder order, Way way) {
         return switch (way) {
+            case DIFFERENCE -> new ProviderResult(ProviderOutcome.Unknown.NO_WAY, null);
             // Our key is the ledger's own id of the entry.
             case PROVIDER_ID, MERCHANT_REFERENCE ->
                 LedgerReplies.toLookUp(

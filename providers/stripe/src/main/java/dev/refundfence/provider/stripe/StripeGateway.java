@@ -74,6 +74,7 @@ final class StripeGateway implements ProviderGateway {
     @Override
     public ProviderResult lookUp(CallOrder order, Way way) {
         return switch (way) {
+            case DIFFERENCE -> new ProviderResult(ProviderOutcome.Unknown.NO_WAY, null);
             case PROVIDER_ID -> {
                 String id = Objects.requireNonNull(order.providerRefundId(), "no id of the refund is known");
                 // Validate the id: an operator may have typed it.

@@ -5,6 +5,7 @@ import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Scope;
 import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.ProviderContract.Way;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
@@ -69,6 +70,16 @@ public abstract class ProviderFixture {
         var key = new RefundKey(new Scope("shop"), new OperationKey("refund-1"));
         return new CallOrder(
                 key, type().name(), type().contract().key().keyOf(key), paymentId(), amount(), null, null, null);
+    }
+
+    /** The read before the send of {@link #order}, whose payment has the same amount. */
+    protected final PaymentQuery query() {
+        return new PaymentQuery(type().name(), account(), paymentId(), amount(), order().providerKey(), 0L, amount());
+    }
+
+    /** The reply to that read once the payment is wholly refunded, if the contract goes by the difference. */
+    protected Reaction whollyRefunded() {
+        throw new AssertionError("the contract goes by the difference: override whollyRefunded");
     }
 
     /** The reply to a send; null if no reply of this provider can report that. */

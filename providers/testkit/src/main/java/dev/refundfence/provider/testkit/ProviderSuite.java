@@ -23,6 +23,7 @@ import dev.refundfence.provider.ProviderOutcome.Pending;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.ProviderSettings;
+import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.StopReason;
@@ -76,7 +77,11 @@ public abstract class ProviderSuite extends ProviderFixture {
         cases.put("it implements what its contract promises", this::checkOverrides);
         addSends(cases);
         addCalls(cases, "a send", ProviderGateway::send, this::reply);
-        type().contract().lookup().ways().forEach(way -> addLookUps(cases, way));
+        if (type().contract().goesByDifference()) {
+            cases.put("a read shows the payment's refunded total", this::checkTotal);
+        } else {
+            type().contract().lookup().ways().forEach(way -> addLookUps(cases, way));
+        }
         if (type().contract().showsOutflows()) {
             cases.put("a payment that cannot be read is not shown", this::checkUnreadablePayment);
         }
@@ -230,12 +235,23 @@ public abstract class ProviderSuite extends ProviderFixture {
     }
 
     private void checkUnreadablePayment() throws IOException {
-        var query = new PaymentQuery(type().name(), account(), paymentId(), amount(), order().providerKey(), 0L);
         for (Reaction unreadable : unreadable()) {
             try (RawServer server = new RawServer(sideReplies(), unreadable)) {
-                assertThat(gateway(server.address(), LONG).readPayment(query).read())
+                assertThat(gateway(server.address(), LONG).readPayment(query()).read())
                         .isInstanceOf(PaymentRead.NoAnswer.class);
             }
+        }
+    }
+
+    private void checkTotal() throws IOException {
+        try (RawServer server = new RawServer(sideReplies(), whollyRefunded())) {
+            var shown = (PaymentRead.Shown)
+                    gateway(server.address(), LONG).readPayment(query()).read();
+            RefundedTotal total = Objects.requireNonNull(shown.total());
+            assertThat(List.of(shown.captured().minor(), total.minor())).containsOnly(amount().minor());
+            assertThat(total.evidence())
+                    .doesNotContain(PRIVATE)
+                    .doesNotContain(credentials().values());
         }
     }
 

@@ -7,6 +7,7 @@ import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Scope;
 import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderGateway.PaymentResult;
@@ -66,6 +67,13 @@ public final class TestAccount {
     public PaymentResult read(CallOrder order) {
         return gateway.readPayment(new PaymentQuery(
                 type.name(), settings.account(), order.providerPaymentId(), order.amount(), order.providerKey(), 0L));
+    }
+
+    /** Reads a payment that is registered with this amount. */
+    public PaymentRead read(String payment, Money registered) {
+        return gateway.readPayment(
+                        new PaymentQuery(type.name(), settings.account(), payment, registered, null, null, registered))
+                .read();
     }
 
     /** Reads a webhook with a new reader, and returns the messages of a batch one by one. {@code headers}: by name in lower case. */

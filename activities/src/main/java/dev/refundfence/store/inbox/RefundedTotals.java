@@ -1,0 +1,94 @@
+package dev.refundfence.store.inbox;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.RefundedTotal;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.rules.DifferenceRules;
+import dev.refundfence.rules.Outflow;
+import dev.refundfence.rules.PaymentBooks;
+import dev.refundfence.schema.tables.records.PaymentsRecord;
+import dev.refundfence.sql.TransactionResult;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.job.EvidenceRule;
+import dev.refundfence.store.job.LockOuts;
+import dev.refundfence.store.payment.Balances;
+import dev.refundfence.store.payment.Origin;
+import dev.refundfence.store.payment.Outflows;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.jooq.DSLContext;
+
+/** Brings a payment's books up to the total that a provider without keys has shown. Thread-safe. */
+public final class RefundedTotals {
+
+    private static final int NAME_LENGTH = 13;
+
+    private final Transactions transactions;
+
+    RefundedTotals(Transactions transactions) {
+        this.transactions = transactions;
+    }
+
+    /** Such providers also lock accounts out. */
+    public LockOuts lockOuts() {
+        return new LockOuts(transactions);
+    }
+
+    /**
+     * Records what the total has beyond the books as refunded outside. While one of our refunds has the turn, the rise is for that refund's
+     * look-up to judge. While a refund is pending, it may yet fall again. Idempotent.
+     *
+     * @param captured the payment's amount as the provider has shown it
+     * @return whether the total now equals the books, and nothing is on its way
+     */
+    public boolean count(PaymentQuery query, Money captured, RefundedTotal total) {
+        return transactions.run(sql -> {
+            List<PaymentsRecord> found =
+                    Outflows.lockPayments(sql, query.provider(), query.account(), List.of(query.providerPaymentId()));
+            if (found.isEmpty() || !found.getFirst().getCurrency().equals(captured.currency())) {
+                return TransactionResult.rollBack(false);
+            }
+            PaymentsRecord payment = found.getFirst();
+            PaymentBooks books = Balances.books(sql, payment);
+            long rise = total.minor() - DifferenceRules.booked(books);
+            if (rise <= 0 || total.pending() || payment.getTurnJobId() != null) {
+                return TransactionResult.rollBack(rise == 0 && !total.pending());
+            }
+            Map<String, Long> named = DifferenceRules.unknown(total, books);
+            boolean namesAll =
+                    named.values().stream().mapToLong(Long::longValue).sum() == rise
+                            && named.keySet().stream().noneMatch(id -> isDismissed(books, id));
+            String nameless =
+                    Outflow.DIFFERENCE_PREFIX + UUID.randomUUID().toString().substring(0, NAME_LENGTH);
+            (namesAll ? named : Map.of(nameless, rise)).forEach((id, minor) -> add(sql, payment, id, minor, total));
+            return TransactionResult.commit(true);
+        });
+    }
+
+    // The same proof would not count again under that id.
+    private static boolean isDismissed(PaymentBooks books, String id) {
+        return books.outflows().stream().anyMatch(outflow -> outflow.reference().equals(id) && !outflow.counts());
+    }
+
+    private static void add(DSLContext sql, PaymentsRecord payment, String id, long minor, RefundedTotal total) {
+        var amount = new Money(minor, payment.getCurrency());
+        var told = new ReportedRefund(
+                id, List.of(payment.getProviderPaymentId()), amount, ReportedRefund.Status.SUCCEEDED);
+        var origin = new Origin(
+                payment.getProvider(), payment.getProviderAccount(), Outflow.Source.LOOKUP, Origin.Grade.CURRENT, true);
+        EvidenceRule.count(sql, null, told, origin, told.outcome());
+        EvidenceInbox.appendUnmatched(
+                sql,
+                EvidenceInbox.source(origin, "outflow/" + UUID.randomUUID(), false),
+                new ProviderEvent(
+                        id,
+                        new ProviderEvent.About(null, id),
+                        order -> told.outcome(),
+                        new Reply("total", amount, total.evidence()),
+                        told));
+    }
+}

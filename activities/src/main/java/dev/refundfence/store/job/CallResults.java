@@ -1,0 +1,164 @@
+package dev.refundfence.store.job;
+
+import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ShownRefund;
+import dev.refundfence.rules.Backoff;
+import dev.refundfence.rules.CallResult;
+import dev.refundfence.rules.Outflow;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.database.MetricEvent;
+import dev.refundfence.store.database.PausePoint;
+import dev.refundfence.store.database.PlainSql;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.evidence.NewObservation;
+import dev.refundfence.store.evidence.Observation;
+import dev.refundfence.store.evidence.ObservationLog;
+import dev.refundfence.store.evidence.OutcomeColumns;
+import dev.refundfence.store.job.FencedCalls.Stored;
+import dev.refundfence.store.payment.Balances;
+import dev.refundfence.store.payment.Origin;
+import dev.refundfence.store.payment.Outflows;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Function;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Stores call results for {@link FencedCalls}, in the caller's transaction. */
+record CallResults(Function<String, @Nullable ProviderContract> contracts) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(CallResults.class);
+
+    Stored store(DSLContext sql, CallResult result) {
+        return storeUsual(sql, result) ? Stored.IN_TIME : store(LockedRefund.lock(sql, result.key()), result);
+    }
+
+    /** The holder's own success needs one statement. Its claim gets the outcome when it ends. */
+    private static boolean storeUsual(DSLContext sql, CallResult result) {
+        Reply reply = result.reply();
+        boolean stored = result.kind() == NextAction.SEND
+                && result.outcome() instanceof ProviderOutcome.Succeeded
+                && reply != null
+                && reply.hint() == null
+                && ObservationLog.appendSuccessIfHeld(sql, result, reply);
+        if (stored) {
+            PausePoint.ROW_LOCKED.reach();
+            Transactions.reportAfterCommit(sql, new MetricEvent.Observed("send", true));
+        }
+        return stored;
+    }
+
+    private Stored store(@Nullable LockedRefund refund, CallResult heard) {
+        CallResult result = refund == null ? heard : underOneId(refund, heard);
+        ProviderOutcome outcome = result.outcome();
+        if (refund == null) {
+            LOG.error("the database has lost refund {}, whose call ended as {}", result.key(), outcome);
+            return Stored.NO_REFUND;
+        }
+        ProviderOutcome.NotSent notSent = outcome instanceof ProviderOutcome.NotSent stopped ? stopped : null;
+        // By claim id, because after lost commits another claim may have the same attempt number.
+        PlainSql.execute(
+                refund.sql,
+                "UPDATE refund_attempts SET outcome = ?, stop_reason = ?, detail = ?, retry_after_ms = ? WHERE claim_id = ? AND "
+                        + "called_at IS NOT NULL AND outcome IS NULL",
+                outcome.word(),
+                notSent == null ? null : notSent.reason().word(),
+                OutcomeColumns.detail(outcome),
+                notSent == null ? null : retryAfterMillis(notSent),
+                result.fence().claimId().toString());
+        boolean late = !result.fence().equals(refund.holder());
+        if (result.reply() != null) {
+            observe(refund, result, result.reply(), late);
+        }
+        // What was booked meanwhile may turn out not to be our send.
+        if ((notSent != null || outcome instanceof ProviderOutcome.Declined) && (late || refund.hasOutflows())) {
+            Balances.recount(refund.sql, refund.row.getScope(), refund.row.getPaymentId());
+        }
+        return late ? Stored.LATE : Stored.IN_TIME;
+    }
+
+    /** Without keys, a late reply and the difference can both show our one send, under the provider's id and under a local one. The first name stays. */
+    private CallResult underOneId(LockedRefund refund, CallResult result) {
+        ProviderContract contract = contracts.apply(refund.row.getProvider());
+        if (contract == null
+                || !contract.goesByDifference()
+                || !(result.outcome() instanceof ProviderOutcome.Succeeded(String id))) {
+            return result;
+        }
+        String local = ShownRefund.LOCAL + refund.row.getProviderKey();
+        // Not the refund's own history, which must be read after this reply is stored.
+        String first = RefundHistory.read(refund.sql, refund.row).observations().stream()
+                .filter(earlier -> earlier.verified() && earlier.outcome() instanceof ProviderOutcome.Succeeded)
+                .map(Observation::providerRefundId)
+                .findFirst()
+                .orElse(refund.row.getProviderRefundId());
+        return first != null && (first.equals(local) || id.equals(local))
+                ? new CallResult(
+                        result.key(),
+                        result.fence(),
+                        result.kind(),
+                        new ProviderOutcome.Succeeded(first),
+                        result.reply())
+                : result;
+    }
+
+    static @Nullable Long retryAfterMillis(ProviderOutcome.NotSent notSent) {
+        Duration requested = notSent.retryAfter();
+        return requested == null
+                ? null
+                : Collections.min(List.of(requested, Backoff.LONGEST_ASKED_FOR)).toMillis();
+    }
+
+    static NewObservation.Source source(String provider, String account, CallResult result, boolean proof) {
+        String kind = result.kind() == NextAction.SEND ? "send" : "lookup";
+        return new NewObservation.Source(
+                provider,
+                account,
+                kind,
+                ObservationLog.replyKey(kind, result.fence().claimId().toString()),
+                proof);
+    }
+
+    private void observe(LockedRefund refund, CallResult result, Reply reply, boolean late) {
+        RefundJobsRecord row = refund.row;
+        long attempt = result.fence().attempt().number();
+        // The reply to our own call is a proof.
+        var source = source(row.getProvider(), row.getProviderAccount(), result, true);
+        long id = ObservationLog.append(
+                refund.sql,
+                new NewObservation(
+                        source,
+                        NewObservation.About.job(row.getId(), attempt, row.getProviderKey()),
+                        result.outcome(),
+                        reply));
+        Transactions.reportAfterCommit(refund.sql, new MetricEvent.Observed(source.kind(), true));
+        if (late) {
+            Transactions.reportAfterCommit(refund.sql, new MetricEvent.LateReply());
+        }
+        // The holder's own reply need not be marked unread: the next write evaluates all evidence, and no send can come
+        // before it.
+        if (late) {
+            EvidenceRule.arrived(refund, refund.history().observation(id));
+        }
+        ProviderContract contract = contracts.apply(row.getProvider());
+        var origin = new Origin(
+                row.getProvider(),
+                row.getProviderAccount(),
+                Outflow.Source.of(source.kind()),
+                late ? Origin.Grade.PROOF : Origin.Grade.CURRENT,
+                contract == null || contract.isFailureFinal());
+        // Until that write, the reservation stands for the holder's own success.
+        if (late || !(result.outcome() instanceof ProviderOutcome.Succeeded)) {
+            EvidenceRule.count(refund, result.outcome(), reply, origin);
+        }
+        if (reply.hint() != null) {
+            Outflows.hint(refund.sql, origin, refund.payment(), reply.hint());
+        }
+    }
+}

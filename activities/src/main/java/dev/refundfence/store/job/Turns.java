@@ -1,0 +1,142 @@
+package dev.refundfence.store.job;
+
+import static dev.refundfence.schema.Tables.PAYMENTS;
+import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
+
+import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.RefundedTotal;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ShownRefund;
+import dev.refundfence.rules.CallResult;
+import dev.refundfence.rules.DifferenceRules;
+import dev.refundfence.rules.PaymentBooks;
+import dev.refundfence.rules.RefundFacts;
+import dev.refundfence.schema.tables.records.PaymentsRecord;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.evidence.Observation;
+import dev.refundfence.store.payment.Balances;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * At a provider without keys, one refund of a payment at a time has the turn, so that a rise of the payment's total can be read as its
+ * outcome. The turn has no lease: it outlasts a takeover and a review. All methods run under the refund's lock.
+ */
+final class Turns {
+
+    private Turns() {}
+
+    /** Whether another refund of the payment has the turn. Certain only if the payment was locked before the history was read. */
+    static boolean isTakenByAnother(LockedRefund refund) {
+        Long turn = refund.history().turn();
+        return turn != null && !turn.equals(refund.row.getId());
+    }
+
+    /** Takes the turn for a send that begins, and stores its baseline with the claim. The payment must be locked. */
+    static void take(LockedRefund refund, RefundedTotal baseline) {
+        set(refund, refund.row.getId());
+        refund.claim.setRefundedMinor(baseline.minor());
+        refund.claim.setPaymentRead(baseline.evidence());
+    }
+
+    /** Gives the turn up if the refund has closed, or if none of its sends can have been carried out. */
+    static void releaseIfOver(LockedRefund refund) {
+        if (refund.row.getId().equals(refund.history().turn())
+                && (refund.state().isClosed() || !refund.history().maySendHavePaid())) {
+            set(refund, null);
+        }
+    }
+
+    private static void set(LockedRefund refund, @Nullable Long job) {
+        refund.sql
+                .update(PAYMENTS)
+                .set(PAYMENTS.TURN_JOB_ID, job)
+                .where(Balances.is(refund.row.getScope(), refund.row.getPaymentId()))
+                .execute();
+    }
+
+    /** The provider's reply that it has accepted our send; null if there is none. */
+    static ProviderOutcome.@Nullable Pending acceptance(RefundHistory history) {
+        return pending(history, "send").findFirst().orElse(null);
+    }
+
+    private static Stream<ProviderOutcome.Pending> pending(RefundHistory history, String kind) {
+        return history.observations().stream()
+                .filter(observation -> observation.kind().equals(kind) && observation.attempt() != null)
+                .map(Observation::outcome)
+                .filter(ProviderOutcome.Pending.class::isInstance)
+                .map(ProviderOutcome.Pending.class::cast);
+    }
+
+    /** Judges a total that the refund's holder has read, and stores it with the claim. */
+    static CallResult judge(LockedRefund refund, long capturedMinor, RefundedTotal total, ProviderContract contract) {
+        RefundJobsRecord row = refund.row;
+        RefundHistory history = refund.history();
+        RefundFacts facts = history.facts(row);
+        PaymentsRecord payment = refund.payment();
+        PaymentBooks books = Balances.books(refund.sql, payment);
+        var read = new DifferenceRules.Read(
+                total,
+                capturedMinor,
+                DifferenceRules.unknown(total, books),
+                contract.account().onlyRefunder() && facts.doubt() == null && DifferenceRules.hasOnlyOurRefunds(books));
+        String localId = ShownRefund.localId(refund.order().providerKey());
+        RefundFacts.Call send = facts.openSends().stream()
+                .filter(call -> !call.isDeclined())
+                .findFirst()
+                .orElse(null);
+        ProviderOutcome outcome = send == null
+                ? withoutSend(refund, total, books)
+                : DifferenceRules.judge(send(refund, send, contract, localId), read);
+        refund.claim.setRefundedMinor(total.minor());
+        refund.claim.setPaymentRead(total.evidence());
+        refund.update();
+        // What operators would book it as.
+        String likely = send != null && outcome.equals(DifferenceRules.UNCLEAR)
+                ? Objects.requireNonNullElse(read.idOf(row.getAmountMinor(), localId), localId)
+                : null;
+        return new CallResult(
+                Jobs.key(row),
+                Objects.requireNonNull(refund.holder()),
+                NextAction.RECONCILE,
+                outcome,
+                new Reply("total", null, total.evidence(), likely, null));
+    }
+
+    private static DifferenceRules.Send send(
+            LockedRefund refund, RefundFacts.Call call, ProviderContract contract, String localId) {
+        Long baseline = refund.sql.fetchValue(
+                REFUND_ATTEMPTS.REFUNDED_MINOR,
+                REFUND_ATTEMPTS
+                        .JOB_ID
+                        .eq(refund.row.getId())
+                        .and(REFUND_ATTEMPTS.ATTEMPT.eq(call.attempt().number())));
+        Instant shownBy = Objects.requireNonNull(call.calledAt())
+                .plus(contract.timeLimits().maxInFlight())
+                .plus(contract.lookup().visibilityDelay());
+        return new DifferenceRules.Send(
+                Objects.requireNonNull(baseline, "a send begins only with its baseline"),
+                refund.row.getAmountMinor(),
+                acceptance(refund.history()),
+                pending(refund.history(), "lookup").findAny().isPresent(),
+                refund.history().claims().getLast().call().claimedAt().isAfter(shownBy),
+                localId);
+    }
+
+    /** A send that a failover has lost left no baseline. It counts as a refund made outside, which may have paid this debt. */
+    private static ProviderOutcome withoutSend(LockedRefund refund, RefundedTotal total, PaymentBooks books) {
+        if (refund.history().mayHaveLostSend(refund.row)) {
+            if (total.pending() || total.minor() != DifferenceRules.booked(books)) {
+                return new ProviderOutcome.Unknown("the payment's total is not that of our books");
+            }
+            if (!books.suspects(books.refund(refund.row.getId())).ofSend().isEmpty()) {
+                return DifferenceRules.UNCLEAR;
+            }
+        }
+        return new ProviderOutcome.NotFound("the payment's total");
+    }
+}

@@ -1,0 +1,63 @@
+package dev.refundfence.simulator;
+
+import dev.refundfence.provider.AccountTerms;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ProviderType;
+import dev.refundfence.provider.testkit.TestAccount;
+import dev.refundfence.standin.StandIn;
+import dev.refundfence.standin.StandInWithoutKeys;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Instant;
+import java.util.ServiceLoader;
+
+/** A merchant's account at the stand-in of a provider without keys, with the real adapter and contract, and a clock that stories move. */
+final class Account implements AutoCloseable {
+
+    final String name;
+    final StandInWithoutKeys provider;
+
+    /** Noon in Taipei. */
+    volatile Instant now = Instant.parse("2027-01-04T04:00:00Z");
+
+    private final ProviderGateway adapter;
+    private final ProviderContract contract;
+    private long payments;
+
+    Account(String name) {
+        this.name = name;
+        try {
+            provider = (StandInWithoutKeys) StandIn.start(name);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        provider.use(() -> now);
+        ProviderType type = ServiceLoader.load(ProviderType.class).stream()
+                .map(ServiceLoader.Provider::get)
+                .filter(installed -> installed.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+        adapter = new TestAccount(type, provider.address(), provider.settings()).gateway();
+        contract = type.contract();
+    }
+
+    Line line(boolean onlyRefunder) {
+        return new Line(
+                adapter,
+                contract.with(new AccountTerms(onlyRefunder, contract.account().noSends())),
+                provider);
+    }
+
+    /** The provider's id of a new captured payment. */
+    String capture(long dollars) {
+        String payment = provider.paymentId(++payments);
+        provider.capture(payment, dollars * 100, "TWD");
+        return payment;
+    }
+
+    @Override
+    public void close() {
+        provider.close();
+    }
+}

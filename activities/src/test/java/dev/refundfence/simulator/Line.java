@@ -1,0 +1,122 @@
+package dev.refundfence.simulator;
+
+import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.Sending;
+import dev.refundfence.standin.StandInWithoutKeys;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** The network between a real adapter and its stand-in. It injects faults, and counts what the stand-in has carried out for each refund. */
+final class Line implements ProviderGateway {
+
+    enum Fault {
+        NONE,
+        REPLY_IS_LOST,
+        REQUEST_IS_LOST,
+        /** The request times out, and arrives with {@link #deliverDelayed}. */
+        REQUEST_IS_DELAYED,
+        KILL_BEFORE_REQUEST,
+        KILL_AFTER_REPLY
+    }
+
+    /** The worker is gone, with all that it knew. */
+    static final class KilledException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+    }
+
+    private static final ProviderResult SILENCE = new ProviderResult(new ProviderOutcome.Unknown("read_timeout"), null);
+
+    final List<Instant> sends = new ArrayList<>();
+    Supplier<Fault> faults = () -> Fault.NONE;
+
+    /** Runs after the read and begin-call, just before a request leaves. */
+    Runnable beforeSend = () -> {};
+
+    /** Runs before the worker hears the reply. */
+    Runnable afterSend = () -> {};
+
+    int reads;
+
+    private final ProviderGateway adapter;
+    private final ProviderContract contract;
+    private final StandInWithoutKeys provider;
+    private final Map<String, Integer> paid = new HashMap<>();
+    private final List<Runnable> delayed = new ArrayList<>();
+
+    Line(ProviderGateway adapter, ProviderContract contract, StandInWithoutKeys provider) {
+        this.adapter = adapter;
+        this.contract = contract;
+        this.provider = provider;
+    }
+
+    /** How often the provider has carried out a request of the refund with this operation key. */
+    int timesPaid(String key) {
+        return paid.getOrDefault(key, 0);
+    }
+
+    void deliverDelayed() {
+        delayed.forEach(Runnable::run);
+        delayed.clear();
+    }
+
+    @Override
+    public ProviderResult send(CallOrder order, Sending sending) {
+        sends.add(sending.begunAt());
+        beforeSend.run();
+        Fault fault = faults.get();
+        if (fault == Fault.REQUEST_IS_DELAYED) {
+            delayed.add(() -> deliver(order, sending));
+        }
+        boolean arrives = fault == Fault.NONE || fault == Fault.REPLY_IS_LOST || fault == Fault.KILL_AFTER_REPLY;
+        ProviderResult result = arrives ? deliver(order, sending) : SILENCE;
+        afterSend.run();
+        if (fault == Fault.KILL_BEFORE_REQUEST || fault == Fault.KILL_AFTER_REPLY) {
+            throw new KilledException();
+        }
+        return fault == Fault.NONE ? result : SILENCE;
+    }
+
+    private ProviderResult deliver(CallOrder order, Sending sending) {
+        int before = provider.moved(order.providerPaymentId()).size();
+        ProviderResult result = adapter.send(order, sending);
+        paid.merge(
+                order.key().operationKey().value(),
+                provider.moved(order.providerPaymentId()).size() - before,
+                Integer::sum);
+        return result;
+    }
+
+    @Override
+    public ProviderResult send(CallOrder order) {
+        throw new AssertionError("the application says when the send was begun");
+    }
+
+    @Override
+    public PaymentResult readPayment(PaymentQuery query) {
+        reads++;
+        return adapter.readPayment(query);
+    }
+
+    @Override
+    public ProviderContract contract() {
+        return contract;
+    }
+
+    @Override
+    public String account() {
+        return adapter.account();
+    }
+
+    @Override
+    public String render(CallOrder order) {
+        return adapter.render(order);
+    }
+}

@@ -1,0 +1,223 @@
+package dev.refundfence.simulator;
+
+import static dev.refundfence.schema.Tables.REFUND_JOBS;
+import static dev.refundfence.store.StoreFixture.SHOP;
+
+import dev.refundfence.activity.OutflowCalls;
+import dev.refundfence.activity.PaymentReader;
+import dev.refundfence.activity.ProviderCall;
+import dev.refundfence.activity.Providers;
+import dev.refundfence.activity.WithoutTemporal;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.provider.ShownRefund;
+import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.Rows;
+import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.inbox.EvidenceInbox;
+import dev.refundfence.store.inbox.OutflowLookUps;
+import dev.refundfence.store.intake.RefundIntake;
+import dev.refundfence.store.job.Claims;
+import dev.refundfence.store.job.FencedCalls;
+import dev.refundfence.store.job.FencedWrites;
+import dev.refundfence.store.job.Holds;
+import dev.refundfence.store.job.Jobs;
+import dev.refundfence.store.operations.ProviderControls;
+import dev.refundfence.store.payment.Payment;
+import dev.refundfence.store.payment.Payments;
+import dev.refundfence.store.review.Proposal;
+import dev.refundfence.store.review.Resolution;
+import dev.refundfence.store.review.ResolutionAnswer;
+import dev.refundfence.store.review.Resolutions;
+import dev.refundfence.store.review.Reviews;
+import dev.refundfence.store.review.Subject;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+
+/** The real store and activities on empty tables, for one payment of an {@link Account}. Amounts are whole dollars. */
+final class Till {
+
+    static final String PAYMENT = "payment";
+
+    final Line line;
+    final String payment;
+    final Rows rows;
+    final Transactions transactions;
+
+    private final Account account;
+    private final Claims claims;
+    private final ProviderCall call;
+    private final FencedWrites writes;
+    private final OutflowCalls outflows;
+    private final Resolutions resolutions;
+
+    /** What the workflow's timer would be after a claim that was refused for a pause. */
+    private final Map<String, Instant> asleepUntil = new HashMap<>();
+
+    Till(Stage stage, Account account, boolean onlyRefunder, long captured) {
+        this.account = account;
+        line = account.line(onlyRefunder);
+        transactions = new Transactions(stage.emptyDatabase(() -> account.now));
+        rows = new Rows(transactions);
+        var providers = new Providers(Map.of(account.name, line));
+        var inbox = new EvidenceInbox(transactions);
+        Duration lease = providers.lease(account.name, Duration.ZERO);
+        claims = new Claims(transactions, new Claims.Holder("worker", lease), any -> line.account());
+        var calls = new FencedCalls(transactions, any -> line.contract(), any -> line.account(), Duration.ofSeconds(5));
+        call = new ProviderCall(calls, providers, new ProviderControls(transactions), inbox, () -> 0);
+        writes = new FencedWrites(transactions, "worker", any -> line.contract());
+        outflows = new OutflowCalls(new OutflowLookUps(transactions, lease), inbox, providers, any -> true, key -> {});
+        resolutions = new Resolutions(
+                transactions,
+                any -> line.contract(),
+                new PaymentReader(providers, inbox)::readBeforePaying,
+                StoreFixture.STAFF);
+        payment = account.capture(captured);
+        new Payments(transactions)
+                .register(new Payment(
+                        SHOP, PAYMENT, new Payment.At(account.name, line.account(), payment), dollars(captured)));
+    }
+
+    private static Money dollars(long whole) {
+        return new Money(whole * 100, "TWD");
+    }
+
+    private static RefundKey key(String name) {
+        return new RefundKey(SHOP, new OperationKey(name));
+    }
+
+    void ask(String name, long whole) {
+        tick();
+        new RefundIntake(transactions, any -> line.contract())
+                .accept(StoreFixture.request(name, PAYMENT, dollars(whole)));
+    }
+
+    void refundByHand(long whole) {
+        account.provider.refundByHand(payment, whole * 100);
+    }
+
+    RefundJobsRecord row(String name) {
+        return transactions.read(sql -> Objects.requireNonNull(Jobs.find(sql, key(name))));
+    }
+
+    /** The state of that refund, or why it is held or in review. */
+    String state(String name) {
+        RefundJobsRecord row = row(name);
+        return row.getHold() == null
+                ? Objects.requireNonNullElse(row.getReviewReason(), row.getState())
+                : "held: " + row.getHold();
+    }
+
+    List<RefundJobsRecord> open() {
+        return transactions.read(sql -> sql.fetch(REFUND_JOBS, REFUND_JOBS.CLOSED_AT.isNull()));
+    }
+
+    /** Lets that time pass, and does all that falls due in it. */
+    void pass(Duration time) {
+        Instant end = account.now.plus(time);
+        while (true) {
+            Optional<RefundJobsRecord> next = nextDue();
+            if (next.isEmpty() && !new Holds(transactions).liftLeftOver(10).isEmpty()) {
+                continue;
+            }
+            if (next.isEmpty() || dueAt(next.get()).isAfter(end)) {
+                break;
+            }
+            advanceTo(dueAt(next.get()));
+            work(next.get().getOperationKey());
+            new Holds(transactions).liftLeftOver(10);
+        }
+        advanceTo(end);
+        outflows.lookUpDue(account.name);
+    }
+
+    private Optional<RefundJobsRecord> nextDue() {
+        return open().stream().filter(row -> Jobs.dueAt(row) != null).min(Comparator.comparing(this::dueAt));
+    }
+
+    private Instant dueAt(RefundJobsRecord row) {
+        Instant due = Objects.requireNonNull(Jobs.dueAt(row));
+        Instant asleep = asleepUntil.getOrDefault(row.getOperationKey(), due);
+        return asleep.isAfter(due) ? asleep : due;
+    }
+
+    private void advanceTo(Instant time) {
+        account.now = time.isAfter(account.now) ? time : account.now;
+    }
+
+    private void tick() {
+        account.now = account.now.plusMillis(1);
+    }
+
+    ClaimAnswer claim(String name) {
+        tick();
+        return claims.claim(key(name), UUID.randomUUID(), any -> true);
+    }
+
+    /** Begin-call, the call and its result, without the write. */
+    void call(ClaimAnswer claim) {
+        WithoutTemporal.make(call, claim.fence(), claim.refund().nextAction());
+    }
+
+    private void work(String name) {
+        ClaimAnswer claim = claim(name);
+        if (claim.result() == ClaimAnswer.Result.PAUSED) {
+            asleepUntil.put(name, account.now.plus(claim.refund().dueIn()));
+        }
+        if (claim.fence() != null) {
+            try {
+                call(claim);
+                writes.write(claim.fence());
+            } catch (Line.KilledException gone) {
+                // Its lease runs out, and the next claim takes over.
+                tick();
+            }
+        }
+    }
+
+    /** Ann proposes and Bob approves. A booking has the id that the product suggests. */
+    ResolutionAnswer decide(String name, Resolution resolution) {
+        tick();
+        var subject = new Subject.OfRefund(key(name));
+        var proposal = new Proposal(
+                subject,
+                resolutions.standing(subject).version(),
+                resolution,
+                switch (resolution) {
+                    case CONFIRM_SUCCEEDED -> Proposal.Details.booking(likelyId(name), null);
+                    case ALREADY_PAID ->
+                        Proposal.Details.ofOutflow(resolutions
+                                .standing(subject)
+                                .suspects()
+                                .getFirst()
+                                .id());
+                    default -> Proposal.Details.NONE;
+                },
+                new Proposal.Grounds("the dashboard", "seen there"),
+                "ann");
+        ResolutionAnswer answer = resolutions.propose(proposal, Resolutions.Manner.SINGLY);
+        if (answer instanceof ResolutionAnswer.AwaitingApproval(long id)) {
+            String effect =
+                    new Reviews(transactions).proposals(List.of(id)).getFirst().effect();
+            return resolutions.approve(id, effect, "bob", Resolutions.Manner.SINGLY);
+        }
+        return answer;
+    }
+
+    private String likelyId(String name) {
+        return rows.history(row(name).getId()).observations().stream()
+                .flatMap(seen -> Optional.ofNullable(seen.providerRefundId()).stream())
+                .findFirst()
+                .orElse(ShownRefund.localId(line.contract().key().keyOf(key(name))));
+    }
+}

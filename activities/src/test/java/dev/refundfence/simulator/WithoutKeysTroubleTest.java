@@ -1,0 +1,212 @@
+package dev.refundfence.simulator;
+
+import static java.time.Duration.ofDays;
+import static java.time.Duration.ofHours;
+import static java.time.Duration.ofMinutes;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.SettlementLine;
+import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.simulator.Line.Fault;
+import dev.refundfence.store.database.Witnesses;
+import dev.refundfence.store.inbox.EvidenceInbox;
+import dev.refundfence.store.job.LockOuts;
+import dev.refundfence.store.review.Resolution;
+import dev.refundfence.store.review.ResolutionAnswer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Batches, lock-outs, failovers and late reports at providers without keys. The payment is NT$1,000. */
+@Tag("service")
+class WithoutKeysTroubleTest {
+
+    @AutoClose
+    private static final Stage STAGE = new Stage();
+
+    @AutoClose
+    private Account account;
+
+    private Till till;
+
+    private void at(String provider, boolean onlyRefunder, Fault... faults) {
+        account = new Account(provider);
+        till = new Till(STAGE, account, onlyRefunder, 1_000);
+        var next = new ArrayDeque<>(List.of(faults));
+        till.line.faults = () -> Objects.requireNonNullElse(next.poll(), Fault.NONE);
+    }
+
+    private void loseCommits() {
+        till.rows.execute(
+                "INSERT INTO database_identity (id, server, epoch, lost_from, lost_until, old_before, doubt_until)"
+                        + " SELECT 1, " + Witnesses.SERVER
+                        + ", 1, '2027-01-01', '2027-01-02', '2027-01-02', '2027-02-01'");
+    }
+
+    private void refund(String name, long dollars, Duration thenPasses) {
+        till.ask(name, dollars);
+        till.pass(thenPasses);
+    }
+
+    @Test
+    void no_send_begins_during_the_daily_batch() {
+        at("ecpay", false);
+        account.now = Instant.parse("2027-01-04T12:04:40Z");
+
+        refund("a", 300, ofHours(1));
+
+        assertThat(till.line.sends)
+                .singleElement()
+                .matches(sent -> sent.isAfter(Instant.parse("2027-01-04T12:34:59Z")));
+    }
+
+    @Test
+    void a_lock_out_stops_every_call_for_its_whole_length() {
+        at("ecpay", false);
+        till.line.beforeSend = () -> account.provider.lockOut(ofMinutes(30));
+        refund("a", 1_000, ofMinutes(29));
+        assertThat(till.line.reads).as("only the baseline").isEqualTo(1);
+        assertThat(till.decide("a", Resolution.PAID_ANOTHER_WAY)).isInstanceOf(ResolutionAnswer.Refused.class);
+
+        till.pass(ofHours(3));
+
+        assertThat(till.state("a")).as("a bare 403 may have been carried out").isEqualTo("no_resend_guarantee");
+    }
+
+    @Test
+    void a_lock_out_that_a_read_meets_is_waited_out() {
+        at("newebpay", false);
+        till.ask("a", 1_000);
+        ClaimAnswer early = till.claim("a");
+        account.provider.lockOut(ofMinutes(1));
+        till.call(early);
+        till.pass(ofMinutes(50));
+
+        assertThat(till.line.reads).isEqualTo(1);
+        till.pass(ofHours(5));
+        assertThat(till.state("a")).isEqualTo("succeeded");
+    }
+
+    @Test
+    void a_lock_out_stops_the_time_limits() {
+        at("ecpay", false);
+        account.provider.takeTime(ofDays(100), Duration.ZERO);
+        refund("a", 1_000, Duration.ofSeconds(1));
+        new LockOuts(till.transactions).begin("ecpay", ofDays(15));
+
+        till.pass(ofDays(16));
+
+        assertThat(till.state("a")).as("pending-for is 14 days").isEqualTo("ready");
+    }
+
+    @Test
+    void after_a_failover_a_rise_that_may_be_a_lost_send_goes_to_a_person() {
+        at("tappay", true);
+        till.refundByHand(300);
+        loseCommits();
+
+        refund("a", 300, ofHours(3));
+
+        assertThat(till.state("a")).isEqualTo("difference_unclear");
+        assertThat(till.line.sends).isEmpty();
+    }
+
+    @Test
+    void a_refund_in_doubt_is_looked_up_while_another_has_the_turn() {
+        at("tappay", false, Fault.REPLY_IS_LOST);
+        refund("a", 300, ofHours(2));
+        loseCommits();
+
+        refund("b", 200, ofMinutes(10));
+
+        assertThat(till.row("b").getAttempt()).isLessThan(10);
+    }
+
+    @Test
+    void an_account_that_stays_locked_out_reaches_a_person() {
+        at("ecpay", false);
+        refund("a", 1_000, Duration.ofSeconds(1));
+        account.provider.lockOut(ofDays(100));
+        new LockOuts(till.transactions).begin("ecpay", ofDays(28));
+
+        till.pass(ofDays(29));
+
+        assertThat(till.state("a")).isEqualTo("pending_too_long");
+    }
+
+    @Test
+    void a_reply_that_comes_after_its_refund_was_inferred_counts_no_second_time() {
+        at("tappay", true);
+        till.ask("a", 300);
+        till.line.afterSend = () -> till.pass(ofMinutes(10));
+
+        till.call(till.claim("a"));
+
+        assertThat(till.row("a").getProviderRefundId()).startsWith("local:");
+        assertThat(till.rows.paymentOf(till.row("a").getId()).getOutsideMinor()).isZero();
+        assertThat(till.rows.openCases(Till.PAYMENT)).isEmpty();
+    }
+
+    @Test
+    void dollars_that_were_registered_as_minor_units_go_to_a_person() {
+        at("linepay", false);
+        account.provider.capture(till.payment, 10_000_000, "TWD");
+
+        refund("a", 1_000, ofMinutes(1));
+
+        assertThat(till.state("a")).isEqualTo("captured_more");
+    }
+
+    @Test
+    void a_refund_from_the_dashboard_that_is_cancelled_while_it_is_pending_never_counts() {
+        at("ecpay", false);
+        account.provider.takeTime(ofHours(8), Duration.ZERO);
+        till.refundByHand(300);
+        refund("a", 300, ofHours(1));
+        account.provider.giveBack(till.payment);
+
+        till.pass(ofDays(1));
+
+        assertThat(till.state("a")).isEqualTo("succeeded");
+    }
+
+    @Test
+    void money_that_has_left_the_total_pays_no_debt() {
+        at("tappay", false);
+        till.refundByHand(300);
+        refund("a", 300, ofMinutes(1));
+        account.provider.giveBack(till.payment);
+
+        assertThat(till.decide("a", Resolution.ALREADY_PAID)).asString().contains("may have come back");
+    }
+
+    @Test
+    void a_files_line_is_refuted_by_a_total_that_the_books_account_for() {
+        at("ecpay", false);
+        refund("a", 300, ofHours(1));
+        var line = new SettlementLine(
+                1,
+                null,
+                "their-name",
+                new Money(30_000, "TWD"),
+                SettlementLine.Status.SUCCEEDED,
+                List.of(till.payment),
+                "",
+                false,
+                null);
+        new EvidenceInbox(till.transactions)
+                .storeUnmatched(new EvidenceInbox.EvidenceSource("ecpay", till.line.account(), false), List.of(line));
+
+        for (int hours = 0; hours < 8; hours++) {
+            till.pass(ofHours(1));
+        }
+
+        assertThat(till.rows.outflow("their-name").getState()).isEqualTo("reversed");
+    }
+}

@@ -1,0 +1,78 @@
+package dev.refundfence.provider;
+
+import dev.refundfence.core.Money;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+
+/** Validates a contract's fields. Each message names the field by its configuration key. */
+final class ContractValidation {
+
+    // Longer than any real value, and short enough that sums cannot overflow. A larger value probably has the wrong
+    // unit.
+    static final Duration LONGEST = Duration.ofDays(36_500);
+
+    // ISO 4217 has at most four decimals, and no known provider uses more.
+    private static final int MOST_DECIMALS = 4;
+
+    private ContractValidation() {}
+
+    static void notNegative(String field, Duration value) {
+        if (value.isNegative() || value.compareTo(LONGEST) > 0) {
+            throw invalid(field, "must be from 0s to " + LONGEST.toDays() + "d", value);
+        }
+    }
+
+    static void positive(String field, Duration value) {
+        notNegative(field, value);
+        if (value.isZero()) {
+            throw invalid(field, "must be longer than zero", value);
+        }
+    }
+
+    static void zero(String field, Duration value) {
+        if (!value.isZero()) {
+            throw invalid(field, "must be zero where no key is taken", value);
+        }
+    }
+
+    static void eachOnce(String field, List<?> value) {
+        if (Set.copyOf(value).size() < value.size()) {
+            throw invalid(field, "must name each way once", value);
+        }
+    }
+
+    static void notEmpty(String field, List<Duration> value) {
+        if (value.isEmpty()) {
+            throw invalid(field, "must have at least one delay", value);
+        }
+    }
+
+    static void atLeast(String field, int value, int least) {
+        if (value < least) {
+            throw invalid(field, "must be at least " + least, value);
+        }
+    }
+
+    static void rate(String field, double value) {
+        // Written so that NaN is refused too.
+        if (!(value > 0 && value < Double.POSITIVE_INFINITY)) {
+            throw invalid(field, "must be a number above zero", value);
+        }
+    }
+
+    static void exponent(String currency, int decimals) {
+        if (!Money.isCurrency(currency)) {
+            throw invalid("exponents", "must be named by upper-case ISO 4217 codes", currency);
+        }
+        if (decimals < 0 || decimals > MOST_DECIMALS) {
+            throw invalid("exponents." + currency, "must be from 0 to " + MOST_DECIMALS, decimals);
+        }
+    }
+
+    private static IllegalArgumentException invalid(String field, String rule, Object value) {
+        // These three are set beside the contract's overrides, not among them.
+        String group = field.matches("(connect|read)-timeout|calls-per-second") ? "" : "contract.";
+        return new IllegalArgumentException(group + field + " " + rule + ", not " + value);
+    }
+}

@@ -1,0 +1,38 @@
+package dev.refundfence.provider;
+
+import dev.refundfence.core.Bounded;
+import dev.refundfence.core.Money;
+import java.util.Map;
+
+/**
+ * What a provider without keys shows of a payment's refunds. Amounts are ISO 4217 minor units of the payment's currency. Immutable.
+ *
+ * @param minor all that is refunded or on its way, whoever ordered it
+ * @param pending whether any refund of the payment is still on its way, counted in {@code minor} or not
+ * @param listed the amount of each refund by its id; empty where refunds have no ids
+ * @param evidence the reply's fields that all this rests on, without secrets and personal data; cut to 1,000 characters
+ */
+public record RefundedTotal(Capture capture, long minor, boolean pending, Map<String, Long> listed, String evidence) {
+
+    private static final int LONGEST_EVIDENCE = 1_000;
+
+    /** Throws {@link IllegalArgumentException} for a total below zero or above {@link Money#MAX_MINOR}, or that is not the sum of the list. */
+    public RefundedTotal {
+        listed = Map.copyOf(listed);
+        evidence = Bounded.text(evidence, LONGEST_EVIDENCE);
+        long sum = listed.values().stream().mapToLong(Long::longValue).sum();
+        if (minor < 0 || minor > Money.MAX_MINOR || (!listed.isEmpty() && sum != minor)) {
+            throw new IllegalArgumentException("a refunded total must be an amount, and the sum of its refunds");
+        }
+    }
+
+    /** Whether the merchant has the payment's money. An adapter that meets a word that it does not know reports no total at all. */
+    public enum Capture {
+        /** It is authorised, or on its way to the bank. */
+        AWAITED,
+        /** It is captured, even if all is refunded by now. */
+        DONE,
+        /** It is unpaid, voided or has failed. */
+        ENDED
+    }
+}

@@ -1,0 +1,39 @@
+package dev.refundfence.provider;
+
+import dev.refundfence.core.Money;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts New Taiwan dollars. ISO 4217 gives them two decimals, so NT$1,500 is 150000 minor units, and Taiwan's providers write it as
+ * {@code 1500}. A mistake here would be a factor of 100, so no adapter converts by itself.
+ */
+public final class WholeDollars {
+
+    /** The currency's code. */
+    public static final String TWD = "TWD";
+
+    /** For a contract's {@link ProviderContract.Terms}. */
+    public static final Map<String, Integer> EXPONENTS = Map.of(TWD, 0);
+
+    private static final long CENTS = 100;
+    private static final Pattern WHOLE = Pattern.compile("(0|[1-9][0-9]{0,9})(\\.0{1,4})?");
+
+    private WholeDollars() {}
+
+    /** The amount as a provider takes it. Throws {@link IllegalArgumentException} for another currency, for cents, and for less than a dollar. */
+    public static long of(Money amount) {
+        if (!amount.currency().equals(TWD) || amount.minor() <= 0 || amount.minor() % CENTS != 0) {
+            throw new IllegalArgumentException("this provider takes only whole dollars of TWD, not " + amount);
+        }
+        return amount.minor() / CENTS;
+    }
+
+    /** A provider's amount, such as {@code 1500}; null if it is negative, has cents, is too large or is no number. */
+    public static @Nullable Money parse(String dollars) {
+        Matcher whole = WHOLE.matcher(dollars);
+        return whole.matches() ? new Money(Long.parseLong(whole.group(1)) * CENTS, TWD) : null;
+    }
+}

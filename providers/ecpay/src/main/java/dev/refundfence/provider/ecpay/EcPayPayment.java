@@ -1,0 +1,134 @@
+package dev.refundfence.provider.ecpay;
+
+import static dev.refundfence.provider.UnreadPaymentException.require;
+import static dev.refundfence.provider.UnreadPaymentException.required;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.Json;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.RefundedTotal;
+import dev.refundfence.provider.RefundedTotal.Capture;
+import dev.refundfence.provider.UnreadPaymentException;
+import dev.refundfence.provider.WholeDollars;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Reads what ECPay shows of a card payment. Each row of {@code close_data} is a capture if it is positive, and one or several refunds if
+ * it is negative.
+ */
+final class EcPayPayment {
+
+    private enum State {
+        AUTHORISED,
+        ON_ITS_WAY,
+        SETTLED,
+        BEING_CANCELLED,
+        /** The row was taken back. If it was the capture, the payment is still authorised. */
+        WITHDRAWN,
+        ENDED
+    }
+
+    // The words for a chargeback, a failed batch and "unclear" are left out: they do not say where the money is.
+    private static final Map<String, State> STATES = Map.of(
+            "已授權", State.AUTHORISED,
+            "要關帳", State.ON_ITS_WAY,
+            "關帳中", State.ON_ITS_WAY,
+            "已關帳", State.SETTLED,
+            "要取消", State.BEING_CANCELLED,
+            "取消中", State.BEING_CANCELLED,
+            "操作取消", State.WITHDRAWN,
+            "已取消", State.ENDED,
+            "未授權", State.ENDED,
+            "銀行拒絕", State.ENDED);
+
+    /** {@code minor} is above zero for a refund too. */
+    private record Row(String word, State state, long minor) {
+
+        boolean isSettled() {
+            return state == State.SETTLED;
+        }
+
+        boolean isPending() {
+            return state == State.ON_ITS_WAY || state == State.BEING_CANCELLED;
+        }
+    }
+
+    private EcPayPayment() {}
+
+    /** {@code payment}: the reply's {@code RtnValue}. */
+    static PaymentRead.Shown shown(EcPayTrade trade, Json payment) throws UnreadPaymentException {
+        require(payment.scalar("TradeID").replaceFirst("^0+", "").equals(trade.gwsr()));
+        Money authorised = required(WholeDollars.parse(payment.scalar("amount")));
+        List<Row> captures = rows(payment, false);
+        List<Row> refunds = rows(payment, true);
+        State overall = state(payment.string("status"));
+        // Without its rows, a captured payment would look as if nothing were refunded.
+        require(!captures.isEmpty() || (refunds.isEmpty() && overall != State.SETTLED));
+        Capture capture =
+                capture(captures.isEmpty() ? overall : captures.getLast().state(), overall);
+        long amount = capture == Capture.DONE
+                ? captures.stream().filter(Row::isSettled).mapToLong(Row::minor).sum()
+                : authorised.minor();
+        long refunded = refunds.stream()
+                .filter(row -> row.isSettled() || row.isPending())
+                .mapToLong(Row::minor)
+                .sum();
+        require(amount > 0 && amount <= authorised.minor() && refunded <= amount);
+        // Cancelled as a whole, and yet captured and not refunded.
+        require(overall != State.ENDED || capture != Capture.DONE || refunded == amount);
+        String evidence = "{\"TradeID\":\"%s\",\"amount\":%s,\"status\":\"%s\",\"captures\":%s,\"refunds\":%s}"
+                .formatted(
+                        trade.gwsr(),
+                        WholeDollars.of(authorised),
+                        payment.string("status"),
+                        sums(captures),
+                        sums(refunds));
+        return new PaymentRead.Shown(
+                new Money(amount, WholeDollars.TWD),
+                new RefundedTotal(capture, refunded, refunds.stream().anyMatch(Row::isPending), Map.of(), evidence));
+    }
+
+    private static List<Row> rows(Json payment, boolean negative) throws UnreadPaymentException {
+        List<Row> rows = new ArrayList<>();
+        if (!payment.has("close_data")) {
+            return rows;
+        }
+        for (Json row : required(payment.items("close_data"))) {
+            String dollars = row.scalar("amount");
+            boolean isNegative = dollars.startsWith("-");
+            Money amount = required(WholeDollars.parse(isNegative ? dollars.substring(1) : dollars));
+            State state = state(row.string("status"));
+            require(state != State.AUTHORISED);
+            if (isNegative == negative && amount.minor() > 0) {
+                rows.add(new Row(row.string("status"), state, amount.minor()));
+            }
+        }
+        return rows;
+    }
+
+    private static State state(String word) throws UnreadPaymentException {
+        return required(STATES.get(word));
+    }
+
+    private static Capture capture(State lastCapture, State overall) {
+        return switch (lastCapture) {
+            case SETTLED -> Capture.DONE;
+            case BEING_CANCELLED, ENDED -> Capture.ENDED;
+            case AUTHORISED, ON_ITS_WAY, WITHDRAWN -> overall == State.ENDED ? Capture.ENDED : Capture.AWAITED;
+        };
+    }
+
+    /** Dollars by state, which stays short however many rows there are. */
+    private static String sums(List<Row> rows) {
+        Map<String, Long> minor = new TreeMap<>();
+        rows.forEach(row -> minor.merge(row.word(), row.minor(), Long::sum));
+        return minor.entrySet().stream()
+                .map(sum ->
+                        Json.quoted(sum.getKey()) + ":" + WholeDollars.of(new Money(sum.getValue(), WholeDollars.TWD)))
+                .collect(Collectors.joining(",", "{", "}"));
+    }
+}

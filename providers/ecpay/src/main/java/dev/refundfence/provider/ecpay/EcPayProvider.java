@@ -1,0 +1,89 @@
+package dev.refundfence.provider.ecpay;
+
+import dev.refundfence.provider.AccountTerms;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderContract.LookupPromise;
+import dev.refundfence.provider.ProviderContract.Terms;
+import dev.refundfence.provider.ProviderContract.TimeLimits;
+import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderContract.Wire;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ProviderSettings;
+import dev.refundfence.provider.ProviderType;
+import dev.refundfence.provider.WholeDollars;
+import java.net.URI;
+import java.time.Duration;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * ECPay as a provider, for card payments. Its own settings are {@code merchant-id}, {@code hash-key}, {@code hash-iv} and
+ * {@code credit-check-code}.
+ */
+public final class EcPayProvider implements ProviderType {
+
+    private static final String STAGING = "payment-stage.ecpay.com.tw";
+
+    // The terms come first, because a look-up by difference is refused unless the payment is read.
+    private static final ProviderContract CONTRACT = ProviderContract.SILENT
+            .with(new Terms(false, true, WholeDollars.EXPONENTS, true))
+            .with(new LookupPromise(List.of(Way.DIFFERENCE), Duration.ofMinutes(10), 3, Duration.ofHours(1), 1))
+            .with(new TimeLimits(
+                    Duration.ofHours(1),
+                    List.of(Duration.ofMinutes(10), Duration.ofHours(1), Duration.ofHours(6)),
+                    Duration.ofDays(14),
+                    Duration.ofDays(1)))
+            .with(new Wire(Duration.ofSeconds(3), Duration.ofSeconds(20), 1))
+            .with(new AccountTerms(
+                    false,
+                    new AccountTerms.Window(LocalTime.of(20, 5), LocalTime.of(20, 35), ZoneId.of("Asia/Taipei"))));
+
+    @Override
+    public String name() {
+        return "ecpay";
+    }
+
+    @Override
+    public ProviderContract contract() {
+        return CONTRACT;
+    }
+
+    @Override
+    public URI address() {
+        return URI.create("https://payment.ecpay.com.tw");
+    }
+
+    @Override
+    public List<String> faults(ProviderSettings settings) {
+        List<String> faults = new ArrayList<>();
+        String mode = isTest(settings) ? "test" : "live";
+        if (!settings.get("merchant-id").matches("[0-9]{1,10}")) {
+            faults.add("merchant-id must be the MerchantID from ECPay's dashboard, of up to 10 digits");
+        } else if (!settings.account().equals(settings.get("merchant-id") + "/" + mode)) {
+            faults.add("account must be the merchant-id followed by /" + mode
+                    + "; it ends with /test only if base-url is https://" + STAGING + " or on this machine");
+        }
+        if (!settings.get("hash-key").matches("\\p{Graph}{16}")) {
+            faults.add("hash-key must be the HashKey for payments from ECPay's dashboard, of 16 characters");
+        }
+        if (!settings.get("hash-iv").matches("\\p{Graph}{16}")) {
+            faults.add("hash-iv must be the HashIV for payments from ECPay's dashboard, of 16 characters");
+        }
+        if (!settings.get("credit-check-code").matches("[0-9]{1,20}")) {
+            faults.add("credit-check-code must be the digits of the CreditCheckCode (商家檢查碼) from ECPay's dashboard");
+        }
+        return faults;
+    }
+
+    @Override
+    public ProviderGateway open(ProviderSettings settings) {
+        return new EcPayGateway(settings);
+    }
+
+    @Override
+    public boolean isTest(ProviderSettings settings) {
+        return settings.isLocal() || STAGING.equalsIgnoreCase(settings.baseUrl().getHost());
+    }
+}

@@ -1,0 +1,25 @@
+package dev.refundfence.provider.ecpay;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The three numbers of a card payment. A refund names the first two, and a read only the third.
+ *
+ * @param gwsr the number of the card's authorisation
+ */
+record EcPayTrade(String merchantTradeNo, String tradeNo, String gwsr) {
+
+    private static final Pattern ID = Pattern.compile("([A-Za-z0-9]{1,20})/([A-Za-z0-9]{1,20})/([1-9][0-9]{0,19})");
+
+    /** Throws an {@link IllegalArgumentException} that describes the expected form. */
+    static EcPayTrade of(String providerPaymentId) {
+        Matcher id = ID.matcher(providerPaymentId);
+        if (!id.matches()) {
+            throw new IllegalArgumentException(
+                    "must be MerchantTradeNo/TradeNo/gwsr of a card payment, such as A1001/2611251600101234/14788440;"
+                            + " ECPay reports gwsr if the order has NeedExtraPaidInfo=Y");
+        }
+        return new EcPayTrade(id.group(1), id.group(2), id.group(3));
+    }
+}

@@ -1,0 +1,104 @@
+package dev.refundfence.provider.linepay;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.Hmac;
+import dev.refundfence.provider.HttpResult;
+import dev.refundfence.provider.Json;
+import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ProviderSettings;
+import dev.refundfence.provider.SingleAttemptHttpClient;
+import dev.refundfence.provider.UnreadPaymentException;
+import dev.refundfence.provider.WholeDollars;
+import java.net.http.HttpRequest;
+import java.util.Base64;
+import java.util.Objects;
+import java.util.UUID;
+
+/** LINE Pay's adapter, for version 4 of its Online API. Thread-safe. */
+final class LinePayGateway implements ProviderGateway {
+
+    /** A payment comes with all its products and refunds. */
+    private static final int MAX_BODY_BYTES = 1024 * 1024;
+
+    private static final String PAYMENTS = "/v4/payments";
+
+    private final ProviderSettings settings;
+    private final SingleAttemptHttpClient http;
+
+    LinePayGateway(ProviderSettings settings) {
+        this.settings = settings;
+        this.http = settings.http(MAX_BODY_BYTES);
+    }
+
+    @Override
+    public ProviderContract contract() {
+        return settings.contract();
+    }
+
+    @Override
+    public String account() {
+        return settings.account();
+    }
+
+    @Override
+    public void requirePaymentId(String providerPaymentId) {
+        if (!LinePayReplies.isTransactionId(providerPaymentId)) {
+            throw new IllegalArgumentException("must be LINE Pay's transactionId of 19 digits, and not your orderId");
+        }
+    }
+
+    @Override
+    public boolean takes(String currency) {
+        return currency.equals(WholeDollars.TWD);
+    }
+
+    // A request without the amount would refund all that is left.
+    @Override
+    public String render(CallOrder order) {
+        requirePaymentId(order.providerPaymentId());
+        return "{\"refundAmount\":" + WholeDollars.of(order.amount()) + "}";
+    }
+
+    @Override
+    public ProviderResult send(CallOrder order) {
+        String body = Objects.requireNonNull(order.sentRequest(), "sent_request must be stored before a send");
+        requirePaymentId(order.providerPaymentId());
+        String path = PAYMENTS + "/" + order.providerPaymentId() + "/refund";
+        HttpResult result = http.exchange(signed(settings.request(path), path, body), "POST", body.getBytes(UTF_8));
+        return ProviderResult.of(result, LinePayReplies::toSend);
+    }
+
+    @Override
+    public PaymentResult readPayment(PaymentQuery query) {
+        requirePaymentId(query.providerPaymentId());
+        String parameters = "transactionId=" + query.providerPaymentId();
+        HttpRequest.Builder get = signed(settings.request(PAYMENTS + "?" + parameters), PAYMENTS, parameters);
+        try {
+            String body = UnreadPaymentException.body(http.exchange(get, "GET", new byte[0]), error -> null);
+            return new PaymentResult(LinePayPayment.read(query.providerPaymentId(), Json.of(body)));
+        } catch (UnreadPaymentException unread) {
+            return new PaymentResult(new PaymentRead.NoAnswer(unread.notSent()));
+        }
+    }
+
+    /** {@code content}: the body of a POST, or the query of a GET. */
+    static String signature(String secret, String path, String content, String nonce) {
+        byte[] signed = (secret + path + content + nonce).getBytes(UTF_8);
+        return Base64.getEncoder().encodeToString(Hmac.of(secret.getBytes(UTF_8), signed));
+    }
+
+    private HttpRequest.Builder signed(HttpRequest.Builder request, String path, String content) {
+        String nonce = UUID.randomUUID().toString();
+        String secret = settings.get(LinePayProvider.CHANNEL_SECRET);
+        return request.header("Content-Type", "application/json")
+                .header("User-Agent", "refund-fence")
+                .header("X-LINE-ChannelId", settings.get(LinePayProvider.CHANNEL_ID))
+                .header("X-LINE-Authorization-Nonce", nonce)
+                .header("X-LINE-Authorization", signature(secret, path, content, nonce));
+    }
+}

@@ -1,0 +1,122 @@
+package dev.refundfence.provider.linepay;
+
+import static dev.refundfence.provider.UnreadPaymentException.require;
+import static dev.refundfence.provider.UnreadPaymentException.required;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.Json;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.RefundedTotal;
+import dev.refundfence.provider.RefundedTotal.Capture;
+import dev.refundfence.provider.StopReason;
+import dev.refundfence.provider.UnreadPaymentException;
+import dev.refundfence.provider.WholeDollars;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Reads LINE Pay's details of one payment. Amounts are minor units. */
+final class LinePayPayment {
+
+    /** As many as fit a total's evidence. */
+    private static final int REFUNDS_IN_EVIDENCE = 15;
+
+    private LinePayPayment() {}
+
+    static PaymentRead.Shown read(String id, Json body) throws UnreadPaymentException {
+        Json payment = payment(id, body);
+        long paid = paid(payment);
+        Map<String, Long> refunds = refunds(payment);
+        long refunded = refunds.values().stream().mapToLong(Long::longValue).sum();
+        require(refunded <= paid);
+        Capture capture = capture(payment, !refunds.isEmpty());
+        return new PaymentRead.Shown(
+                new Money(paid, WholeDollars.TWD),
+                new RefundedTotal(capture, refunded, false, refunds, evidence(payment, paid, refunded, refunds)));
+    }
+
+    private static Json payment(String id, Json body) throws UnreadPaymentException {
+        String code = LinePayReplies.code(body);
+        if (!code.equals(LinePayReplies.SUCCESS)) {
+            throw new UnreadPaymentException(LinePayReplies.toRead(code));
+        }
+        List<Json> found = required(body.items("info"));
+        require(found.size() == 1);
+        Json payment = found.getFirst();
+        require(payment.scalar("transactionId").equals(id));
+        // A refund is described like a payment, with a positive amount.
+        if (LinePayReplies.isTransactionId(payment.scalar("originalTransactionId"))) {
+            throw new UnreadPaymentException(new NotSent(
+                    StopReason.PAYMENT_NOT_FOUND, "at LINE Pay this is the id of a refund, not of a payment", null));
+        }
+        require(!payment.has("transactionType")
+                || payment.string("transactionType").equals("PAYMENT"));
+        String currency = payment.string("currency");
+        require(Money.isCurrency(currency));
+        if (!currency.equals(WholeDollars.TWD)) {
+            throw new UnreadPaymentException(
+                    new NotSent(StopReason.PAYMENT_CURRENCY_DIFFERS, "LINE Pay took the payment in " + currency, null));
+        }
+        return payment;
+    }
+
+    /** A customer may pay one part by card and another with points. Some replies have only the order's packages. */
+    private static long paid(Json payment) throws UnreadPaymentException {
+        long paid = 0;
+        for (Json part : required(payment.items(payment.has("payInfo") ? "payInfo" : "packages"))) {
+            paid += required(WholeDollars.parse(part.scalar("amount"))).minor();
+        }
+        require(paid > 0 && paid <= Money.MAX_MINOR);
+        return paid;
+    }
+
+    private static Map<String, Long> refunds(Json payment) throws UnreadPaymentException {
+        Map<String, Long> refunds = new HashMap<>();
+        if (payment.has("refundList")) {
+            for (Json refund : required(payment.items("refundList"))) {
+                String id = refund.scalar("refundTransactionId");
+                String negative = refund.scalar("refundAmount");
+                require(LinePayReplies.isTransactionId(id) && !refunds.containsKey(id) && negative.startsWith("-"));
+                long minor = required(WholeDollars.parse(negative.substring(1))).minor();
+                require(minor > 0);
+                refunds.put(id, minor);
+            }
+        }
+        return refunds;
+    }
+
+    private static Capture capture(Json payment, boolean hasRefunds) throws UnreadPaymentException {
+        // Several of LINE Pay's samples have no status. If such a payment is not captured, its refund is refused.
+        if (!payment.has("payStatus") && (hasRefunds || payment.has("transactionType"))) {
+            return Capture.DONE;
+        }
+        return switch (payment.string("payStatus")) {
+            case "CAPTURE" -> Capture.DONE;
+            case "AUTHORIZATION" -> Capture.AWAITED;
+            case "VOIDED_AUTHORIZATION", "EXPIRED_AUTHORIZATION" -> Capture.ENDED;
+            default -> required(null);
+        };
+    }
+
+    // An id begins with its date, so the highest are the newest.
+    private static String evidence(Json payment, long paid, long refunded, Map<String, Long> refunds) {
+        String newest = refunds.entrySet().stream()
+                .sorted(Map.Entry.<String, Long>comparingByKey().reversed())
+                .limit(REFUNDS_IN_EVIDENCE)
+                .map(refund -> Json.quoted(refund.getKey()) + ":" + quoted(refund.getValue()))
+                .collect(Collectors.joining(","));
+        return "{\"payment\":%s,\"paid\":%s,\"refunded\":%s,\"refunds\":%s,\"newest\":{%s}}"
+                .formatted(
+                        payment.keeping("transactionId", "payStatus"),
+                        quoted(paid),
+                        quoted(refunded),
+                        refunds.size(),
+                        newest);
+    }
+
+    private static String quoted(long minor) {
+        return Json.quoted(new Money(minor, WholeDollars.TWD).toString());
+    }
+}

@@ -1,0 +1,78 @@
+package dev.refundfence.provider.linepay;
+
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderContract.LookupPromise;
+import dev.refundfence.provider.ProviderContract.Terms;
+import dev.refundfence.provider.ProviderContract.TimeLimits;
+import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderContract.Wire;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ProviderSettings;
+import dev.refundfence.provider.ProviderType;
+import dev.refundfence.provider.WholeDollars;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** LINE Pay in Taiwan as a provider. Its own settings are {@code channel-id} and {@code channel-secret}. */
+public final class LinePayProvider implements ProviderType {
+
+    static final String CHANNEL_ID = "channel-id";
+    static final String CHANNEL_SECRET = "channel-secret";
+
+    private static final String SANDBOX = "sandbox-api-pay.line.me";
+
+    private static final ProviderContract CONTRACT = new ProviderContract(
+            ProviderContract.SILENT.key(),
+            new LookupPromise(List.of(Way.DIFFERENCE), Duration.ofMinutes(1), 3, Duration.ofHours(1), 1),
+            new TimeLimits(
+                    Duration.ofHours(1),
+                    List.of(Duration.ofSeconds(5), Duration.ofMinutes(1), Duration.ofMinutes(10)),
+                    Duration.ofDays(1),
+                    Duration.ofDays(1)),
+            new Wire(Duration.ofSeconds(3), Duration.ofSeconds(20), 2),
+            new Terms(false, true, WholeDollars.EXPONENTS, true));
+
+    @Override
+    public String name() {
+        return "linepay";
+    }
+
+    @Override
+    public ProviderContract contract() {
+        return CONTRACT;
+    }
+
+    @Override
+    public URI address() {
+        return URI.create("https://api-pay.line.me");
+    }
+
+    @Override
+    public List<String> faults(ProviderSettings settings) {
+        List<String> faults = new ArrayList<>();
+        String channel = settings.get(CHANNEL_ID);
+        String mode = isTest(settings) ? "test" : "live";
+        if (!channel.matches("[0-9]{1,20}")) {
+            faults.add("channel-id must be the Channel ID from LINE Pay's merchant centre, which has only digits");
+        } else if (!settings.account().equals(channel + "/" + mode)) {
+            faults.add("account must be the channel-id followed by /" + mode
+                    + "; it ends with /test only if base-url is https://" + SANDBOX + " or on this machine");
+        }
+        if (!settings.get(CHANNEL_SECRET).matches("[!-~]{1,255}")) {
+            faults.add("channel-secret must be the Channel Secret Key from LINE Pay's merchant centre, without spaces");
+        }
+        return faults;
+    }
+
+    @Override
+    public ProviderGateway open(ProviderSettings settings) {
+        return new LinePayGateway(settings);
+    }
+
+    @Override
+    public boolean isTest(ProviderSettings settings) {
+        return settings.baseUrl().getHost().equalsIgnoreCase(SANDBOX) || settings.isLocal();
+    }
+}

@@ -1,0 +1,81 @@
+package dev.refundfence.provider.linepay;
+
+import dev.refundfence.provider.HttpResult.Replied;
+import dev.refundfence.provider.Json;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.Declined;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.ProviderOutcome.Pending;
+import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.StopReason;
+import java.util.regex.Pattern;
+
+/** Maps LINE Pay's return codes to outcomes. It always answers with status 200, so any other status is somebody else's. */
+final class LinePayReplies {
+
+    static final String SUCCESS = "0000";
+
+    private static final Pattern TRANSACTION_ID = Pattern.compile("[1-9][0-9]{18}");
+    private static final Pattern CODE = Pattern.compile("[0-9]{4}");
+    private static final String UNREADABLE = "unreadable_answer";
+
+    private LinePayReplies() {}
+
+    static boolean isTransactionId(String text) {
+        return TRANSACTION_ID.matcher(text).matches();
+    }
+
+    /** Empty if the body has no return code. */
+    static String code(Json body) {
+        String code = body.scalar("returnCode");
+        return CODE.matcher(code).matches() ? code : "";
+    }
+
+    static ProviderResult toSend(Replied reply) {
+        Json body = Json.of(reply.body());
+        String evidence = body.keeping("returnCode", "info.refundTransactionId", "info.refundTransactionDate");
+        String code = code(body);
+        if (reply.status() != 200 || code.isEmpty()) {
+            String status = "http_" + reply.status();
+            return new ProviderResult(
+                    new Unknown(reply.status() == 200 ? UNREADABLE : status), new Reply(status, null, evidence));
+        }
+        ProviderOutcome outcome = code.equals(SUCCESS) ? accepted(body) : refusal(code);
+        return new ProviderResult(outcome, new Reply(code, null, evidence, outcome.namedRefundId(), null));
+    }
+
+    /** Why a read whose code is not {@link #SUCCESS} shows no payment. */
+    static NotSent toRead(String code) {
+        if (code.equals("1150")) {
+            return new NotSent(
+                    StopReason.PAYMENT_NOT_FOUND,
+                    "LINE Pay does not know the payment; its id is wrong, or it is another channel's",
+                    null);
+        }
+        return refusal(code) instanceof NotSent credentials
+                ? credentials
+                : new NotSent("the payment could not be read: " + (code.isEmpty() ? UNREADABLE : "code_" + code));
+    }
+
+    // The reply names no amount, so only the payment's list can prove the refund.
+    private static ProviderOutcome accepted(Json body) {
+        String id = body.scalar("info", "refundTransactionId");
+        return isTransactionId(id)
+                ? new Pending(id, "LINE Pay has accepted it, and its amount is not confirmed yet")
+                : new Unknown(UNREADABLE);
+    }
+
+    private static ProviderOutcome refusal(String code) {
+        return switch (code) {
+            case "1124", "1150", "1155", "1163" -> new Declined(code);
+            case "1101", "1102", "1105", "1164", "1165", "1179" ->
+                new Declined(code, ReviewReason.REFUSED_FOR_NOW, false);
+            case "2042" -> new Declined(code, ReviewReason.INSUFFICIENT_BALANCE, false);
+            case "1104", "1106" -> new NotSent(StopReason.CREDENTIALS_REFUSED);
+            default -> new Unknown("code_" + code);
+        };
+    }
+}

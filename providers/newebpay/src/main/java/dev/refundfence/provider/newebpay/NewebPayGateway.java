@@ -1,0 +1,108 @@
+package dev.refundfence.provider.newebpay;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.HttpResult;
+import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ProviderSettings;
+import dev.refundfence.provider.Sending;
+import dev.refundfence.provider.SingleAttemptHttpClient;
+import dev.refundfence.provider.WholeDollars;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Objects;
+
+/** NewebPay's adapter, for its card calls. It only refunds, and never voids or captures. Thread-safe. */
+final class NewebPayGateway implements ProviderGateway {
+
+    /** How the id of a composite shop begins, whose payments are found only with another parameter. */
+    private static final String COMPOSITE = "MS5";
+
+    private final ProviderSettings settings;
+    private final NewebPayKeys keys;
+    private final SingleAttemptHttpClient http;
+
+    NewebPayGateway(ProviderSettings settings) {
+        this.settings = settings;
+        this.keys = new NewebPayKeys(settings.get("hash-key"), settings.get("hash-iv"));
+        this.http = settings.http(SingleAttemptHttpClient.MAX_BODY_BYTES);
+    }
+
+    @Override
+    public ProviderContract contract() {
+        return settings.contract();
+    }
+
+    @Override
+    public String account() {
+        return settings.account();
+    }
+
+    @Override
+    public void requirePaymentId(String providerPaymentId) {
+        trade(providerPaymentId);
+    }
+
+    @Override
+    public boolean takes(String currency) {
+        return currency.equals(WholeDollars.TWD);
+    }
+
+    @Override
+    public String render(CallOrder order) {
+        NewebPayTrade trade = trade(order.providerPaymentId());
+        // CloseType 1 would capture.
+        return "Amt=%s&MerchantOrderNo=%s&TradeNo=%s&IndexType=1&CloseType=2"
+                .formatted(WholeDollars.of(order.amount()), trade.orderNo(), trade.tradeNo());
+    }
+
+    @Override
+    public ProviderResult send(CallOrder order) {
+        return send(order, Sending.now());
+    }
+
+    @Override
+    public ProviderResult send(CallOrder order, Sending sending) {
+        String stored = Objects.requireNonNull(order.sentRequest(), "sent_request must be stored before a send");
+        NewebPayTrade trade = trade(order.providerPaymentId());
+        String form = "RespondType=JSON&Version=1.1&" + stored + "&TimeStamp="
+                + sending.begunAt().getEpochSecond();
+        String body = "MerchantID_=" + trade.merchantId() + "&PostData_=" + keys.encrypted(form);
+        return NewebPayReplies.toSend(trade, order.amount(), post("/API/CreditCard/Close", body));
+    }
+
+    @Override
+    public PaymentResult readPayment(PaymentQuery query) {
+        NewebPayTrade trade = trade(query.providerPaymentId());
+        Money registered = query.registered();
+        if (registered == null) {
+            throw new IllegalArgumentException("NewebPay finds a payment only if it is told the payment's amount");
+        }
+        long dollars = WholeDollars.of(registered);
+        String body =
+                "MerchantID=%s&Version=1.3&RespondType=JSON&TimeStamp=%s&MerchantOrderNo=%s&Amt=%s&CheckValue=%s%s"
+                        .formatted(
+                                trade.merchantId(),
+                                Instant.now().getEpochSecond(),
+                                trade.orderNo(),
+                                dollars,
+                                keys.checkValue(trade, dollars),
+                                trade.merchantId().startsWith(COMPOSITE) ? "&Gateway=Composite" : "");
+        return new PaymentResult(NewebPayReplies.toRead(trade, keys, post("/API/QueryTradeInfo", body)));
+    }
+
+    private NewebPayTrade trade(String providerPaymentId) {
+        return NewebPayTrade.of(settings.get("merchant-id"), providerPaymentId);
+    }
+
+    private HttpResult post(String path, String body) {
+        return http.exchange(
+                settings.request(path)
+                        .header("Content-Type", "application/x-www-form-urlencoded")
+                        .header("User-Agent", "refund-fence"),
+                "POST",
+                body.getBytes(StandardCharsets.UTF_8));
+    }
+}

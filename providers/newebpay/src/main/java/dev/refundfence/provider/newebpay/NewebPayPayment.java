@@ -1,0 +1,87 @@
+package dev.refundfence.provider.newebpay;
+
+import static dev.refundfence.provider.UnreadPaymentException.require;
+import static dev.refundfence.provider.UnreadPaymentException.required;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.Json;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.RefundedTotal;
+import dev.refundfence.provider.RefundedTotal.Capture;
+import dev.refundfence.provider.StopReason;
+import dev.refundfence.provider.UnreadPaymentException;
+import dev.refundfence.provider.WholeDollars;
+import java.util.Map;
+import java.util.Set;
+
+/** Reads what NewebPay shows of a card payment: a state for its capture, one for its refunds, and what is left to refund. */
+final class NewebPayPayment {
+
+    private static final String CARD = "CREDIT";
+    private static final String PAID = "1";
+    private static final String REFUNDED = "6";
+    private static final Set<String> UNPAID_FAILED_OR_VOIDED = Set.of("0", "2", "3");
+
+    private enum Progress {
+        NONE,
+        ON_ITS_WAY,
+        DONE
+    }
+
+    private static final Map<String, Progress> PROGRESS =
+            Map.of("0", Progress.NONE, "1", Progress.ON_ITS_WAY, "2", Progress.ON_ITS_WAY, "3", Progress.DONE);
+
+    private NewebPayPayment() {}
+
+    /** {@code result}: the reply's {@code Result}. */
+    static PaymentRead.Shown shown(NewebPayTrade trade, NewebPayKeys keys, Json result) throws UnreadPaymentException {
+        Money amount = required(WholeDollars.parse(result.scalar("Amt")));
+        require(amount.minor() > 0 && trade.isNamedIn(result));
+        if (!keys.isCheckCode(result.string("CheckCode"), trade, WholeDollars.of(amount))) {
+            throw new UnreadPaymentException(new NotSent("the payment could not be read: its CheckCode is not valid"));
+        }
+        String type = result.string("PaymentType");
+        if (!type.isEmpty() && !type.equals(CARD)) {
+            throw unsupported("it was not paid by card, and only cards are refunded at NewebPay");
+        }
+        String evidence =
+                result.keeping("TradeNo", "Amt", "TradeStatus", "CloseStatus", "CloseAmt", "BackStatus", "BackBalance");
+        if (UNPAID_FAILED_OR_VOIDED.contains(result.scalar("TradeStatus"))) {
+            return new PaymentRead.Shown(amount, new RefundedTotal(Capture.ENDED, 0, false, Map.of(), evidence));
+        }
+        require(type.equals(CARD));
+        return new PaymentRead.Shown(amount, total(result, amount, evidence));
+    }
+
+    private static RefundedTotal total(Json result, Money amount, String evidence) throws UnreadPaymentException {
+        Progress capturing = required(PROGRESS.get(result.scalar("CloseStatus")));
+        Progress refunding = required(PROGRESS.get(result.scalar("BackStatus")));
+        String status = result.scalar("TradeStatus");
+        require(status.equals(PAID) || (status.equals(REFUNDED) && refunding != Progress.NONE));
+        Capture capture = capturing == Progress.DONE ? Capture.DONE : Capture.AWAITED;
+        if (refunding == Progress.NONE) {
+            if (capture == Capture.AWAITED) {
+                return new RefundedTotal(capture, 0, false, Map.of(), evidence);
+            }
+            Money captured = WholeDollars.parse(result.scalar("CloseAmt"));
+            if (captured != null && captured.minor() > 0 && captured.minor() < amount.minor()) {
+                throw unsupported("only a part of it was captured, and only whole payments are refunded at NewebPay");
+            }
+        }
+        Money left = required(WholeDollars.parse(result.scalar("BackBalance")));
+        long refunded = amount.minor() - left.minor();
+        // It is not known when the balance falls during a refund. Before and after one, it must agree with the state.
+        boolean agrees = switch (refunding) {
+            case NONE -> refunded == 0;
+            case ON_ITS_WAY -> refunded >= 0;
+            case DONE -> refunded > 0;
+        };
+        require(agrees);
+        return new RefundedTotal(capture, refunded, refunding == Progress.ON_ITS_WAY, Map.of(), evidence);
+    }
+
+    private static UnreadPaymentException unsupported(String why) {
+        return new UnreadPaymentException(new NotSent(StopReason.PAYMENT_UNSUPPORTED, why, null));
+    }
+}

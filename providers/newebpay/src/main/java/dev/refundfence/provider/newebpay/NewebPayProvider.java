@@ -1,0 +1,87 @@
+package dev.refundfence.provider.newebpay;
+
+import dev.refundfence.provider.AccountTerms;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderContract.LookupPromise;
+import dev.refundfence.provider.ProviderContract.Terms;
+import dev.refundfence.provider.ProviderContract.TimeLimits;
+import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderContract.Wire;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ProviderSettings;
+import dev.refundfence.provider.ProviderType;
+import dev.refundfence.provider.WholeDollars;
+import java.net.URI;
+import java.time.Duration;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * NewebPay as a provider, for whole refunds of card payments. Its own settings are {@code merchant-id}, {@code hash-key} and
+ * {@code hash-iv}.
+ */
+public final class NewebPayProvider implements ProviderType {
+
+    private static final String STAGING = "ccore.newebpay.com";
+
+    // The terms come first, because a look-up by difference is refused unless the payment is read.
+    private static final ProviderContract CONTRACT = ProviderContract.SILENT
+            // A payment has one state for all its refunds, and what that shows during a second one is not known.
+            .with(new Terms(false, false, WholeDollars.EXPONENTS, true))
+            .with(new LookupPromise(List.of(Way.DIFFERENCE), Duration.ofMinutes(10), 3, Duration.ofHours(1), 1))
+            .with(new TimeLimits(
+                    Duration.ofHours(1),
+                    List.of(Duration.ofMinutes(10), Duration.ofHours(1), Duration.ofHours(6)),
+                    Duration.ofDays(14),
+                    Duration.ofDays(1)))
+            .with(new Wire(Duration.ofSeconds(3), Duration.ofSeconds(20), 0.2))
+            .with(new AccountTerms(
+                    false,
+                    new AccountTerms.Window(LocalTime.of(20, 55), LocalTime.of(21, 5), ZoneId.of("Asia/Taipei"))));
+
+    @Override
+    public String name() {
+        return "newebpay";
+    }
+
+    @Override
+    public ProviderContract contract() {
+        return CONTRACT;
+    }
+
+    @Override
+    public URI address() {
+        return URI.create("https://core.newebpay.com");
+    }
+
+    @Override
+    public List<String> faults(ProviderSettings settings) {
+        List<String> faults = new ArrayList<>();
+        String mode = isTest(settings) ? "test" : "live";
+        if (!settings.get("merchant-id").matches("[A-Za-z0-9]{1,20}")) {
+            faults.add("merchant-id must be the shop's MerchantID from NewebPay's dashboard, such as MS…");
+        } else if (!settings.account().equals(settings.get("merchant-id") + "/" + mode)) {
+            faults.add("account must be the merchant-id followed by /" + mode
+                    + "; it ends with /test only if base-url is https://" + STAGING + " or on this machine");
+        }
+        if (!settings.get("hash-key").matches("\\p{Graph}{32}")) {
+            faults.add("hash-key must be the shop's HashKey from NewebPay's dashboard, of 32 characters");
+        }
+        if (!settings.get("hash-iv").matches("\\p{Graph}{16}")) {
+            faults.add("hash-iv must be the shop's HashIV from NewebPay's dashboard, of 16 characters");
+        }
+        return faults;
+    }
+
+    @Override
+    public ProviderGateway open(ProviderSettings settings) {
+        return new NewebPayGateway(settings);
+    }
+
+    @Override
+    public boolean isTest(ProviderSettings settings) {
+        return settings.isLocal() || STAGING.equalsIgnoreCase(settings.baseUrl().getHost());
+    }
+}

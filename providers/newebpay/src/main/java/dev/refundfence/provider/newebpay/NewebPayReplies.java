@@ -1,0 +1,142 @@
+package dev.refundfence.provider.newebpay;
+
+import static dev.refundfence.provider.UnreadPaymentException.require;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.HttpResult;
+import dev.refundfence.provider.Json;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.Declined;
+import dev.refundfence.provider.ProviderOutcome.Mismatch;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.ProviderOutcome.Pending;
+import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.StopReason;
+import dev.refundfence.provider.UnreadPaymentException;
+import dev.refundfence.provider.WholeDollars;
+import java.time.Duration;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Maps NewebPay's replies to outcomes. The README says what each code means. */
+final class NewebPayReplies {
+
+    private static final String SUCCESS = "SUCCESS";
+    private static final Pattern CODE = Pattern.compile("SUCCESS|[A-Z]{0,4}[0-9]{3,6}");
+    private static final Unknown UNREADABLE = new Unknown("unreadable_answer");
+
+    private NewebPayReplies() {}
+
+    static ProviderResult toSend(NewebPayTrade trade, Money ordered, HttpResult http) {
+        return ProviderResult.of(http, reply -> {
+            Json body = Json.of(reply.body());
+            String code = body.string("Status");
+            if (reply.status() != 200 || !CODE.matcher(code).matches()) {
+                String word = "http_" + reply.status();
+                return new ProviderResult(
+                        reply.status() == 200 ? UNREADABLE : new Unknown(word), new Reply(word, null, "{}"));
+            }
+            Json result = body.object("Result");
+            String evidence = body.keeping("Status", "Result.Amt", "Result.MerchantOrderNo", "Result.TradeNo");
+            if (code.equals(SUCCESS)) {
+                Money amount = WholeDollars.parse(result.scalar("Amt"));
+                return new ProviderResult(accepted(trade, result, ordered, amount), new Reply(code, amount, evidence));
+            }
+            return new ProviderResult(
+                    trade.isContradictedBy(result) ? new Unknown("reply_about_another_payment") : refusalOfSend(code),
+                    new Reply(code, null, evidence));
+        });
+    }
+
+    static PaymentRead toRead(NewebPayTrade trade, NewebPayKeys keys, HttpResult http) {
+        try {
+            Json body = Json.of(UnreadPaymentException.body(http, reply -> null));
+            String code = body.string("Status");
+            require(CODE.matcher(code).matches());
+            return code.equals(SUCCESS)
+                    ? NewebPayPayment.shown(trade, keys, body.object("Result"))
+                    : new PaymentRead.NoAnswer(refusalOfRead(code));
+        } catch (UnreadPaymentException unread) {
+            return new PaymentRead.NoAnswer(unread.notSent());
+        }
+    }
+
+    private static ProviderOutcome accepted(NewebPayTrade trade, Json result, Money ordered, @Nullable Money amount) {
+        if (trade.isContradictedBy(result)) {
+            return new Mismatch("another payment");
+        }
+        if (amount == null || !trade.isNamedIn(result)) {
+            return UNREADABLE;
+        }
+        return amount.equals(ordered)
+                ? new Pending(null, "queued for NewebPay's next batch")
+                : new Mismatch("amount " + amount);
+    }
+
+    // TRA10045 is left unknown: it stands both for a refund that is under way, perhaps this one, and for one that has
+    // failed.
+    private static ProviderOutcome refusalOfSend(String code) {
+        NotSent ofAccount = refusalOfAccount(code);
+        if (ofAccount != null) {
+            return ofAccount;
+        }
+        return switch (code) {
+            case "TRA10021", "TRA20002", "TRA10029", "TRA10050", "TRA10058", "TRA10675" -> new Declined(code);
+            case "TRA20028" -> new Declined(code, ReviewReason.INSUFFICIENT_BALANCE, false);
+            // A new read may explain these: the payment's state, another refund, or too little left.
+            case "TRA10035",
+                    "TRA10047",
+                    "TRA10048",
+                    "TRA20011",
+                    "TRA10049",
+                    "TRA20027",
+                    "TRA10028",
+                    "TRA10036",
+                    "TRA10039" -> forNow(code);
+            // A person must fix these: the payout's state, a suspended shop, or a clock.
+            case "TRA10046", "TRA10077", "TRA10012", "TRA10013", "ACC10005", "TRA40014", "MEM40014" -> forNow(code);
+            default -> new Unknown("code_" + code);
+        };
+    }
+
+    private static Declined forNow(String code) {
+        return new Declined(code, ReviewReason.REFUSED_FOR_NOW, false);
+    }
+
+    private static NotSent refusalOfRead(String code) {
+        NotSent ofAccount = refusalOfAccount(code);
+        if (ofAccount != null) {
+            return ofAccount;
+        }
+        return switch (code) {
+            case "TRA10021", "TRA20002", "TRA10050" ->
+                new NotSent(
+                        StopReason.PAYMENT_NOT_FOUND,
+                        "NewebPay knows no payment with this order number and amount in this shop (" + code + ")",
+                        null);
+            case "TRA40014", "MEM40014" -> new NotSent("this machine's clock differs from NewebPay's (" + code + ")");
+            default -> new NotSent("the payment could not be read: " + code);
+        };
+    }
+
+    private static @Nullable NotSent refusalOfAccount(String code) {
+        return switch (code) {
+            case "TRA10008", "TRA10054" -> new NotSent(StopReason.CREDENTIALS_REFUSED);
+            case "TRA10702" -> lockedOut("refunds", code, Duration.ofHours(1));
+            case "TRA11002" -> lockedOut("failures", code, Duration.ofHours(4));
+            case "TRA10071" -> lockedOut("queries for unknown orders", code, Duration.ofHours(4));
+            default -> null;
+        };
+    }
+
+    private static NotSent lockedOut(String what, String code, Duration length) {
+        return new NotSent(
+                StopReason.LOCKED_OUT,
+                "NewebPay has locked the shop out after too many " + what + " (" + code + ")",
+                length);
+    }
+}

@@ -1,0 +1,5 @@
+/** NewebPay's card payments as a provider, by the rules whose sources its README gives. */
+@NullMarked
+package dev.refundfence.provider.newebpay;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,205 @@
+package dev.refundfence.standin;
+
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** ECPay, for cards. A refund has no id, and all pending refunds of a payment show as one row. A lock-out is a bare 403. */
+public final class StandInEcPay extends StandInWithoutKeys {
+
+    private static final String MERCHANT = "9000001";
+    private static final String HASH_KEY = "standInHashKey16";
+    private static final String HASH_IV = "standInHashIvOf6";
+    private static final String CHECK_CODE = "73915562";
+    private static final Reply FORBIDDEN = new Reply(403, "Forbidden");
+
+    /** Starts it on a free port. */
+    public StandInEcPay() throws IOException {
+        super(true);
+        listen();
+    }
+
+    @Override
+    public Map<String, String> settings() {
+        return Map.of(
+                "account", MERCHANT + "/test",
+                "merchant-id", MERCHANT,
+                "hash-key", HASH_KEY,
+                "hash-iv", HASH_IV,
+                "credit-check-code", CHECK_CODE);
+    }
+
+    @Override
+    public String paymentId(long number) {
+        return "A" + number + "/" + (2_611_250_000_000_000L + number) + "/" + (10_000_000 + number);
+    }
+
+    @Override
+    String refundId(int number) {
+        return Integer.toString(number);
+    }
+
+    @Override
+    String contentType() {
+        return "text/html; charset=utf-8";
+    }
+
+    @Override
+    Reply lockOutReply() {
+        return FORBIDDEN;
+    }
+
+    @Override
+    boolean isAuthenticated(Request request) {
+        Map<String, String> fields = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        fields.putAll(Request.form(request.body()));
+        String given = fields.remove("CheckMacValue");
+        return MERCHANT.equals(fields.get("MerchantID"))
+                && checkMacValue(fields).equals(given)
+                && !breaks(Breach.REFUSES_CREDENTIALS);
+    }
+
+    @Override
+    @Nullable
+    Order order(Request request) {
+        Map<String, String> fields = Request.form(request.body());
+        if (!request.isPost()
+                || !request.path().equals("/CreditDetail/DoAction")
+                || !"R".equals(fields.get("Action"))) {
+            return null;
+        }
+        String numbers = fields.getOrDefault("MerchantTradeNo", "") + "/" + fields.getOrDefault("TradeNo", "") + "/";
+        Payment payment = find(id -> id.startsWith(numbers));
+        return new Order(
+                payment == null ? numbers : payment.id(),
+                "",
+                minor(fields.getOrDefault("TotalAmount", "")),
+                "",
+                Map.of());
+    }
+
+    @Override
+    Reply execute(Order order) {
+        String payment = order.payment();
+        if (!payments.containsKey(payment)) {
+            return toRefund(payment, "0", "訂單不存在");
+        }
+        return isCaptured(payment) && order.amount() > 0 && order.amount() <= left(payment)
+                ? make(order)
+                : toRefund(payment, "10000002", "更新失敗.(error_amount_R)");
+    }
+
+    @Override
+    Reply accepted(Refund refund) {
+        return toRefund(refund.payment(), "1", "Succeeded.");
+    }
+
+    @Override
+    Reply read(Request request) {
+        if (!request.isPost() || !request.path().equals("/CreditDetail/QueryTrade/V2")) {
+            return error(Refusal.NOT_FOUND);
+        }
+        Map<String, String> fields = Request.form(request.body());
+        if (!CHECK_CODE.equals(fields.get("CreditCheckCode"))) {
+            return unshown("error");
+        }
+        String gwsr = fields.getOrDefault("CreditRefundId", "");
+        Payment payment = find(id -> id.endsWith("/" + gwsr));
+        if (payment == null) {
+            return unshown("error_nopay");
+        }
+        return minor(fields.getOrDefault("CreditAmount", "")) == payment.captured()
+                ? new Reply(200, json(payment, gwsr))
+                : unshown("error");
+    }
+
+    @Override
+    Reply error(Refusal refusal) {
+        return switch (refusal) {
+            case UNAUTHENTICATED -> new Reply(200, "RtnCode=10200073&RtnMsg=CheckMacValue Error");
+            case RATE_LIMITED -> FORBIDDEN;
+            case NOT_FOUND -> new Reply(404, "<html>Not Found</html>");
+            case KEY_IN_USE, KEY_OF_ANOTHER_REQUEST, INTERNAL -> new Reply(500, "<html>Server Error</html>");
+        };
+    }
+
+    private synchronized @Nullable Payment find(Predicate<String> byId) {
+        return payments.values().stream()
+                .filter(payment -> byId.test(payment.id()))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private String json(Payment payment, String gwsr) {
+        boolean captured = isCaptured(payment.id());
+        long dollars = payment.captured() / CENTS;
+        return """
+            {"RtnMsg":"","RtnValue":{"TradeID":"%s","amount":"%s","clsamt":"%s","status":"%s","close_data":%s}}\
+            """.formatted(
+                gwsr, dollars, captured ? dollars : 0, captured ? "已關帳" : "已授權", captured ? rows(payment) : "null");
+    }
+
+    private String rows(Payment payment) {
+        List<String> rows = new ArrayList<>();
+        rows.add(row(0, "已關帳", payment.captured()));
+        long pending = 0;
+        for (Refund refund : visible(payment.id())) {
+            if (refund.status().equals(PENDING)) {
+                pending += refund.amount();
+            } else {
+                rows.add(row(rows.size(), hasMoved(refund) ? "已關帳" : "操作取消", -refund.amount()));
+            }
+        }
+        if (pending > 0) {
+            rows.add(row(rows.size(), "要關帳", -pending));
+        }
+        return "[" + String.join(",", rows) + "]";
+    }
+
+    private static String row(int number, String status, long minor) {
+        return "{\"sno\":\"%s\",\"status\":\"%s\",\"amount\":\"%s\"}".formatted(number + 1, status, minor / CENTS);
+    }
+
+    private static Reply toRefund(String payment, String code, String message) {
+        String[] numbers = payment.split("/", -1);
+        return new Reply(
+                200,
+                "MerchantID=%1$s&Merchant=%1$s&MerchantTradeNo=%2$s&TradeNo=%3$s&RtnCode=%4$s&RtnMsg=%5$s"
+                        .formatted(MERCHANT, numbers[0], numbers[1], code, message));
+    }
+
+    private static Reply unshown(String message) {
+        return new Reply(200, "{\"RtnMsg\":\"" + message + "\",\"RtnValue\":\"\"}");
+    }
+
+    private static long minor(String dollars) {
+        return dollars.matches("[0-9]{1,10}") ? Long.parseLong(dollars) * CENTS : 0;
+    }
+
+    private static String checkMacValue(Map<String, String> sorted) {
+        var plain = new StringBuilder("HashKey=" + HASH_KEY);
+        sorted.forEach(
+                (name, value) -> plain.append('&').append(name).append('=').append(value));
+        String encoded = URLEncoder.encode(plain + "&HashIV=" + HASH_IV, StandardCharsets.UTF_8)
+                .toLowerCase(Locale.ROOT)
+                .replace("%21", "!")
+                .replace("%28", "(")
+                .replace("%29", ")");
+        try {
+            byte[] digest = MessageDigest.getInstance("SHA-256").digest(encoded.getBytes(StandardCharsets.UTF_8));
+            return HexFormat.of().withUpperCase().formatHex(digest);
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+}

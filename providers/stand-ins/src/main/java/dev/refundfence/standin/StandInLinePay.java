@@ -1,0 +1,159 @@
+package dev.refundfence.standin;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.time.temporal.ChronoUnit;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * LINE Pay. Every request that fits is another refund, and one without an amount refunds all that is left. Its ids are JSON numbers that
+ * no double can hold, and its HTTP status is always 200.
+ */
+public final class StandInLinePay extends StandInWithoutKeys {
+
+    private static final String CHANNEL_ID = "1650000001";
+    private static final String CHANNEL_SECRET = "standInChannelSecretOfLinePay001";
+    private static final String HMAC = "HmacSHA256";
+    private static final long FIRST_PAYMENT = 2_026_010_100_000_000_000L;
+    private static final long FIRST_REFUND = 2_026_010_200_000_000_001L;
+    private static final long ALL_THAT_IS_LEFT = -1;
+
+    /** Starts it on a free port. */
+    public StandInLinePay() throws IOException {
+        super(false);
+        listen();
+    }
+
+    @Override
+    public Map<String, String> settings() {
+        return Map.of("account", CHANNEL_ID + "/test", "channel-id", CHANNEL_ID, "channel-secret", CHANNEL_SECRET);
+    }
+
+    @Override
+    public String paymentId(long number) {
+        return Long.toString(FIRST_PAYMENT + number);
+    }
+
+    @Override
+    String refundId(int number) {
+        return Long.toString(FIRST_REFUND + number);
+    }
+
+    @Override
+    boolean isAuthenticated(Request request) {
+        String nonce = request.header("x-line-authorization-nonce");
+        String content = request.isPost() ? request.body() : "transactionId=" + transactionId(request);
+        return !breaks(Breach.REFUSES_CREDENTIALS)
+                && !nonce.isEmpty()
+                && request.header("x-line-channelid").equals(CHANNEL_ID)
+                && request.header("x-line-authorization").equals(signature(request.path() + content + nonce));
+    }
+
+    @Override
+    @Nullable
+    Order order(Request request) {
+        if (!request.isPost() || !request.path().matches("/v4/payments/[^/]+/refund")) {
+            return null;
+        }
+        JsonNode dollars = request.json().path("refundAmount");
+        long amount = dollars.isInt() && dollars.intValue() > 0 ? dollars.intValue() * CENTS : 0;
+        return new Order(request.part(3), "", dollars.isMissingNode() ? ALL_THAT_IS_LEFT : amount, "", Map.of());
+    }
+
+    @Override
+    Reply execute(Order order) {
+        if (!payments.containsKey(order.payment())) {
+            return error(Refusal.NOT_FOUND);
+        }
+        if (order.amount() == 0) {
+            return error("1124", "The amount is not valid.");
+        }
+        if (!isCaptured(order.payment())) {
+            return error("1179", "The payment is not captured.");
+        }
+        long left = left(order.payment());
+        if (left <= 0) {
+            return error("1165", "The payment is already refunded.");
+        }
+        long amount = order.amount() == ALL_THAT_IS_LEFT ? left : order.amount();
+        return amount > left
+                ? error("1164", "The amount is more than is left.")
+                : make(new Order(order.payment(), "", amount, "", Map.of()));
+    }
+
+    @Override
+    Reply accepted(Refund refund) {
+        return success("{\"refundTransactionId\":%s,\"refundTransactionDate\":\"%s\"}"
+                .formatted(refund.id(), refund.madeAt().truncatedTo(ChronoUnit.SECONDS)));
+    }
+
+    @Override
+    Reply read(Request request) {
+        Payment payment = request.path().equals("/v4/payments") ? payments.get(transactionId(request)) : null;
+        if (payment == null) {
+            return error(Refusal.NOT_FOUND);
+        }
+        List<String> shown = visible(payment.id()).stream()
+                .filter(this::hasMoved)
+                .map(refund -> json(refund, payment))
+                .toList();
+        return success("""
+            [{"transactionId":%s,"transactionType":"PAYMENT","productName":"Order","currency":"%s","payStatus":"%s",\
+            "payInfo":[{"method":"CREDIT_CARD","amount":%s}]%s}]\
+            """.formatted(
+                        payment.id(),
+                        payment.currency(),
+                        isCaptured(payment.id()) ? "CAPTURE" : "AUTHORIZATION",
+                        payment.captured() / CENTS,
+                        shown.isEmpty() ? "" : ",\"refundList\":[" + String.join(",", shown) + "]"));
+    }
+
+    @Override
+    Reply error(Refusal refusal) {
+        return switch (refusal) {
+            case UNAUTHENTICATED -> error("1106", "A header is not valid.");
+            case KEY_IN_USE, KEY_OF_ANOTHER_REQUEST -> error("1198", "The same request is in progress.");
+            case RATE_LIMITED, INTERNAL -> error("9000", "Something went wrong.");
+            case NOT_FOUND -> error("1150", "There is no such transaction.");
+        };
+    }
+
+    private static String transactionId(Request request) {
+        return request.query().getOrDefault("transactionId", "");
+    }
+
+    private static String json(Refund refund, Payment payment) {
+        return "{\"refundTransactionId\":%s,\"transactionType\":\"%s\",\"refundAmount\":-%s,\"refundTransactionDate\":\"%s\"}"
+                .formatted(
+                        refund.id(),
+                        refund.amount() == payment.captured() ? "PAYMENT_REFUND" : "PARTIAL_REFUND",
+                        refund.amount() / CENTS,
+                        refund.madeAt().truncatedTo(ChronoUnit.SECONDS));
+    }
+
+    private static String signature(String afterSecret) {
+        try {
+            Mac mac = Mac.getInstance(HMAC);
+            mac.init(new SecretKeySpec(CHANNEL_SECRET.getBytes(UTF_8), HMAC));
+            return Base64.getEncoder().encodeToString(mac.doFinal((CHANNEL_SECRET + afterSecret).getBytes(UTF_8)));
+        } catch (GeneralSecurityException impossible) {
+            throw new IllegalStateException("every JDK has " + HMAC, impossible);
+        }
+    }
+
+    private static Reply success(String info) {
+        return new Reply(200, "{\"returnCode\":\"0000\",\"returnMessage\":\"Success.\",\"info\":" + info + "}");
+    }
+
+    private static Reply error(String code, String message) {
+        return new Reply(200, "{\"returnCode\":\"%s\",\"returnMessage\":\"%s\"}".formatted(code, message));
+    }
+}

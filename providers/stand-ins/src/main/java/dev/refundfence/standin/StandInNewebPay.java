@@ -1,0 +1,214 @@
+package dev.refundfence.standin;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import javax.crypto.Cipher;
+import javax.crypto.spec.IvParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * NewebPay, for cards. It lists no refunds, and shows only what is left of a payment. It checks the time of a refund but not that of a
+ * read, so that a test can move its clock and still read.
+ */
+public final class StandInNewebPay extends StandInWithoutKeys {
+
+    private static final String MERCHANT = "MS100000001";
+    private static final String HASH_KEY = "standInHashKeyOfThirtyTwoLetters";
+    private static final String HASH_IV = "standInHashIvOf6";
+    private static final String CLOSE = "/API/CreditCard/Close";
+    private static final String TIME = "TimeStamp";
+    private static final long TOLERATED_SECONDS = 120;
+
+    /** Starts it on a free port. */
+    public StandInNewebPay() throws IOException {
+        super(true);
+        listen();
+    }
+
+    @Override
+    public Map<String, String> settings() {
+        return Map.of("account", MERCHANT + "/test", "merchant-id", MERCHANT, "hash-key", HASH_KEY, "hash-iv", HASH_IV);
+    }
+
+    @Override
+    public String paymentId(long number) {
+        return "order_" + number + "/" + (26_092_700_000_000_000L + number);
+    }
+
+    @Override
+    String refundId(int number) {
+        return Integer.toString(number);
+    }
+
+    @Override
+    String contentType() {
+        return "text/html; charset=UTF-8";
+    }
+
+    @Override
+    Reply lockOutReply() {
+        return error(Refusal.RATE_LIMITED);
+    }
+
+    @Override
+    boolean isAuthenticated(Request request) {
+        if (breaks(Breach.REFUSES_CREDENTIALS)) {
+            return false;
+        }
+        Map<String, String> fields = Request.form(request.body());
+        if (request.path().equals(CLOSE)) {
+            return MERCHANT.equals(fields.get("MerchantID_"))
+                    && !decrypted(request).isEmpty();
+        }
+        String expected = digest("IV=%s&Amt=%s&MerchantID=%s&MerchantOrderNo=%s&Key=%s"
+                .formatted(
+                        HASH_IV,
+                        fields.getOrDefault("Amt", ""),
+                        MERCHANT,
+                        fields.getOrDefault("MerchantOrderNo", ""),
+                        HASH_KEY));
+        return MERCHANT.equals(fields.get("MerchantID")) && expected.equals(fields.get("CheckValue"));
+    }
+
+    @Override
+    @Nullable
+    Order order(Request request) {
+        if (!request.isPost() || !request.path().equals(CLOSE)) {
+            return null;
+        }
+        Map<String, String> fields = decrypted(request);
+        if (!"2".equals(fields.get("CloseType")) || fields.containsKey("Cancel")) {
+            return null;
+        }
+        return new Order(
+                fields.getOrDefault("MerchantOrderNo", "") + "/" + fields.getOrDefault("TradeNo", ""),
+                "",
+                number(fields, "Amt") * CENTS,
+                "",
+                Map.of(TIME, fields.getOrDefault(TIME, "")));
+    }
+
+    @Override
+    Reply execute(Order order) {
+        if (Math.abs(number(order.references(), TIME) - now().getEpochSecond()) > TOLERATED_SECONDS) {
+            return refused("TRA40014");
+        }
+        if (!payments.containsKey(order.payment())) {
+            return refused("TRA10021");
+        }
+        if (!isCaptured(order.payment())) {
+            return refused("TRA10035");
+        }
+        return order.amount() > 0 && order.amount() <= left(order.payment()) ? make(order) : refused("TRA10036");
+    }
+
+    @Override
+    Reply accepted(Refund refund) {
+        return succeeded(refund.payment(), Math.ceilDiv(refund.amount(), CENTS), "");
+    }
+
+    @Override
+    Reply read(Request request) {
+        if (!request.isPost() || !request.path().equals("/API/QueryTradeInfo")) {
+            return error(Refusal.NOT_FOUND);
+        }
+        Map<String, String> fields = Request.form(request.body());
+        String order = fields.getOrDefault("MerchantOrderNo", "") + "/";
+        return payments.values().stream()
+                .filter(payment -> payment.id().startsWith(order))
+                .findFirst()
+                .map(payment ->
+                        number(fields, "Amt") * CENTS == payment.captured() ? states(payment) : refused("TRA10050"))
+                .orElse(refused("TRA10021"));
+    }
+
+    @Override
+    Reply error(Refusal refusal) {
+        return switch (refusal) {
+            case UNAUTHENTICATED -> refused("TRA10008");
+            case RATE_LIMITED -> refused("TRA10702");
+            case NOT_FOUND -> new Reply(404, "<html>Not Found</html>");
+            case KEY_IN_USE, KEY_OF_ANOTHER_REQUEST, INTERNAL -> new Reply(500, "<html>Server Error</html>");
+        };
+    }
+
+    private Reply states(Payment payment) {
+        List<Refund> moved =
+                visible(payment.id()).stream().filter(this::hasMoved).toList();
+        boolean pending = moved.stream().anyMatch(refund -> refund.status().equals(PENDING));
+        long left =
+                payment.captured() - moved.stream().mapToLong(Refund::amount).sum();
+        long dollars = payment.captured() / CENTS;
+        boolean captured = isCaptured(payment.id());
+        String[] numbers = payment.id().split("/", -1);
+        String checkCode = digest("HashIV=%s&Amt=%s&MerchantID=%s&MerchantOrderNo=%s&TradeNo=%s&HashKey=%s"
+                .formatted(HASH_IV, dollars, MERCHANT, numbers[0], numbers[1], HASH_KEY));
+        int settled = moved.isEmpty() ? 0 : 3;
+        String more = """
+            ,"TradeStatus":"%s","PaymentType":"CREDIT","CheckCode":"%s","CloseAmt":%s,"CloseStatus":"%s",\
+            "BackBalance":"%s","BackStatus":"%s","Card6No":"400022","Card4No":"1111"\
+            """.formatted(
+                        left == 0 && !pending ? 6 : 1,
+                        checkCode,
+                        captured ? "\"" + dollars + "\"" : "null",
+                        captured ? 3 : 0,
+                        left / CENTS,
+                        pending ? 1 : settled);
+        return succeeded(payment.id(), dollars, more);
+    }
+
+    /** {@code more}: further fields of the result, each after a comma. */
+    private static Reply succeeded(String payment, long dollars, String more) {
+        String[] numbers = payment.split("/", -1);
+        return new Reply(200, """
+            {"Status":"SUCCESS","Message":"成功","Result":{"MerchantID":"%s","Amt":%s,"MerchantOrderNo":"%s","TradeNo":"%s"%s}}\
+            """.formatted(MERCHANT, dollars, numbers[0], numbers[1], more));
+    }
+
+    private static Reply refused(String code) {
+        return new Reply(200, "{\"Status\":\"" + code + "\",\"Message\":\"失敗\",\"Result\":[]}");
+    }
+
+    private static long number(Map<String, String> fields, String name) {
+        String value = fields.getOrDefault(name, "");
+        return value.matches("[0-9]{1,12}") ? Long.parseLong(value) : 0;
+    }
+
+    /** Empty unless the request was encrypted with this shop's secrets. */
+    private static Map<String, String> decrypted(Request request) {
+        try {
+            Cipher cipher = Cipher.getInstance("AES/CBC/PKCS5Padding");
+            cipher.init(
+                    Cipher.DECRYPT_MODE,
+                    new SecretKeySpec(bytes(HASH_KEY), "AES"),
+                    new IvParameterSpec(bytes(HASH_IV)));
+            byte[] sent = HexFormat.of().parseHex(Request.form(request.body()).getOrDefault("PostData_", ""));
+            Map<String, String> fields = Request.form(new String(cipher.doFinal(sent), StandardCharsets.UTF_8));
+            // A wrong IV garbles only the first block, in which our requests have this field.
+            return "JSON".equals(fields.get("RespondType")) ? fields : Map.of();
+        } catch (GeneralSecurityException | IllegalArgumentException garbled) {
+            return Map.of();
+        }
+    }
+
+    private static String digest(String text) {
+        try {
+            return HexFormat.of()
+                    .withUpperCase()
+                    .formatHex(MessageDigest.getInstance("SHA-256").digest(bytes(text)));
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,120 @@
+package dev.refundfence.standin;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A provider in Taiwan. It carries out every request that fits, sends no webhooks, and takes whole dollars; its records are in ISO 4217's
+ * minor units all the same. A refund's status is {@code pending}, {@code paid} or {@code cancelled}, in our words.
+ */
+public abstract class StandInWithoutKeys extends StandIn {
+
+    /** The providers that have one. */
+    public static final List<String> PROVIDERS = List.of("linepay", "ecpay", "tappay", "newebpay");
+
+    static final String PENDING = "pending";
+    static final String PAID = "paid";
+    static final long CENTS = 100;
+
+    private final boolean pends;
+    private final Set<String> uncaptured = new HashSet<>();
+    private Duration pendingFor = Duration.ofSeconds(1);
+    private Duration visibleAfter = Duration.ZERO;
+    private Instant lockedUntil = Instant.EPOCH;
+
+    /** {@code pends}: whether a refund is pending until the provider's next batch. */
+    StandInWithoutKeys(boolean pends) throws IOException {
+        super(new Words(PAID, List.of("cancelled")), Duration.ZERO);
+        this.pends = pends;
+    }
+
+    /** Adds a payment that is authorised. It cannot be refunded until {@link #capture} is called for it. */
+    public synchronized void authorise(String payment, long minor) {
+        capture(payment, minor, "TWD");
+        uncaptured.add(payment);
+    }
+
+    @Override
+    public synchronized void capture(String payment, long captured, String currency) {
+        super.capture(payment, captured, currency);
+        uncaptured.remove(payment);
+    }
+
+    /** Sets how long a refund is pending where refunds pend (a second), and after how long it shows in a read (at once). */
+    public synchronized void takeTime(Duration pending, Duration invisible) {
+        pendingFor = pending;
+        visibleAfter = invisible;
+    }
+
+    /** Refuses every request for this long. Only for a provider that has lock-outs. */
+    public synchronized void lockOut(Duration time) {
+        lockedUntil = now().plus(time);
+    }
+
+    @Override
+    public Map<String, String> environment(String name) {
+        Map<String, String> all = new HashMap<>(super.environment(name));
+        // Otherwise nothing would be sent for half an hour of each day.
+        all.put("REFUNDS_PROVIDERS_" + name.toUpperCase(Locale.ROOT) + "_CONTRACT_NO_SENDS", "none");
+        return all;
+    }
+
+    /** The provider's reply during a lock-out; null if it has none. */
+    @Nullable
+    Reply lockOutReply() {
+        return null;
+    }
+
+    @Override
+    final synchronized @Nullable Reply lockedOut() {
+        return now().isBefore(lockedUntil) ? lockOutReply() : null;
+    }
+
+    final boolean isCaptured(String payment) {
+        return !uncaptured.contains(payment);
+    }
+
+    /** The refunds that a read shows now, the oldest first. Cancelled ones are among them. */
+    final List<Refund> visible(String payment) {
+        return listed(payment).reversed().stream()
+                .filter(refund -> !now().isBefore(refund.madeAt().plus(visibleAfter)))
+                .map(refund -> refund.status().equals(PENDING)
+                                && !now().isBefore(refund.madeAt().plus(pendingFor))
+                        ? refund.as(PAID)
+                        : refund)
+                .toList();
+    }
+
+    @Override
+    final String usualStatus() {
+        return pends ? PENDING : PAID;
+    }
+
+    @Override
+    final boolean isStored(Reply reply) {
+        return false;
+    }
+
+    @Override
+    public final Webhook signed(String event) {
+        throw new UnsupportedOperationException("this provider sends no webhooks");
+    }
+
+    @Override
+    final void changed(Refund refund) {
+        // No webhook tells of it.
+    }
+
+    @Override
+    final void disputed(Payment payment, String status) {
+        // Nor of this.
+    }
+}

@@ -1,0 +1,117 @@
+package dev.refundfence.provider.tappay;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.refundfence.core.ProviderKey;
+import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.Hmac;
+import dev.refundfence.provider.HttpResult;
+import dev.refundfence.provider.Json;
+import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ProviderSettings;
+import dev.refundfence.provider.Sending;
+import dev.refundfence.provider.SingleAttemptHttpClient;
+import dev.refundfence.provider.UnreadPaymentException;
+import dev.refundfence.provider.WholeDollars;
+import java.net.http.HttpRequest;
+import java.util.HexFormat;
+import java.util.Objects;
+import java.util.regex.Pattern;
+
+/** TapPay's adapter, for its Refund API and Record API. Thread-safe. */
+final class TapPayGateway implements ProviderGateway {
+
+    private static final Pattern PAYMENT_ID = Pattern.compile("[A-Za-z0-9]{1,20}");
+
+    private final ProviderSettings settings;
+    private final SingleAttemptHttpClient http;
+
+    TapPayGateway(ProviderSettings settings) {
+        this.settings = settings;
+        this.http = settings.http(SingleAttemptHttpClient.MAX_BODY_BYTES);
+    }
+
+    @Override
+    public ProviderContract contract() {
+        return settings.contract();
+    }
+
+    @Override
+    public String account() {
+        return settings.account();
+    }
+
+    @Override
+    public void requirePaymentId(String providerPaymentId) {
+        if (!PAYMENT_ID.matcher(providerPaymentId).matches()) {
+            throw new IllegalArgumentException(
+                    "must be TapPay's rec_trade_id of up to 20 letters and digits, and not your order_number");
+        }
+    }
+
+    @Override
+    public boolean takes(String currency) {
+        return currency.equals(WholeDollars.TWD);
+    }
+
+    // A request without the amount would refund the whole payment.
+    @Override
+    public String render(CallOrder order) {
+        requirePaymentId(order.providerPaymentId());
+        return "{\"rec_trade_id\":%s,\"amount\":%s}"
+                .formatted(Json.quoted(order.providerPaymentId()), WholeDollars.of(order.amount()));
+    }
+
+    @Override
+    public ProviderResult send(CallOrder order) {
+        return send(order, Sending.now());
+    }
+
+    @Override
+    public ProviderResult send(CallOrder order, Sending sending) {
+        String stored = Objects.requireNonNull(order.sentRequest(), "sent_request must be stored before a send");
+        String body = with("bank_refund_id", bankRefundId(order.providerKey(), sending.refusedBefore()), stored);
+        return ProviderResult.of(post("/tpc/transaction/refund", body), reply -> TapPayReplies.toSend(order, reply));
+    }
+
+    @Override
+    public PaymentResult readPayment(PaymentQuery query) {
+        String id = query.providerPaymentId();
+        requirePaymentId(id);
+        HttpResult result = post("/tpc/transaction/query", "{\"filters\":{\"rec_trade_id\":" + Json.quoted(id) + "}}");
+        try {
+            Json body = Json.of(UnreadPaymentException.body(result, error -> null));
+            return new PaymentResult(TapPayPayment.read(id, settings.get(TapPayProvider.MERCHANT_ID), body));
+        } catch (UnreadPaymentException unread) {
+            return new PaymentResult(new PaymentRead.NoAnswer(unread.notSent()));
+        }
+    }
+
+    /** A refusal can use a key up, so each one leads to the next key. Nothing else does. */
+    static String bankRefundId(ProviderKey key, int refusedBefore) {
+        if (refusedBefore == 0) {
+            return key.value();
+        }
+        byte[] derived = Hmac.of(
+                key.value().getBytes(UTF_8), Integer.toString(refusedBefore).getBytes(UTF_8));
+        return HexFormat.of().formatHex(derived).substring(0, TapPayProvider.KEY_LENGTH);
+    }
+
+    private HttpResult post(String path, String object) {
+        String partnerKey = settings.get(TapPayProvider.PARTNER_KEY);
+        HttpRequest.Builder request = settings.request(path)
+                .header("Content-Type", "application/json")
+                .header("User-Agent", "refund-fence")
+                .header("x-api-key", partnerKey);
+        return http.exchange(
+                request, "POST", with("partner_key", partnerKey, object).getBytes(UTF_8));
+    }
+
+    /** Adds a field to a JSON object that has at least one. */
+    private static String with(String field, String value, String object) {
+        return "{" + Json.quoted(field) + ":" + Json.quoted(value) + "," + object.substring(1);
+    }
+}

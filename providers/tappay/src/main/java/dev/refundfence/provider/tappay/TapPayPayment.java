@@ -1,0 +1,88 @@
+package dev.refundfence.provider.tappay;
+
+import static dev.refundfence.provider.UnreadPaymentException.require;
+import static dev.refundfence.provider.UnreadPaymentException.required;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.Json;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.RefundedTotal;
+import dev.refundfence.provider.RefundedTotal.Capture;
+import dev.refundfence.provider.StopReason;
+import dev.refundfence.provider.UnreadPaymentException;
+import dev.refundfence.provider.WholeDollars;
+import java.util.List;
+import java.util.Map;
+
+/** Reads TapPay's record of one payment. */
+final class TapPayPayment {
+
+    private TapPayPayment() {}
+
+    static PaymentRead.Shown read(String id, String merchant, Json body) throws UnreadPaymentException {
+        Json trade = trade(id, merchant, body);
+        Money paid = amount(trade, "original_amount");
+        long refunded = amount(trade, "refunded_amount").minor();
+        long left = amount(trade, "amount").minor();
+        require(refunded + left == paid.minor());
+        String evidence = trade.keeping(
+                "rec_trade_id",
+                "record_status",
+                "is_captured",
+                "currency",
+                "original_amount",
+                "refunded_amount",
+                "amount");
+        return new PaymentRead.Shown(
+                paid, new RefundedTotal(capture(trade, refunded, left), refunded, false, Map.of(), evidence));
+    }
+
+    private static Json trade(String id, String merchant, Json body) throws UnreadPaymentException {
+        String code = TapPayReplies.code(body);
+        // 2 marks the last page of a list.
+        if (!code.equals("0") && !code.equals("2")) {
+            throw new UnreadPaymentException(TapPayReplies.toRead(code));
+        }
+        List<Json> found = required(body.items("trade_records"));
+        if (found.isEmpty()) {
+            throw new UnreadPaymentException(TapPayReplies.NOT_FOUND);
+        }
+        Json trade = found.getFirst();
+        require(found.size() == 1 && trade.string("rec_trade_id").equals(id));
+        // One partner key reaches the payments of all the partner's merchants.
+        if (trade.has("merchant_id") && !trade.scalar("merchant_id").equals(merchant)) {
+            throw new UnreadPaymentException(new NotSent(
+                    StopReason.PAYMENT_NOT_FOUND,
+                    "TapPay shows the payment under another merchant-id than this account's",
+                    null));
+        }
+        String currency = trade.string("currency");
+        require(Money.isCurrency(currency));
+        if (!currency.equals(WholeDollars.TWD)) {
+            throw new UnreadPaymentException(
+                    new NotSent(StopReason.PAYMENT_CURRENCY_DIFFERS, "TapPay took the payment in " + currency, null));
+        }
+        return trade;
+    }
+
+    private static Money amount(Json trade, String field) throws UnreadPaymentException {
+        return required(WholeDollars.parse(trade.scalar(field)));
+    }
+
+    private static Capture capture(Json trade, long refunded, long left) throws UnreadPaymentException {
+        return switch (trade.scalar("record_status")) {
+            case "0" -> Capture.AWAITED;
+            case "1", "2" ->
+                switch (trade.scalar("is_captured")) {
+                    case "true" -> Capture.DONE;
+                    case "false" -> Capture.AWAITED;
+                    default -> required(null);
+                };
+            // A payment that was wholly refunded before its capture keeps is_captured false, and no capture will come.
+            case "3" -> required(refunded > 0 && left == 0 ? Capture.DONE : null);
+            case "-1", "4", "5" -> Capture.ENDED;
+            default -> required(null);
+        };
+    }
+}

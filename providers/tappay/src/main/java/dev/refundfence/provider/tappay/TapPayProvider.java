@@ -1,0 +1,85 @@
+package dev.refundfence.provider.tappay;
+
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderContract.Alphabet;
+import dev.refundfence.provider.ProviderContract.KeyPromise;
+import dev.refundfence.provider.ProviderContract.LookupPromise;
+import dev.refundfence.provider.ProviderContract.Resend;
+import dev.refundfence.provider.ProviderContract.Terms;
+import dev.refundfence.provider.ProviderContract.TimeLimits;
+import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderContract.Wire;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ProviderSettings;
+import dev.refundfence.provider.ProviderType;
+import dev.refundfence.provider.WholeDollars;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** TapPay as a provider. Its own settings are {@code merchant-id} and {@code partner-key}. */
+public final class TapPayProvider implements ProviderType {
+
+    static final String MERCHANT_ID = "merchant-id";
+    static final String PARTNER_KEY = "partner-key";
+    static final int KEY_LENGTH = 20;
+
+    private static final String SANDBOX = "sandbox.tappaysdk.com";
+
+    // Its sandbox refuses a repeated key, but TapPay does not promise that, and the refusal does not say what became of
+    // the first request.
+    private static final ProviderContract CONTRACT = new ProviderContract(
+            new KeyPromise(Alphabet.LETTERS_AND_DIGITS, KEY_LENGTH, Duration.ZERO, Resend.NO_PROMISE),
+            new LookupPromise(List.of(Way.DIFFERENCE), Duration.ofMinutes(1), 3, Duration.ofHours(1), 1),
+            new TimeLimits(
+                    Duration.ofHours(1),
+                    List.of(Duration.ofMinutes(1), Duration.ofMinutes(10)),
+                    Duration.ofDays(14),
+                    Duration.ofDays(1)),
+            new Wire(Duration.ofSeconds(3), Duration.ofSeconds(30), 2),
+            new Terms(false, true, WholeDollars.EXPONENTS, true));
+
+    @Override
+    public String name() {
+        return "tappay";
+    }
+
+    @Override
+    public ProviderContract contract() {
+        return CONTRACT;
+    }
+
+    @Override
+    public URI address() {
+        return URI.create("https://prod.tappaysdk.com");
+    }
+
+    @Override
+    public List<String> faults(ProviderSettings settings) {
+        List<String> faults = new ArrayList<>();
+        String merchant = settings.get(MERCHANT_ID);
+        String mode = isTest(settings) ? "test" : "live";
+        // A partner key in this place would be stored with every payment. It is longer than any merchant id.
+        if (!merchant.matches("[!-~]{1,50}")) {
+            faults.add("merchant-id must be the Merchant ID that took the payments, from TapPay's portal");
+        } else if (!settings.account().equals(merchant + "/" + mode)) {
+            faults.add("account must be the merchant-id followed by /" + mode
+                    + "; it ends with /test only if base-url is https://" + SANDBOX + " or on this machine");
+        }
+        if (!settings.get(PARTNER_KEY).matches("[A-Za-z0-9_-]{1,255}")) {
+            faults.add("partner-key must be the Partner Key from TapPay's portal, partner_…");
+        }
+        return faults;
+    }
+
+    @Override
+    public ProviderGateway open(ProviderSettings settings) {
+        return new TapPayGateway(settings);
+    }
+
+    @Override
+    public boolean isTest(ProviderSettings settings) {
+        return settings.baseUrl().getHost().equalsIgnoreCase(SANDBOX) || settings.isLocal();
+    }
+}

@@ -1,0 +1,96 @@
+package dev.refundfence.provider.tappay;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.HttpResult.Replied;
+import dev.refundfence.provider.Json;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.Declined;
+import dev.refundfence.provider.ProviderOutcome.Mismatch;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.StopReason;
+import dev.refundfence.provider.WholeDollars;
+import java.util.regex.Pattern;
+
+/** Maps TapPay's status codes to outcomes. A code counts only in a reply with HTTP status 200. */
+final class TapPayReplies {
+
+    static final NotSent NOT_FOUND = new NotSent(
+            StopReason.PAYMENT_NOT_FOUND,
+            "TapPay does not show the payment; its id is wrong, it is too old, or it is another merchant's",
+            null);
+
+    private static final Pattern CODE = Pattern.compile("-?[0-9]{1,6}");
+    private static final Pattern REFUND_ID = Pattern.compile("[A-Za-z0-9_-]{1,50}");
+    private static final String UNREADABLE = "unreadable_answer";
+
+    private TapPayReplies() {}
+
+    /** Empty if the body has no status code. */
+    static String code(Json body) {
+        String code = body.scalar("status");
+        return CODE.matcher(code).matches() ? code : "";
+    }
+
+    static ProviderResult toSend(CallOrder order, Replied reply) {
+        Json body = Json.of(reply.body());
+        String evidence =
+                body.keeping("status", "refund_id", "refund_amount", "currency", "is_captured", "bank_result_code");
+        String code = code(body);
+        if (reply.status() != 200 || code.isEmpty()) {
+            String status = "http_" + reply.status();
+            return new ProviderResult(
+                    new Unknown(reply.status() == 200 ? UNREADABLE : status), new Reply(status, null, evidence));
+        }
+        // A refusal may have a refund_id too, behind which there is no refund.
+        return code.equals("0")
+                ? accepted(order, body, evidence)
+                : new ProviderResult(refusal(code), new Reply(code, null, evidence));
+    }
+
+    /** Why a read that has failed with this code shows no payment. */
+    static NotSent toRead(String code) {
+        ProviderOutcome meaning = refusal(code);
+        if (meaning instanceof Declined declined && declined.temporaryReason() == null) {
+            return NOT_FOUND;
+        }
+        return meaning instanceof NotSent credentials
+                ? credentials
+                : new NotSent("the payment could not be read: " + (code.isEmpty() ? UNREADABLE : "code_" + code));
+    }
+
+    private static ProviderResult accepted(CallOrder order, Json body, String evidence) {
+        String id = body.string("refund_id");
+        Money amount = WholeDollars.parse(body.scalar("refund_amount"));
+        // Not every description of this reply has a currency. The read before the send has shown the payment's.
+        String currency = body.has("currency") ? body.string("currency") : WholeDollars.TWD;
+        if (!REFUND_ID.matcher(id).matches() || amount == null || !Money.isCurrency(currency)) {
+            return new ProviderResult(new Unknown(UNREADABLE), new Reply("0", null, evidence));
+        }
+        if (!currency.equals(WholeDollars.TWD)) {
+            return new ProviderResult(
+                    new Mismatch("currency " + currency + " (" + id + ")"), new Reply("0", null, evidence, id, null));
+        }
+        var reply = new Reply("0", amount, evidence, id, null);
+        if (body.has("rec_trade_id") && !body.string("rec_trade_id").equals(order.providerPaymentId())) {
+            return new ProviderResult(new Mismatch("another payment (" + id + ")"), reply);
+        }
+        return amount.equals(order.amount())
+                ? new ProviderResult(new Succeeded(id), reply)
+                : new ProviderResult(new Mismatch("amount " + amount + " (" + id + ")"), reply);
+    }
+
+    private static ProviderOutcome refusal(String code) {
+        return switch (code) {
+            case "4002", "11000" -> new Declined(code);
+            case "92", "10010", "10024", "10050", "10051" -> new Declined(code, ReviewReason.REFUSED_FOR_NOW, false);
+            case "4", "80", "81", "84" -> new NotSent(StopReason.CREDENTIALS_REFUSED);
+            default -> new Unknown("code_" + code);
+        };
+    }
+}

@@ -1,0 +1,164 @@
+package dev.refundfence.app.check;
+
+import static dev.refundfence.app.check.Finding.Verdict.BROKEN;
+import static dev.refundfence.app.check.Finding.Verdict.HELD;
+import static dev.refundfence.app.check.Finding.Verdict.NOT_CHECKABLE;
+
+import dev.refundfence.app.check.Finding.Promise;
+import dev.refundfence.app.check.Finding.Verdict;
+import dev.refundfence.app.check.ProviderCheck.Subject;
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.RefundedTotal;
+import dev.refundfence.provider.StopReason;
+import dev.refundfence.rules.BeginAnswer;
+import dev.refundfence.rules.DifferenceRules;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Checks a provider without keys: reads a test payment, makes one refund, and sees whether the total rises by just that. The refund is of
+ * the smallest amount, or of the whole payment where there are no partial ones. For one run on one thread.
+ */
+public final class DifferenceCheck {
+
+    // Such providers lock an account out that asks often.
+    private static final Duration BETWEEN_READS = Duration.ofSeconds(5);
+
+    private final ProviderGateway gateway;
+    private final ProviderContract contract;
+    private final Subject subject;
+    private final Money captured;
+    private final Consumer<String> progress;
+    private final Map<Promise, Finding> findings = new EnumMap<>(Promise.class);
+
+    /** {@code captured}: the payment's amount. {@code progress}: takes a line before each step. */
+    public DifferenceCheck(ProviderGateway gateway, Subject subject, Money captured, Consumer<String> progress) {
+        this.gateway = gateway;
+        this.contract = gateway.contract();
+        this.subject = subject;
+        this.captured = captured;
+        this.progress = progress;
+    }
+
+    /** Runs it, and returns a finding for each promise that such a provider makes. */
+    public List<Finding> run() throws InterruptedException {
+        switch (read()) {
+            case PaymentRead.NoAnswer(ProviderOutcome.NotSent why, var hint) ->
+                note(
+                        Promise.CREDENTIALS,
+                        why.reason() == StopReason.CREDENTIALS_REFUSED ? BROKEN : NOT_CHECKABLE,
+                        why.text() + ". Check the keys, --payment, --captured and base-url.");
+            case PaymentRead.Shown shown -> {
+                note(Promise.CREDENTIALS, HELD, "The payment can be read.");
+                refund(shown.captured(), Objects.requireNonNull(shown.total()));
+            }
+        }
+        return Stream.of(Promise.CREDENTIALS, Promise.AMOUNTS, Promise.LOST_REPLY, Promise.DELAY)
+                .map(promise -> findings.getOrDefault(
+                        promise, new Finding(promise, NOT_CHECKABLE, "It needs what failed above.")))
+                .toList();
+    }
+
+    private PaymentRead read() {
+        progress.accept("reading the payment");
+        return gateway.readPayment(new PaymentQuery(
+                        subject.provider(), gateway.account(), subject.payment(), captured, null, null, captured))
+                .read();
+    }
+
+    private void refund(Money shown, RefundedTotal before) throws InterruptedException {
+        BeginAnswer.Refused stopped =
+                DifferenceRules.refusal(before, new Money(before.minor(), captured.currency()), false);
+        if (!shown.equals(captured)) {
+            note(
+                    Promise.AMOUNTS,
+                    BROKEN,
+                    "The provider shows the payment as " + shown + ", not as " + captured + ". Check --captured.");
+        } else if (stopped != null) {
+            note(
+                    Promise.AMOUNTS,
+                    NOT_CHECKABLE,
+                    "No refund was made: " + stopped.note() + ". Take another payment, or try tomorrow.");
+        } else if (contract.account()
+                .waitForBatch(Instant.now(), contract.longestCall())
+                .isPositive()) {
+            note(
+                    Promise.AMOUNTS,
+                    NOT_CHECKABLE,
+                    "No refund is made during the daily batch, "
+                            + contract.account().noSends() + ".");
+        } else {
+            Money amount = contract.terms().partial()
+                    ? new Money(ProviderCheck.unit(contract, captured.currency()), captured.currency())
+                    : captured;
+            progress.accept("refunding " + amount);
+            ProviderOutcome outcome =
+                    gateway.send(ProviderCheck.order(gateway, subject, amount)).outcome();
+            if (outcome instanceof ProviderOutcome.Succeeded || outcome instanceof ProviderOutcome.Pending) {
+                awaitRise(before, amount);
+            } else {
+                note(
+                        Promise.AMOUNTS,
+                        outcome instanceof ProviderOutcome.Mismatch ? BROKEN : NOT_CHECKABLE,
+                        "The refund's result is " + outcome.text() + ".");
+            }
+        }
+    }
+
+    private void awaitRise(RefundedTotal before, Money amount) throws InterruptedException {
+        long sentAt = System.nanoTime();
+        while (true) {
+            Duration waited = Duration.ofNanos(System.nanoTime() - sentAt);
+            RefundedTotal now = read() instanceof PaymentRead.Shown shown ? shown.total() : null;
+            long rise = now == null ? 0 : now.minor() - before.minor();
+            if (rise != 0) {
+                Verdict verdict = rise == amount.minor() ? HELD : BROKEN;
+                note(
+                        Promise.AMOUNTS,
+                        verdict,
+                        "We asked for " + amount + ", and the total rose by " + new Money(rise, amount.currency())
+                                + ".");
+                note(
+                        Promise.LOST_REPLY,
+                        verdict,
+                        verdict == HELD
+                                ? "The total shows the refund, without its reply."
+                                : "Do not go live; report it, with the output of --json.");
+                note(Promise.DELAY, HELD, "It showed within " + (waited.toSeconds() + 1) + " s.");
+                return;
+            }
+            boolean isLate = now != null
+                    && !now.pending()
+                    && waited.compareTo(contract.lookup().visibilityDelay()) >= 0;
+            if (isLate || waited.compareTo(subject.patience()) >= 0) {
+                note(
+                        Promise.AMOUNTS,
+                        NOT_CHECKABLE,
+                        "The refund was accepted, and has not shown; the dashboard must show " + amount + ".");
+                note(
+                        Promise.DELAY,
+                        isLate ? BROKEN : NOT_CHECKABLE,
+                        "After " + waited.toSeconds() + " s the total is unchanged. "
+                                + (isLate ? "Raise contract.visibility-delay." : "Give a longer --wait."));
+                return;
+            }
+            Thread.sleep(Collections.min(List.of(BETWEEN_READS, subject.patience())));
+        }
+    }
+
+    private void note(Promise promise, Verdict verdict, String text) {
+        findings.put(promise, new Finding(promise, verdict, text));
+    }
+}
