@@ -11,6 +11,7 @@ import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.sql.TransactionRunner;
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -207,6 +208,15 @@ class SettlementTest {
         assertThat(stored("counted")).isZero();
         assertThat(reconcile(file, "--refunds", "3")).contains("does not show whether it is complete", "exit 1");
         assertThat(reconcile(file, "--refunds", "6")).contains("you expect 6");
+    }
+
+    @Test
+    void file_in_big5_is_refused_whole_even_if_only_its_last_line_shows_it() throws IOException {
+        String text = HEADER + lines("big5-", 2_000) + "退款,re_big5-last,900,TWD,succeeded\n";
+        Path file = Files.write(home.resolve("big5.csv"), text.getBytes(Charset.forName("Big5")));
+
+        assertThat(reconcile(file)).contains("nothing was stored, because it is not UTF-8", "CSV UTF-8", "exit 2");
+        assertThat(stored("big5-")).isZero();
     }
 
     @Test

@@ -140,6 +140,19 @@ class CheckTest {
                 .contains("not UTF-8");
     }
 
+    /** One fault is enough for nothing to be sent. */
+    @Test
+    void big5_far_down_the_file_is_a_fault_that_names_the_fix() throws IOException {
+        String text = HEAD + "r-1,pay-1,500,TWD,\n".repeat(20_000) + "r-2,pay-1,500,TWD,商品瑕疵\n";
+        Path file = Files.write(folder.resolve("big5"), text.getBytes(Charset.forName("Big5")));
+
+        assertThat(Check.of(InputFile.of(file.toString(), InputStream.nullInputStream()), line -> {})
+                        .faults())
+                .singleElement()
+                .asString()
+                .contains("line 20002", "CSV UTF-8");
+    }
+
     @Test
     void only_the_first_faults_are_shown_but_all_are_counted() throws IOException {
         Check check = check(HEAD + "r-1,pay-1,0,EUR,\n".repeat(1000));
