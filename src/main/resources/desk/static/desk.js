@@ -12,8 +12,8 @@ if (navigator.clipboard) {
     const button = event.target.closest('.copy button');
     if (button) {
       await navigator.clipboard.writeText(button.previousElementSibling.textContent);
-      button.textContent = 'Copied';
-      setTimeout(() => button.textContent = 'Copy', 2000);
+      button.textContent = button.dataset.copied;
+      setTimeout(() => button.textContent = button.dataset.copy, 2000);
     }
   });
 }

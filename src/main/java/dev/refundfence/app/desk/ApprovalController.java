@@ -1,5 +1,7 @@
 package dev.refundfence.app.desk;
 
+import static dev.refundfence.app.desk.Words.say;
+
 import dev.refundfence.app.operator.ApprovalService;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
@@ -93,7 +95,7 @@ class ApprovalController {
         RefundKey refund = Stories.key(scope, key);
         Waiting waiting = service.waiting(refund);
         if (waiting == null) {
-            Notice.refused(redirect, "This refund does not wait for an approval.");
+            Notice.refused(redirect, say("approvals.not_waiting"));
             return "redirect:" + reader.link(scope, key);
         }
         model.addAttribute("it", waiting)
@@ -113,15 +115,14 @@ class ApprovalController {
 
     @PostMapping(LIST + "/approve")
     String approve(HttpServletRequest form, Reader reader, RedirectAttributes redirect) {
-        return decide(
-                form, "approved", reader, redirect, (key, seen) -> service.approve(key, seen.digest(), reader.name()));
+        return decide(form, true, reader, redirect, (key, seen) -> service.approve(key, seen.digest(), reader.name()));
     }
 
     @PostMapping(LIST + "/reject")
     String reject(@RequestParam String reason, HttpServletRequest form, Reader reader, RedirectAttributes redirect) {
         return decide(
                 form,
-                "rejected",
+                false,
                 reader,
                 redirect,
                 (key, seen) -> service.reject(key, seen.digest(), reason.strip(), reader.name()));
@@ -130,17 +131,17 @@ class ApprovalController {
     /** Each refund is decided by itself, so one refusal does not stop the others. */
     private static String decide(
             HttpServletRequest form,
-            String done,
+            boolean approves,
             Reader reader,
             RedirectAttributes redirect,
             BiConsumer<RefundKey, Seen> decision) {
         String[] chosen = Objects.requireNonNullElse(
                 form.getParameterValues(form.getParameter("all") == null ? "refund" : "listed"), new String[0]);
         if (chosen.length == 0 || chosen.length > PAGE) {
-            Notice.refused(redirect, "Nothing was " + done + ". Tick 1 to " + PAGE + " refunds first.");
+            Notice.refused(redirect, say(approves ? "approvals.tick_to_approve" : "approvals.tick_to_reject", PAGE));
             return "redirect:" + LIST;
         }
-        List<String> refusals = new ArrayList<>();
+        List<Told> refusals = new ArrayList<>();
         String next = LIST;
         for (String refund : chosen) {
             Seen seen = Seen.read(refund);
@@ -149,17 +150,16 @@ class ApprovalController {
                 next = form.getParameter("alone") == null ? LIST : reader.link(seen.scope(), seen.key());
                 decision.accept(key, seen);
             } catch (ProblemException refused) {
-                refusals.add(seen.key() + " was not " + done + ": "
-                        + refused.problem().detail() + ".");
+                String which = say(approves ? "approvals.not_approved" : "approvals.not_rejected", seen.key());
+                refusals.add(Told.clause(refused.problem()).after(which));
             }
         }
         int count = chosen.length - refusals.size();
-        String summary = count == 0 ? "" : (count == 1 ? "1 refund is " : count + " refunds are ") + done + ". ";
-        if (refusals.isEmpty()) {
-            Notice.done(redirect, summary.strip());
-        } else {
-            Notice.refused(redirect, summary + String.join(" ", refusals));
+        List<Told> parts = new ArrayList<>(refusals);
+        if (count > 0) {
+            parts.addFirst(Told.of(say(approves ? "approvals.approved" : "approvals.rejected", count)));
         }
+        redirect.addFlashAttribute(Notice.ATTRIBUTE, new Notice(refusals.isEmpty(), parts));
         return "redirect:" + next;
     }
 

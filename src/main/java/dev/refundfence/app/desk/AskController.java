@@ -1,11 +1,10 @@
 package dev.refundfence.app.desk;
 
+import static dev.refundfence.app.desk.Words.say;
+
 import dev.refundfence.app.operator.ApprovalService;
 import dev.refundfence.app.operator.ApprovalService.Line;
 import dev.refundfence.app.operator.ApprovalService.LineResult;
-import dev.refundfence.core.Money;
-import dev.refundfence.http.ProblemException;
-import dev.refundfence.http.RequestProblem;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments.StoredPayment;
 import dev.refundfence.store.query.RefundDetails;
@@ -52,8 +51,7 @@ class AskController {
         static Form of(Map<String, String> fields) {
             String key = fields.getOrDefault("key", "");
             if (!KEY.matcher(key).matches()) {
-                throw new ProblemException(
-                        RequestProblem.PARAMETER_INVALID, "this address is damaged; choose Ask for a refund again");
+                throw DeskProblem.DESK_ADDRESS.because("ask.damaged");
             }
             return new Form(
                     key,
@@ -93,7 +91,7 @@ class AskController {
             stored = payment(form);
             line = line(form, stored.payment());
         } catch (IllegalArgumentException wrong) {
-            return show(form, wrong.getMessage(), model);
+            return show(form, Told.of(String.valueOf(wrong.getMessage())), model);
         }
         // The intake compares keys only within a scope, and the form may now name another caller's payment.
         RefundDetails.Refund sent = sent(form);
@@ -105,18 +103,17 @@ class AskController {
                 .getFirst();
         if (result.status().equals("refused")) {
             String left = reader.money(stored.refundableMinor(), line.currency());
+            Told why = Told.of(result);
             return show(
                     form,
-                    Words.refusal(result)
-                            + ("exceeds_refundable".equals(result.code()) ? " " + left + " is left." : ""),
+                    "exceeds_refundable".equals(result.code())
+                            ? Told.of(say("ask.left", left)).after(why.text())
+                            : why,
                     model);
         }
         if (step.equals("send")) {
             Notice.done(
-                    redirect,
-                    result.status().equals("accepted")
-                            ? "The refund is recorded. It is sent once a second person has approved it."
-                            : "This refund was already recorded. No second one was made.");
+                    redirect, result.status().equals("accepted") ? say("ask.recorded") : say("ask.recorded_before"));
             return "redirect:" + reader.link(line.scope(), line.operationKey());
         }
         return preview(form, line, stored, model);
@@ -133,7 +130,7 @@ class AskController {
         return "ask-preview";
     }
 
-    private String show(Form form, @Nullable String refusal, Model model) {
+    private String show(Form form, @Nullable Told refusal, Model model) {
         RefundDetails.Refund sent = sent(form);
         if (refusal != null) {
             model.addAttribute(Notice.ATTRIBUTE, Notice.refusal(refusal));
@@ -170,19 +167,16 @@ class AskController {
     private StoredPayment payment(Form form) {
         List<StoredPayment> meant = candidates(form);
         if (meant.size() != 1) {
-            throw new IllegalArgumentException(
-                    meant.isEmpty()
-                            ? "There is no payment with this id. Give the whole id, as the shop or the provider shows it; capitals matter."
-                            : "Several payments have this id. Choose the shop.");
+            throw new IllegalArgumentException(meant.isEmpty() ? say("ask.no_payment") : say("ask.several_payments"));
         }
         return meant.getFirst();
     }
 
     private static Line line(Form form, Payment payment) {
         String currency = payment.captured().currency();
-        long minor = Money.typed(form.amount(), currency).minor();
+        long minor = TypedAmount.read(form.amount(), currency).minor();
         if (form.reason().isEmpty()) {
-            throw new IllegalArgumentException("Give a reason, for the person who approves it.");
+            throw new IllegalArgumentException(say("ask.no_reason"));
         }
         return new Line(payment.scope().value(), form.key(), payment.paymentId(), minor, currency, form.reason());
     }

@@ -1,11 +1,11 @@
 package dev.refundfence.app.desk;
 
+import static dev.refundfence.app.desk.Words.say;
+
 import dev.refundfence.app.desk.RefundFile.Row;
 import dev.refundfence.app.operator.ApprovalService;
 import dev.refundfence.app.operator.ApprovalService.Line;
 import dev.refundfence.app.operator.ApprovalService.LineResult;
-import dev.refundfence.http.ProblemException;
-import dev.refundfence.http.RequestProblem;
 import dev.refundfence.store.query.RefundSearch;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -61,7 +61,7 @@ class AskFileController {
             long number,
             @Nullable Line line,
             Status status,
-            @Nullable String why) {}
+            @Nullable Told why) {}
 
     @GetMapping(PATH)
     String form(Model model) {
@@ -80,10 +80,9 @@ class AskFileController {
         List<Row> rows;
         try {
             rows = RefundFile.read(bytes, scope);
-        } catch (IllegalArgumentException wrong) {
+        } catch (RefundFile.Unreadable wrong) {
             model.addAttribute("scope", scope)
-                    .addAttribute(
-                            Notice.ATTRIBUTE, Notice.refusal("The file was not read: " + wrong.getMessage() + "."));
+                    .addAttribute(Notice.ATTRIBUTE, Notice.refusal(wrong.why().after(say("ask_file.not_read"))));
             return form(model);
         }
         List<Outcome> outcomes = ask(rows, true, reader);
@@ -109,8 +108,7 @@ class AskFileController {
         try {
             rows = RefundFile.read(Base64.getUrlDecoder().decode(file), scope);
         } catch (IllegalArgumentException damaged) {
-            throw new ProblemException(
-                    RequestProblem.PARAMETER_INVALID, "this preview is damaged; choose the file again");
+            throw DeskProblem.DESK_ADDRESS.because("ask_file.damaged");
         }
         return show(
                 ask(rows.stream().filter(row -> lines.contains(row.number())).toList(), false, reader), scope, model);
@@ -130,10 +128,7 @@ class AskFileController {
             LineResult result = row.fault() == null ? results.next() : null;
             if (result == null || result.status().equals("refused")) {
                 outcomes.add(new Outcome(
-                        row.number(),
-                        row.line(),
-                        Status.REFUSED,
-                        result == null ? row.fault() : Words.refusal(result)));
+                        row.number(), row.line(), Status.REFUSED, result == null ? row.fault() : Told.of(result)));
             } else {
                 Status status = result.status().equals("accepted") ? Status.ACCEPTED : Status.ALREADY_ACCEPTED;
                 outcomes.add(new Outcome(row.number(), row.line(), status, null));

@@ -6,7 +6,6 @@ import dev.refundfence.store.query.AuditLog;
 import dev.refundfence.store.query.AuditLog.Entry;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.ZoneId;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.springframework.stereotype.Controller;
@@ -35,30 +34,27 @@ class AuditLogController {
             "evidence",
             "payment_id");
 
-    /** The log's words and the page's, in the order of the filter's list. */
-    private static final Map<String, String> ACTIONS = new LinkedHashMap<>();
-
-    static {
-        ACTIONS.put("ask", "Asked for a refund");
-        ACTIONS.put("approve_refund", "Approved a refund");
-        ACTIONS.put("reject_refund", "Rejected a refund");
-        ACTIONS.put("resolve", "Decided a review");
-        ACTIONS.put("propose_resolution", "Proposed a decision");
-        ACTIONS.put("approve_resolution", "Approved a decision");
-        ACTIONS.put("reject_resolution", "Rejected a decision");
-        ACTIONS.put("handle_return", "Dealt with a return");
-        ACTIONS.put("dismiss_orphan", "Explained an unknown refund");
-        ACTIONS.put("pause", "Paused a provider");
-        ACTIONS.put("resume", "Resumed a provider");
-        ACTIONS.put("set_rate_limit", "Set a rate limit");
-        ACTIONS.put("import_settlement", "Brought a settlement file");
-        ACTIONS.put("explain_difference", "Explained a difference");
-        ACTIONS.put("redrive", "Sent an event again");
-        ACTIONS.put("unwedge", "Restarted a workflow");
-        ACTIONS.put("adopt_database", "Adopted a new database");
-        ACTIONS.put("export", "Exported a list");
-        ACTIONS.put("log_in", "Logged in");
-    }
+    /** The log's words, in the order of the filter's list. */
+    private static final List<String> ACTIONS = List.of(
+            "ask",
+            "approve_refund",
+            "reject_refund",
+            "resolve",
+            "propose_resolution",
+            "approve_resolution",
+            "reject_resolution",
+            "handle_return",
+            "dismiss_orphan",
+            "pause",
+            "resume",
+            "set_rate_limit",
+            "import_settlement",
+            "explain_difference",
+            "redrive",
+            "unwedge",
+            "adopt_database",
+            "export",
+            "log_in");
 
     private final AuditLog log;
     private final Downloads downloads;
@@ -125,8 +121,7 @@ class AuditLogController {
     }
 
     private static AuditLog.Filter filter(Query query, Days days) {
-        String action = query.read(
-                "action", word -> ACTIONS.containsKey(word) ? word : null, "one of those that the page offers");
+        String action = query.read("action", word -> ACTIONS.contains(word) ? word : null, "filter.offered");
         return new AuditLog.Filter(query.get("who"), action, query.get("key"), days.start(), days.end());
     }
 }

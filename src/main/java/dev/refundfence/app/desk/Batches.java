@@ -1,5 +1,7 @@
 package dev.refundfence.app.desk;
 
+import static dev.refundfence.app.desk.Words.say;
+
 import dev.refundfence.core.Money;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
@@ -41,8 +43,6 @@ final class Batches {
             ReviewReason.AMOUNT_MISMATCH.word(),
             ReviewReason.AMBIGUOUS_LOOKUP.word(),
             ReviewReason.PENDING_TOO_LONG.word());
-    private static final String DISPUTED = "Check first: its payment is disputed.";
-    private static final String OTHER_REFUNDS = "Check first: its payment has other refunds.";
 
     private final WorkList work;
     private final Stories stories;
@@ -150,14 +150,14 @@ final class Batches {
             case WorkList.PROPOSED ->
                 new Batch(
                         "/desk/many/approve",
-                        "Approve the selected",
+                        say("many.approve"),
                         proposals(reader),
                         List.of(),
-                        "Each selected decision is applied at once, as its row says.");
+                        say("many.approve_effect"));
             case WorkList.RETURNED ->
                 new Batch(
                         "/desk/many/clear/returned",
-                        "Mark as handled",
+                        say("common.mark_handled"),
                         items(cause).stream()
                                 .map(item -> row(
                                         "" + item.id(),
@@ -167,18 +167,18 @@ final class Batches {
                                         reader))
                                 .toList(),
                         List.of(),
-                        "They leave the list. No money moves, and the books do not change.");
+                        say("many.clear_effect"));
             case ORPHANS ->
                 new Batch(
                         "/desk/many/clear/orphans",
-                        "Dismiss the selected",
+                        say("many.dismiss"),
                         orphans(),
                         List.of(),
-                        "They leave the list. No money moves, and the books do not change.");
+                        say("many.clear_effect"));
             case EVENTS ->
                 new Batch(
                         "/desk/many/clear/events",
-                        "Deliver again",
+                        say("many.deliver"),
                         events.dead(null, MOST_ROWS).stream()
                                 .map(event -> new Row(
                                         event.eventId(),
@@ -189,7 +189,7 @@ final class Batches {
                                         event.happenedAt()))
                                 .toList(),
                         List.of(),
-                        "The shop is told again. No money moves.");
+                        say("many.deliver_effect"));
             default -> decisions(cause, reader);
         };
     }
@@ -220,14 +220,16 @@ final class Batches {
                     item.scope() + "/" + item.operationKey() + "/" + standing.version(),
                     item,
                     item.scope() + " · " + Words.provider(item.provider()),
-                    standing.disputed() ? DISPUTED : toCheck.contains(item) ? OTHER_REFUNDS : "",
+                    standing.disputed()
+                            ? say("many.disputed")
+                            : toCheck.contains(item) ? say("many.other_refunds") : "",
                     reader));
         }
         List<Choice> choices = offered.stream()
                 .filter(Resolution::isAllowedInBulk)
-                .map(offer -> Choice.of(offer, "its amount", offer != Resolution.LOOK_UP_AGAIN))
+                .map(offer -> Choice.of(offer, say("many.its_amount"), offer != Resolution.LOOK_UP_AGAIN))
                 .toList();
-        return new Batch("/desk/many/decide", "Decide the selected", rows, choices, "");
+        return new Batch("/desk/many/decide", say("many.decide"), rows, choices, "");
     }
 
     private List<Row> proposals(Reader reader) {
@@ -241,32 +243,32 @@ final class Batches {
                     ? ""
                     : proposal.id() + "/" + proposal.effect();
             Item item = Objects.requireNonNull(items.get(proposal.id()));
-            String detail = "%s. %s (%s%s). %s: %s · Evidence: %s"
-                    .formatted(
-                            Words.of("cause", item.reason()),
-                            Words.of("choice", proposal.resolution()),
-                            Words.effect(proposal.effect(), reader),
-                            proposal.providerRefundId() == null ? "" : ", " + proposal.providerRefundId(),
-                            proposal.proposedBy(),
-                            proposal.reason(),
-                            proposal.evidence());
-            rows.add(row(value, item, detail, isAlone ? "Open it to approve it." : warning(item, toCheck), reader));
+            String detail = say(
+                    "many.proposal",
+                    Words.of("cause", item.reason()),
+                    Words.of("choice", proposal.resolution()),
+                    Words.effect(proposal.effect(), reader),
+                    proposal.providerRefundId() == null ? "" : ", " + proposal.providerRefundId(),
+                    proposal.proposedBy(),
+                    proposal.reason(),
+                    proposal.evidence());
+            rows.add(row(value, item, detail, isAlone ? say("many.open_to_approve") : warning(item, toCheck), reader));
         }
         return rows;
     }
 
     private static String warning(Item item, Set<Item> withOtherMoney) {
         if (SHOWN_BY_PROVIDER.contains(item.reason())) {
-            return "Check first: the provider shows a refund.";
+            return say("many.provider_shows");
         }
-        return withOtherMoney.contains(item) ? OTHER_REFUNDS : "";
+        return withOtherMoney.contains(item) ? say("many.other_refunds") : "";
     }
 
     private List<Row> orphans() {
         return reviews.orphans(0, MOST_ROWS).stream()
                 .map(orphan -> new Row(
                         "" + orphan.id(),
-                        Objects.requireNonNullElse(orphan.providerRefundId(), "report " + orphan.id()),
+                        Objects.requireNonNullElse(orphan.providerRefundId(), say("many.report", orphan.id())),
                         "",
                         orphan.provider() + " · " + Objects.requireNonNullElse(orphan.statusWord(), orphan.kind()),
                         orphan.amountMinor() != null && orphan.currency() != null && Money.isCurrency(orphan.currency())

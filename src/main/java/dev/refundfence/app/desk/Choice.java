@@ -18,8 +18,8 @@ record Choice(String word, String title, String money, String books, boolean nee
         return new Choice(
                 word,
                 Words.of("choice", word),
-                Words.of("money", word).replace("%s", amount),
-                Words.of("books", word).replace("%s", amount),
+                Words.of("money", word, amount),
+                Words.of("books", word, amount),
                 needsApproval);
     }
 
@@ -30,12 +30,12 @@ record Choice(String word, String title, String money, String books, boolean nee
     }
 
     /** The titles of the choices that are not possible now, by the reason. */
-    static Map<String, List<String>> impossible(Standing standing, Reader reader) {
-        Map<String, List<String>> impossible = new LinkedHashMap<>();
+    static Map<Told, List<String>> impossible(Standing standing, Reader reader) {
+        Map<Told, List<String>> impossible = new LinkedHashMap<>();
         for (Standing.Choice choice : standing.choices()) {
             Refused obstacle = choice.obstacle();
             if (obstacle != null) {
-                String why = Words.refusal(ReviewService.problem(obstacle), reader);
+                Told why = Told.refusal(ReviewService.problem(obstacle), reader);
                 impossible
                         .computeIfAbsent(why, any -> new ArrayList<>())
                         .add(Words.of("choice", choice.resolution().word()));

@@ -1,10 +1,13 @@
 package dev.refundfence.app.desk;
 
+import static dev.refundfence.app.desk.Words.say;
+
 import dev.refundfence.app.operator.OperatorProblem;
 import dev.refundfence.app.settings.InstalledProviders;
 import dev.refundfence.app.settlement.Settlements;
 import dev.refundfence.app.settlement.StatementText;
 import dev.refundfence.core.Bounded;
+import dev.refundfence.csv.TextFiles;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.store.settlement.SettlementFile;
 import dev.refundfence.store.settlement.Statement;
@@ -78,7 +81,7 @@ class ClosingController {
 
     @GetMapping("/desk/close")
     String files(Reader reader, Model model) {
-        model.addAttribute("yesterday", FindController.shortcuts(reader).get("Yesterday"));
+        model.addAttribute("yesterday", FindController.shortcuts(reader).get("yesterday"));
         model.addAttribute("accounts", settlements.accounts()).addAttribute("files", settlements.newest());
         return "close";
     }
@@ -106,17 +109,21 @@ class ClosingController {
                     .map(String::strip)
                     .filter(line -> !line.isEmpty())
                     .toList();
-            model.addAttribute(
-                            Notice.ATTRIBUTE,
-                            Notice.refusal(ErrorPages.sentence(lines.getFirst().replaceFirst(":$", ""))))
+            model.addAttribute(Notice.ATTRIBUTE, Notice.refusal(refusal(refused, lines.getFirst())))
                     .addAttribute(
-                            "faults",
-                            lines.stream().skip(1).map(ErrorPages::sentence).toList())
+                            "faults", lines.stream().skip(1).map(Told::sentence).toList())
                     .addAttribute("provider", provider)
                     .addAttribute("refunds", refunds)
                     .addAttribute("doubtful", refused.problem().code().equals(OperatorProblem.FILE_DOUBTFUL.word()));
             return files(reader, model);
         }
+    }
+
+    private static Told refusal(ProblemException refused, String firstLine) {
+        String code = refused.problem().detail().contains(TextFiles.WRONG_ENCODING)
+                ? "wrong_encoding"
+                : refused.problem().code();
+        return new Told(Told.gist(code), Told.sentence(firstLine.replaceFirst(":$", "")));
     }
 
     @GetMapping(STATEMENT)
@@ -155,9 +162,7 @@ class ClosingController {
         if (ticked.length == 0) {
             return statement(view)
                     .addObject("reason", reason)
-                    .addObject(
-                            Notice.ATTRIBUTE,
-                            Notice.refusal("Nothing was changed. Tick the differences that this explains."));
+                    .addObject(Notice.ATTRIBUTE, Notice.refusal(say("statement.tick_first")));
         }
         int changed = 0;
         for (String difference : ticked) {
@@ -173,14 +178,9 @@ class ClosingController {
             }
         }
         if (changed == 0) {
-            Notice.done(
-                    redirect,
-                    ticked.length == 1 ? "1 difference is explained." : ticked.length + " differences are explained.");
+            Notice.done(redirect, say("statement.explained", ticked.length));
         } else {
-            Notice.refused(
-                    redirect,
-                    changed + " of " + ticked.length + " had changed meanwhile,"
-                            + " and did not get your explanation. This is the statement as it is now.");
+            Notice.refused(redirect, say("statement.changed", changed, ticked.length));
         }
         // A new address, so that no statement is shown that was begun before this.
         return new ModelAndView(

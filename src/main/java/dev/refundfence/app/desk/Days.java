@@ -1,32 +1,27 @@
 package dev.refundfence.app.desk;
 
+import static dev.refundfence.app.desk.Words.say;
+
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
-import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Whole days in one time zone, both inclusive; null is an open end. The zone is in the address, so a shared one selects the same. */
 record Days(@Nullable LocalDate from, @Nullable LocalDate to, ZoneId zone) {
 
-    private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("d MMM uuuu", Locale.ENGLISH);
-
     /** Reads the filters {@code from}, {@code to} and {@code zone}. Days in the wrong order are swapped. */
     static Days of(Query query, ZoneId usual) {
         LocalDate from = day(query, "from");
         LocalDate to = day(query, "to");
-        ZoneId zone =
-                Objects.requireNonNullElse(query.read("zone", ZoneId::of, "a time zone, such as Europe/Berlin"), usual);
+        ZoneId zone = Objects.requireNonNullElse(query.read("zone", ZoneId::of, "filter.zone"), usual);
         return from != null && to != null && from.isAfter(to) ? new Days(to, from, zone) : new Days(from, to, zone);
     }
 
     private static @Nullable LocalDate day(Query query, String name) {
-        return query.read(
-                name,
-                text -> text.matches("[12]\\d{3}-.*") ? LocalDate.parse(text) : null,
-                "a day, such as 2026-12-31");
+        return query.read(name, text -> text.matches("[12]\\d{3}-.*") ? LocalDate.parse(text) : null, "filter.day");
     }
 
     @Nullable
@@ -52,12 +47,15 @@ record Days(@Nullable LocalDate from, @Nullable LocalDate to, ZoneId zone) {
 
     /** {@code on 24 Dec 2026}, {@code since 1 Dec 2026}; empty for all days. */
     public String words() {
+        DateTimeFormatter day = Words.format("format.day");
         if (from == null) {
-            return to == null ? "" : "until " + DAY.format(to);
+            return to == null ? "" : say("days.until", day.format(to));
         }
         if (to == null) {
-            return "since " + DAY.format(from);
+            return say("days.since", day.format(from));
         }
-        return from.equals(to) ? "on " + DAY.format(from) : "from " + DAY.format(from) + " to " + DAY.format(to);
+        return from.equals(to)
+                ? say("days.on", day.format(from))
+                : say("days.between", day.format(from), day.format(to));
     }
 }

@@ -1,5 +1,7 @@
 package dev.refundfence.app.desk;
 
+import static dev.refundfence.app.desk.Words.say;
+
 import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.store.query.RefundDetails.Refund;
@@ -74,10 +76,10 @@ class DecideController {
             RedirectAttributes redirect) {
         try {
             service.approve(id, effect, reader.name());
-            Notice.done(redirect, "The decision is approved and applied.");
+            Notice.done(redirect, say("decide.approved"));
             return "redirect:" + LoginController.ownPage(back);
         } catch (ProblemException refused) {
-            Notice.refused(redirect, "Nothing was approved. " + Words.refusal(refused, reader));
+            Notice.refused(redirect, Told.refusal(refused, reader).after(say("decide.not_approved")));
             return "redirect:" + LoginController.ownPage(seen == null ? back : back + "&seen=" + seen);
         }
     }
@@ -91,9 +93,9 @@ class DecideController {
             RedirectAttributes redirect) {
         try {
             service.reject(id, rejection.strip(), reader.name());
-            Notice.done(redirect, "The decision is rejected.");
+            Notice.done(redirect, say("decide.rejected"));
         } catch (ProblemException refused) {
-            Notice.refused(redirect, "Nothing was rejected. " + Words.refusal(refused, reader));
+            Notice.refused(redirect, Told.refusal(refused, reader).after(say("decide.not_rejected")));
         }
         return "redirect:" + LoginController.ownPage(back);
     }

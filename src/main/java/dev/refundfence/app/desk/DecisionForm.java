@@ -1,10 +1,10 @@
 package dev.refundfence.app.desk;
 
+import static dev.refundfence.app.desk.Words.say;
+
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.operator.ReviewService;
-import dev.refundfence.core.Money;
 import dev.refundfence.http.ProblemException;
-import dev.refundfence.http.StrictJson;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.Standing;
 import java.util.Locale;
@@ -52,7 +52,7 @@ record DecisionForm(
         Resolution chosen = Stream.of(Resolution.values())
                 .filter(known -> known.word().equals(resolution))
                 .findAny()
-                .orElseThrow(() -> StrictJson.invalid("choose what should happen"));
+                .orElseThrow(() -> DeskProblem.DESK_FORM.because("form.choose"));
         return switch (chosen) {
             case CONFIRM_SUCCEEDED -> {
                 long minor = minor(currency.isEmpty() ? paymentCurrency : currency);
@@ -80,30 +80,27 @@ record DecisionForm(
     }
 
     static void saved(RedirectAttributes redirect, ReviewService.Outcome outcome) {
-        Notice.done(
-                redirect,
-                outcome.status().equals("applied")
-                        ? "Your decision is applied."
-                        : "Your decision is saved. Nothing happens until a second person approves it.");
+        Notice.done(redirect, outcome.status().equals("applied") ? say("decide.applied") : say("decide.saved"));
     }
 
     static ModelAndView refused(ModelAndView page, ProblemException refused, Reader reader) {
         page.setStatus(HttpStatusCode.valueOf(refused.problem().status()));
-        return page.addObject(Notice.ATTRIBUTE, Notice.refusal("Nothing was saved. " + Words.refusal(refused, reader)));
+        return page.addObject(
+                Notice.ATTRIBUTE, Notice.refusal(Told.refusal(refused, reader).after(say("decide.not_saved"))));
     }
 
     private long id() {
         if (!named.matches("\\d{1,18}")) {
-            throw StrictJson.invalid("choose from the list which one you mean");
+            throw DeskProblem.DESK_FORM.because("form.choose_which");
         }
         return Long.parseLong(named);
     }
 
     private long minor(String paidIn) {
         try {
-            return Money.typed(amount, paidIn).minor();
+            return TypedAmount.read(amount, paidIn).minor();
         } catch (IllegalArgumentException wrong) {
-            throw StrictJson.invalid(String.valueOf(wrong.getMessage()));
+            throw new ProblemException(DeskProblem.DESK_FORM, String.valueOf(wrong.getMessage()));
         }
     }
 }

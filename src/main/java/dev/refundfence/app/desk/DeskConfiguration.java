@@ -7,14 +7,17 @@ import dev.refundfence.core.Sha256;
 import dev.refundfence.store.operations.BacklogCounts;
 import dev.refundfence.store.operations.DeskSessions;
 import dev.refundfence.store.query.WorkList;
+import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.context.MessageSource;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -25,15 +28,17 @@ import org.springframework.web.bind.support.WebDataBinderFactory;
 import org.springframework.web.context.request.NativeWebRequest;
 import org.springframework.web.method.support.HandlerMethodArgumentResolver;
 import org.springframework.web.method.support.ModelAndViewContainer;
+import org.springframework.web.servlet.LocaleResolver;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.ResourceHandlerRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
+import org.springframework.web.servlet.i18n.AcceptHeaderLocaleResolver;
 import org.thymeleaf.context.IExpressionContext;
 import org.thymeleaf.linkbuilder.StandardLinkBuilder;
 import org.thymeleaf.spring6.SpringTemplateEngine;
 import org.thymeleaf.spring6.view.ThymeleafViewResolver;
 
-/** Wires the desk's pages. Nothing here runs for a request outside {@code /desk}. */
+/** Wires the desk's pages. Nothing here changes the answer to a request outside {@code /desk}. */
 @Configuration(proxyBeanMethods = false)
 @Import({WorkList.class, BacklogCounts.class})
 class DeskConfiguration implements WebMvcConfigurer {
@@ -49,6 +54,23 @@ class DeskConfiguration implements WebMvcConfigurer {
                 sso,
                 properties.sso().clientSecret(),
                 bulkhead);
+    }
+
+    @Bean
+    static MessageSource messageSource() {
+        return Words.MESSAGES;
+    }
+
+    @Bean
+    LocaleResolver localeResolver() {
+        return new AcceptHeaderLocaleResolver() {
+            @Override
+            public Locale resolveLocale(HttpServletRequest request) {
+                return request.getAttribute(Reader.ATTRIBUTE) == null
+                        ? super.resolveLocale(request)
+                        : Language.of(request).locale();
+            }
+        };
     }
 
     // Else an error page at an address that ends in .txt is sent as plain text.

@@ -16,7 +16,9 @@ enum DeskCookie {
     /** Ties the return from a single sign-on to the browser that began it. */
     SIGN_ON("desk-sign-on"),
     /** Also set by desk.js, from the browser's own zone. */
-    ZONE("desk-zone");
+    ZONE("desk-zone"),
+    /** Set only when the operator chooses one. */
+    LANGUAGE("desk-language");
 
     private final String cookie;
 
@@ -38,9 +40,9 @@ enum DeskCookie {
                 .toList();
     }
 
-    /** An empty value deletes the cookie. Only the zone is kept when the browser closes. */
+    /** An empty value deletes the cookie. Only the zone and the language are kept when the browser closes. */
     void write(HttpServletRequest request, HttpServletResponse response, String value) {
-        long kept = this == ZONE ? Duration.ofDays(365).toSeconds() : -1;
+        long kept = this == ZONE || this == LANGUAGE ? Duration.ofDays(365).toSeconds() : -1;
         response.addHeader(
                 HttpHeaders.SET_COOKIE,
                 ResponseCookie.from(cookie, value)

@@ -1,5 +1,7 @@
 package dev.refundfence.app.desk;
 
+import static dev.refundfence.app.desk.Words.say;
+
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.operator.Login;
 import dev.refundfence.app.reviews.RequestRules;
@@ -25,6 +27,7 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.MediaType;
@@ -136,6 +139,10 @@ class DeskSecurity {
     /** Identifies the reader. Returns false if the request is refused and answered. */
     private boolean admit(HttpServletRequest request, HttpServletResponse response) throws ServletException {
         request.setAttribute(Reader.ATTRIBUTE, new Reader("", List.of(), zone(request), Instant.now()));
+        request.setAttribute(
+                "ownAddress", request.getMethod().equals("GET") ? request.getServletPath() + query(request) : "/desk");
+        // For the pages that this filter writes itself. Spring resets it when the request ends.
+        LocaleContextHolder.setLocale(Language.of(request).locale());
         if (request.getServletPath().startsWith("/desk/static/")) {
             return true;
         }
@@ -172,10 +179,7 @@ class DeskSecurity {
             return false;
         } catch (ProblemException full) {
             Problem problem = full.problem();
-            errors.write(
-                    request,
-                    response,
-                    new ErrorPages.Failure(problem.status(), problem.title(), ErrorPages.sentence(problem.detail())));
+            errors.write(request, response, new ErrorPages.Failure(problem.status(), problem.code(), Told.of(problem)));
             return false;
         }
     }
@@ -218,8 +222,9 @@ class DeskSecurity {
     private boolean admitBody(HttpServletRequest request, HttpServletResponse response)
             throws ServletException, IOException {
         long length = request.getContentLengthLong();
-        boolean isLogin =
-                request.getServletPath().matches("/desk/log(in|out)") && length >= 0 && length <= LARGEST_LOGIN;
+        boolean isLogin = request.getServletPath().matches("/desk/log(in|out|in/language)")
+                && length >= 0
+                && length <= LARGEST_LOGIN;
         if (!request.getMethod().equals("GET")
                 && !isLogin
                 && !((Reader) request.getAttribute(Reader.ATTRIBUTE)).isLoggedIn()) {
@@ -252,15 +257,15 @@ class DeskSecurity {
     private static void askForLogin(HttpServletRequest request, HttpServletResponse response) throws IOException {
         if (isPolling(request)) {
             response.setStatus(STOP_POLLING);
-            response.setContentType(MediaType.TEXT_HTML_VALUE);
-            response.getWriter().write("<p>Your session has ended. <a href=\"\">Log in again</a></p>");
+            response.setContentType(MediaType.TEXT_HTML_VALUE + ";charset=UTF-8");
+            response.getWriter().write(say("login.ended.html"));
             return;
         }
         boolean isForm = !request.getMethod().equals("GET");
-        String query = request.getQueryString() == null ? "" : "?" + request.getQueryString();
+
         String next = isForm
                 ? String.valueOf(request.getHeader(HttpHeaders.REFERER)).replaceFirst("^https?://[^/]*", "")
-                : request.getRequestURI() + query;
+                : request.getRequestURI() + query(request);
         String why = DeskCookie.SESSION.read(request).isEmpty() ? "" : "ended";
         response.setStatus(HttpServletResponse.SC_SEE_OTHER);
         response.setHeader(
@@ -268,6 +273,10 @@ class DeskSecurity {
                 SubPath.of(request) + "/desk/login?why=" + (isForm ? "unsaved" : why) + "&next="
                         + Reader.encode(LoginController.ownPage(
                                 next.replaceFirst("^" + Pattern.quote(SubPath.of(request)), ""))));
+    }
+
+    private static String query(HttpServletRequest request) {
+        return request.getQueryString() == null ? "" : "?" + request.getQueryString();
     }
 
     private void deny(HttpServletRequest request, HttpServletResponse response, AccessDeniedException refused)

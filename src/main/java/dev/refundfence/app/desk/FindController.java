@@ -171,12 +171,12 @@ class FindController {
                 word -> word.equals("on_its_way")
                         ? Set.of(RefundState.READY, RefundState.RUNNING)
                         : Set.of(RefundState.of(word)),
-                "one of those that the page offers");
+                "filter.offered");
         String currency = query.read(
                 "currency",
                 code -> Money.isCurrency(code.toUpperCase(Locale.ROOT)) ? code.toUpperCase(Locale.ROOT) : null,
-                "a code of three letters, such as EUR");
-        Boolean givenBack = query.read("when", Map.of("asked", false, "given_back", true)::get, "asked or given_back");
+                "filter.currency");
+        Boolean givenBack = query.read("when", Map.of("asked", false, "given_back", true)::get, "filter.when");
         return new RefundFilter(
                 query.get("q"),
                 states == null ? Set.of() : states,
@@ -203,10 +203,10 @@ class FindController {
         LocalDate today = LocalDate.ofInstant(reader.now(), reader.zone());
         LocalDate first = today.withDayOfMonth(1);
         Map<String, String> shortcuts = new LinkedHashMap<>();
-        shortcuts.put("Today", givenBack(today, today, reader));
-        shortcuts.put("Yesterday", givenBack(today.minusDays(1), today.minusDays(1), reader));
-        shortcuts.put("This month", givenBack(first, first.plusMonths(1).minusDays(1), reader));
-        shortcuts.put("Last month", givenBack(first.minusMonths(1), first.minusDays(1), reader));
+        shortcuts.put("today", givenBack(today, today, reader));
+        shortcuts.put("yesterday", givenBack(today.minusDays(1), today.minusDays(1), reader));
+        shortcuts.put("this_month", givenBack(first, first.plusMonths(1).minusDays(1), reader));
+        shortcuts.put("last_month", givenBack(first.minusMonths(1), first.minusDays(1), reader));
         return shortcuts;
     }
 

@@ -1,11 +1,11 @@
 package dev.refundfence.app.desk;
 
+import static dev.refundfence.app.desk.Words.say;
+
 import dev.refundfence.app.operator.Logins;
 import dev.refundfence.app.reviews.RequestRules;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.settings.RefundsProperties.Operator;
-import dev.refundfence.http.ProblemException;
-import dev.refundfence.http.RequestProblem;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.ZoneId;
@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.security.authentication.BadCredentialsException;
 import org.springframework.stereotype.Controller;
@@ -24,14 +25,9 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** Logging in and out, and the reader's time zone. */
+/** Logging in and out, and the reader's time zone and language. */
 @Controller
 class LoginController {
-
-    private static final Map<String, Notice> WHY = Map.of(
-            "ended", new Notice(true, "Your session has ended. Log in to go on."),
-            "unsaved", Notice.refusal("Your session had ended, so nothing was saved. Log in and send the form again."),
-            "out", new Notice(true, "You are logged out."));
 
     private final Logins logins;
     private final Sessions sessions;
@@ -63,8 +59,28 @@ class LoginController {
     @GetMapping("/desk/login")
     String form(
             @RequestParam(defaultValue = "") String next, @RequestParam(defaultValue = "") String why, Model model) {
-        model.addAttribute("next", ownPage(next)).addAttribute(Notice.ATTRIBUTE, WHY.get(why));
+        model.addAttribute("next", ownPage(next)).addAttribute(Notice.ATTRIBUTE, notice(why));
         return "login";
+    }
+
+    private static @Nullable Notice notice(String why) {
+        return switch (why) {
+            case "ended" -> new Notice(true, say("login.ended"));
+            case "unsaved" -> Notice.refusal(say("login.unsaved"));
+            case "out" -> new Notice(true, say("login.out"));
+            default -> null;
+        };
+    }
+
+    /** Needs no login. {@code back}: the page to show next. */
+    @PostMapping("/desk/login/language")
+    String chooseLanguage(
+            @RequestParam String language,
+            @RequestParam String back,
+            HttpServletRequest request,
+            HttpServletResponse response) {
+        Language.tagged(language).ifPresent(chosen -> DeskCookie.LANGUAGE.write(request, response, chosen.tag()));
+        return "redirect:" + ownPage(back);
     }
 
     @PostMapping("/desk/login")
@@ -80,13 +96,9 @@ class LoginController {
             DeskCookie.SESSION.write(request, response, sessions.start(operator));
             return new ModelAndView("redirect:" + ownPage(next));
         } catch (BadCredentialsException wrong) {
-            return again(name, next, HttpStatus.FORBIDDEN, "The name or the password is wrong.");
+            return again(name, next, HttpStatus.FORBIDDEN, say("login.wrong"));
         } catch (Logins.TooManyException tooMany) {
-            return again(
-                    name,
-                    next,
-                    HttpStatus.TOO_MANY_REQUESTS,
-                    "Too many logins have failed. Wait a minute and try again.");
+            return again(name, next, HttpStatus.TOO_MANY_REQUESTS, say("login.too_many"));
         }
     }
 
@@ -119,10 +131,10 @@ class LoginController {
             HttpServletResponse response,
             RedirectAttributes redirect) {
         if (!ZoneId.getAvailableZoneIds().contains(zone)) {
-            throw new ProblemException(RequestProblem.PARAMETER_INVALID, "choose a time zone from the list");
+            throw DeskProblem.DESK_ADDRESS.because("zone.unknown");
         }
         DeskCookie.ZONE.write(request, response, zone);
-        Notice.done(redirect, "Times are now shown in " + zone + ".");
+        Notice.done(redirect, say("zone.chosen", zone));
         return "redirect:/desk";
     }
 
@@ -134,6 +146,6 @@ class LoginController {
     // Controllers are asked before static files, so these are left out.
     @GetMapping("/desk/{first:(?!static$).+}/**")
     String unknown() {
-        throw new ProblemException(RequestProblem.NOT_FOUND, "the desk has no page at this address");
+        throw DeskProblem.DESK_NOT_FOUND.because("failure_page.no_page");
     }
 }

@@ -1,12 +1,13 @@
 package dev.refundfence.app.desk;
 
+import static dev.refundfence.app.desk.Words.say;
+
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Scope;
 import dev.refundfence.http.ProblemException;
-import dev.refundfence.http.StrictJson;
 import dev.refundfence.store.outbox.UndeliveredEvents;
 import dev.refundfence.store.query.RefundDetails.Refund;
 import dev.refundfence.store.query.WorkList;
@@ -42,7 +43,7 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 class ManyController {
 
     private static final Logger LOG = LoggerFactory.getLogger(ManyController.class);
-    private static final String WAITS = "Waits for a second person.";
+
     private static final Pattern REFUND = Pattern.compile("([^/]{1,64})/([^/]{1,128})/([^/]{1,64})");
     private static final Pattern PROPOSAL = Pattern.compile("(\\d{1,18})/(.+)");
     private static final Pattern ID = Pattern.compile("\\d{1,18}");
@@ -69,8 +70,8 @@ class ManyController {
         this.events = events;
     }
 
-    /** What the form did to one refund. {@code text} is empty when the results are only looked at again. */
-    record Result(String scope, String key, boolean good, String text) {}
+    /** What the form did to one refund. {@code told} is empty when the results are only looked at again. */
+    record Result(String scope, String key, boolean good, boolean waits, Told told) {}
 
     /** A result, and its refund as it is now; null if there is none. */
     record Line(Result result, @Nullable Refund refund) {}
@@ -92,12 +93,12 @@ class ManyController {
         /** Checks every value before anything is stored. */
         List<MatchResult> read(Pattern form) {
             if (selected.isEmpty() || selected.size() > Batches.MOST_ROWS) {
-                throw StrictJson.invalid("select at least one row, and at most " + Batches.MOST_ROWS);
+                throw DeskProblem.DESK_FORM.because("many.select_some", Batches.MOST_ROWS);
             }
             List<Matcher> values =
                     selected.stream().distinct().map(form::matcher).toList();
             if (!values.stream().allMatch(Matcher::matches)) {
-                throw StrictJson.invalid("the selection is damaged: select the rows again");
+                throw DeskProblem.DESK_FORM.because("many.damaged");
             }
             return List.copyOf(values);
         }
@@ -118,7 +119,7 @@ class ManyController {
         return orAgain(form, reader, () -> {
             List<MatchResult> refunds = form.read(REFUND);
             if (form.resolution().isEmpty()) {
-                throw StrictJson.invalid("choose what should happen");
+                throw DeskProblem.DESK_FORM.because("form.choose");
             }
             ResolutionBody.text("evidence", form.evidence());
             ResolutionBody.text("reason", form.reason());
@@ -147,7 +148,9 @@ class ManyController {
             return results(reviews.proposals(List.copyOf(effects.keySet())).stream()
                     .map(proposal -> result(
                             proposal.scope(),
-                            Objects.requireNonNullElse(proposal.operationKey(), "payment " + proposal.paymentId()),
+                            Objects.requireNonNullElse(
+                                    proposal.operationKey(),
+                                    say("common.about_payment", String.valueOf(proposal.paymentId()))),
                             reader,
                             () -> service.approve(
                                     proposal.id(), effects.getOrDefault(proposal.id(), ""), reader.name())))
@@ -179,8 +182,9 @@ class ManyController {
             int skipped = form.selected().size() - done;
             Notice.done(
                     redirect,
-                    form.selected().size() + " done."
-                            + (skipped == 0 ? "" : " " + skipped + " of them had left the list already."));
+                    Words.sentences(
+                            say("many.done", form.selected().size()),
+                            skipped == 0 ? "" : say("many.skipped", skipped)));
             return new ModelAndView("redirect:/desk");
         });
     }
@@ -193,9 +197,10 @@ class ManyController {
         try {
             ReviewService.Outcome outcome = decision.get();
             LOG.info("Resolution {} about {}/{}: {}", outcome.id(), scope, key, outcome.status());
-            return new Result(scope, key, true, outcome.status().equals("applied") ? "Applied." : WAITS);
+            boolean waits = !outcome.status().equals("applied");
+            return new Result(scope, key, true, waits, Told.of(waits ? say("many.waits") : say("many.applied")));
         } catch (ProblemException refused) {
-            return new Result(scope, key, false, Words.refusal(refused, reader));
+            return new Result(scope, key, false, false, Told.refusal(refused, reader));
         }
     }
 
@@ -206,17 +211,16 @@ class ManyController {
                 .limit(Batches.MOST_ROWS)
                 .map(refund -> (refund + "/").split("/", -1))
                 .filter(parts -> Scope.isValid(parts[0]) && OperationKey.isValid(parts[1]))
-                .map(parts -> new Result(parts[0], parts[1], true, ""))
+                .map(parts -> new Result(parts[0], parts[1], true, false, Told.of("")))
                 .toList());
     }
 
     private ModelAndView results(List<Result> results) {
         long refused = results.stream().filter(result -> !result.good()).count();
-        String text = (results.size() - refused) + " of " + results.size() + " saved."
-                + (results.stream().anyMatch(result -> result.text().equals(WAITS))
-                        ? " Ask a colleague to approve them under Needs me."
-                        : "")
-                + (refused == 0 ? "" : " The others are unchanged, and listed first.");
+        String text = Words.sentences(
+                say("many.saved", results.size() - refused, results.size()),
+                results.stream().anyMatch(Result::waits) ? say("many.ask_colleague") : "",
+                refused == 0 ? "" : say("many.others_first"));
         return states(results).addObject(Notice.ATTRIBUTE, new Notice(refused == 0, text));
     }
 

@@ -1,5 +1,7 @@
 package dev.refundfence.app.desk;
 
+import static dev.refundfence.app.desk.Words.say;
+
 import dev.refundfence.rules.Hold;
 import dev.refundfence.store.operations.BacklogCounts;
 import dev.refundfence.store.query.WorkList;
@@ -55,7 +57,7 @@ class NeedsMeController {
         model.addAttribute("items", items)
                 .addAttribute("own", work.begunBy(reader.name(), items))
                 .addAttribute("groups", groups)
-                .addAttribute("alerts", alerts(reader))
+                .addAttribute("alerts", alerts())
                 .addAttribute("cause", cause)
                 .addAttribute("order", order.name())
                 .addAttribute("count", count)
@@ -68,7 +70,7 @@ class NeedsMeController {
 
     @GetMapping("/desk/news")
     ModelAndView news(@RequestParam int seen) {
-        return StoryController.news(work.totals().hashCode() != seen, "The list has changed.", "/desk");
+        return StoryController.news(work.totals().hashCode() != seen, say("needs_me.changed"), "/desk");
     }
 
     private static List<Group> groups(List<Total> totals, Reader reader) {
@@ -96,27 +98,27 @@ class NeedsMeController {
         return Words.sums(totals, Total::currency, total -> total.minor().toBigIntegerExact(), reader);
     }
 
-    private List<Alert> alerts(Reader reader) {
+    private List<Alert> alerts() {
         BacklogCounts.Alerts now = backlog.alerts();
         List<Alert> alerts = new ArrayList<>();
         new TreeMap<>(now.paused()).forEach((provider, paused) -> {
             if (paused) {
                 alerts.add(new Alert(
-                        "Sends to " + Words.provider(provider) + " are paused",
-                        "Its refunds wait until somebody resumes them",
+                        say("needs_me.paused", Words.provider(provider)),
+                        say("needs_me.paused_hint"),
                         "/desk/providers"));
             }
         });
         if (now.orphans() > 0) {
             alerts.add(new Alert(
                     Words.of("cause", Batches.ORPHANS),
-                    reader.count(now.orphans()) + " to explain",
+                    say("needs_me.to_explain", now.orphans()),
                     "/desk/many?cause=" + Batches.ORPHANS));
         }
         if (now.deadEvents() > 0) {
             alerts.add(new Alert(
                     Words.of("cause", Batches.EVENTS),
-                    reader.count(now.deadEvents()) + " to deliver again",
+                    say("needs_me.to_deliver", now.deadEvents()),
                     "/desk/many?cause=" + Batches.EVENTS));
         }
         return alerts;

@@ -1,5 +1,6 @@
 package dev.refundfence.app.desk;
 
+import java.util.List;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
 /**
@@ -7,10 +8,14 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
  *
  * @param good false for a refusal
  */
-record Notice(boolean good, String text) {
+record Notice(boolean good, List<Told> parts) {
 
     /** The model's attribute. */
     static final String ATTRIBUTE = "notice";
+
+    Notice(boolean good, String text) {
+        this(good, List.of(Told.of(text)));
+    }
 
     static void done(RedirectAttributes redirect, String text) {
         redirect.addFlashAttribute(ATTRIBUTE, new Notice(true, text));
@@ -18,6 +23,14 @@ record Notice(boolean good, String text) {
 
     static void refused(RedirectAttributes redirect, String text) {
         redirect.addFlashAttribute(ATTRIBUTE, refusal(text));
+    }
+
+    static void refused(RedirectAttributes redirect, Told why) {
+        redirect.addFlashAttribute(ATTRIBUTE, refusal(why));
+    }
+
+    static Notice refusal(Told why) {
+        return new Notice(false, List.of(why));
     }
 
     static Notice refusal(String text) {

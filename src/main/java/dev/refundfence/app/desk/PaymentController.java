@@ -1,9 +1,10 @@
 package dev.refundfence.app.desk;
 
+import static dev.refundfence.app.desk.Words.say;
+
 import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.core.Scope;
 import dev.refundfence.http.ProblemException;
-import dev.refundfence.http.RequestProblem;
 import dev.refundfence.rules.PaymentBooks.Entry;
 import dev.refundfence.store.payment.Payments.StoredPayment;
 import dev.refundfence.store.query.PaymentQueries;
@@ -150,7 +151,7 @@ class PaymentController {
     }
 
     private static ProblemException notFound() {
-        return new ProblemException(RequestProblem.NOT_FOUND, "there is no such payment; try Find");
+        return DeskProblem.DESK_NOT_FOUND.because("payment.not_found");
     }
 
     private static List<Part> parts(PaymentQueries.Details details) {
@@ -158,19 +159,19 @@ class PaymentController {
         Map<String, Long> outside = details.outsideMinor();
         double percent = (stored.payment().captured().minor() + stored.excessMinor()) / 100.0;
         List<Part> parts = new ArrayList<>();
-        add(parts, "Given back", "ours", stored.refundedMinor(), percent);
-        add(parts, "On its way", "open", stored.reservedMinor(), percent);
-        add(parts, "Given back by others", "others", outside.getOrDefault("refund", 0L), percent);
+        add(parts, say("common.given_back"), "ours", stored.refundedMinor(), percent);
+        add(parts, say("payment.on_its_way"), "open", stored.reservedMinor(), percent);
+        add(parts, say("payment.by_others"), "others", outside.getOrDefault("refund", 0L), percent);
         if (outside.containsKey("transfer")) {
-            add(parts, "Paid another way", "transfer", outside.get("transfer"), percent);
+            add(parts, say("payment.transferred"), "transfer", outside.get("transfer"), percent);
         }
         if (outside.containsKey("dispute")) {
-            add(parts, "Lost in disputes", "lost", outside.get("dispute"), percent);
+            add(parts, say("payment.lost"), "lost", outside.get("dispute"), percent);
         }
         if (outside.containsKey("unexplained")) {
-            add(parts, "Not explained yet", "others", outside.get("unexplained"), percent);
+            add(parts, say("payment.unexplained"), "others", outside.get("unexplained"), percent);
         }
-        add(parts, "Left", "left", stored.refundableMinor(), percent);
+        add(parts, say("payment.left"), "left", stored.refundableMinor(), percent);
         return parts;
     }
 

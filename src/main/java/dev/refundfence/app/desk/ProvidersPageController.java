@@ -1,5 +1,7 @@
 package dev.refundfence.app.desk;
 
+import static dev.refundfence.app.desk.Words.say;
+
 import dev.refundfence.activity.Providers;
 import dev.refundfence.app.limits.RateLimits;
 import dev.refundfence.app.operator.ProviderService;
@@ -74,8 +76,10 @@ class ProvidersPageController {
 
         public String limitText() {
             return limit == null
-                    ? "Not configured here"
-                    : "Limit: " + BigDecimal.valueOf(limit).stripTrailingZeros().toPlainString() + " a second";
+                    ? say("providers.not_configured")
+                    : say(
+                            "providers.limit",
+                            BigDecimal.valueOf(limit).stripTrailingZeros().toPlainString());
         }
     }
 
@@ -142,9 +146,9 @@ class ProvidersPageController {
         try {
             command.run();
             Notice.done(
-                    redirect, "Sends to " + Words.provider(provider) + (paused ? " are paused." : " have resumed."));
+                    redirect, say(paused ? "providers.now_paused" : "providers.now_resumed", Words.provider(provider)));
         } catch (ProblemException refused) {
-            Notice.refused(redirect, "Nothing was changed. " + Words.refusal(refused, reader));
+            Notice.refused(redirect, Told.refusal(refused, reader).after(say("providers.not_changed")));
         }
         return "redirect:/desk/providers";
     }

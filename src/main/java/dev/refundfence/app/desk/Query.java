@@ -1,7 +1,5 @@
 package dev.refundfence.app.desk;
 
-import dev.refundfence.http.ProblemException;
-import dev.refundfence.http.RequestProblem;
 import dev.refundfence.store.database.PageCursor;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -23,15 +21,14 @@ record Query(Map<String, String> values) {
         Map<String, String> values = new LinkedHashMap<>();
         given.forEach((name, value) -> {
             if (!known.contains(name)) {
-                throw invalid(
-                        "this address has a filter that the page does not know; it knows " + String.join(", ", known));
+                throw DeskProblem.DESK_ADDRESS.because("filter.unknown", String.join(", ", known));
             }
             // Text that is copied from an e-mail often has invisible characters around it.
             String text = value.length() > LONGEST_VALUE
                     ? value
                     : value.replaceAll("^[\\h\\v\\p{Cf}]+|[\\h\\v\\p{Cf}]+$", "");
             if (text.length() > LONGEST_VALUE) {
-                throw invalid("the filter " + name + " must have at most " + LONGEST_VALUE + " characters");
+                throw DeskProblem.DESK_ADDRESS.because("filter.too_long", name, LONGEST_VALUE);
             }
             if (!text.isEmpty()) {
                 values.put(name, text);
@@ -44,7 +41,7 @@ record Query(Map<String, String> values) {
         return values.get(name);
     }
 
-    /** Null if it is not given. {@code rule} ends the sentence "the filter NAME must be". */
+    /** Null if it is not given. {@code rule} is the key of the sentence that says what the filter must be. */
     <T> @Nullable T read(String name, Function<String, @Nullable T> parser, String rule) {
         String text = get(name);
         T value;
@@ -54,7 +51,7 @@ record Query(Map<String, String> values) {
             value = null;
         }
         if (text != null && value == null) {
-            throw invalid("the filter " + name + " must be " + rule);
+            throw DeskProblem.DESK_ADDRESS.because(rule, name);
         }
         return value;
     }
@@ -69,7 +66,7 @@ record Query(Map<String, String> values) {
                                 Instant.EPOCH.plus(Long.parseLong(text.replaceFirst("-.*", "")), ChronoUnit.MICROS),
                                 Long.parseLong(text.replaceFirst(".*-", "")))
                         : null,
-                "as the link to the next page has it");
+                "filter.after");
     }
 
     Query after(PageCursor last) {
@@ -93,9 +90,5 @@ record Query(Map<String, String> values) {
         return values.entrySet().stream()
                 .map(filter -> filter.getKey() + "=" + Reader.encode(filter.getValue()))
                 .collect(Collectors.joining("&"));
-    }
-
-    private static ProblemException invalid(String detail) {
-        return new ProblemException(RequestProblem.PARAMETER_INVALID, detail);
     }
 }

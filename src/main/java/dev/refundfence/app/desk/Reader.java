@@ -1,5 +1,7 @@
 package dev.refundfence.app.desk;
 
+import static dev.refundfence.app.desk.Words.say;
+
 import dev.refundfence.store.query.WorkList;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -26,12 +28,14 @@ record Reader(String name, List<String> roles, ZoneId zone, Instant now) {
     /** The request's attribute, which templates see as a variable. */
     static final String ATTRIBUTE = "reader";
 
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("d MMM uuuu, HH:mm", Locale.ENGLISH);
-    private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("d MMM uuuu", Locale.ENGLISH);
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ENGLISH);
     private static final DateTimeFormatter UTC = DateTimeFormatter.ofPattern(
                     "uuuu-MM-dd HH:mm:ss 'UTC'", Locale.ENGLISH)
             .withZone(ZoneOffset.UTC);
+
+    public Language language() {
+        return Language.current();
+    }
 
     public boolean isLoggedIn() {
         return !name.isEmpty();
@@ -41,7 +45,7 @@ record Reader(String name, List<String> roles, ZoneId zone, Instant now) {
         return roles.contains(role);
     }
 
-    /** {@code €15.00}, {@code JP¥1,500}, {@code KWD 1.500}. British symbols, because no two currencies share one. */
+    /** {@code €15.00}, {@code JP¥1,500}, {@code KWD 1.500}, {@code NT$1,500}, in every language. British symbols, because no two currencies share one. */
     public String money(long minor, String currency) {
         return sum(BigInteger.valueOf(minor), currency);
     }
@@ -50,11 +54,15 @@ record Reader(String name, List<String> roles, ZoneId zone, Instant now) {
     public String sum(BigInteger minor, String currency) {
         Currency unit = Currency.getInstance(currency);
         int decimals = Math.max(0, unit.getDefaultFractionDigits());
+        // Prices in Taiwan are whole dollars, although ISO 4217 gives them two decimals.
+        boolean isWhole = currency.equals(TypedAmount.TAIWAN_DOLLAR)
+                && minor.mod(BigInteger.TEN.pow(decimals)).signum() == 0;
         String symbol = unit.getSymbol(Locale.UK);
         return (minor.signum() < 0 ? "-" : "")
                 + symbol
                 + (symbol.matches(".*\\p{L}") ? "\u00a0" : "")
-                + String.format(Locale.UK, "%,." + decimals + "f", new BigDecimal(minor, decimals).abs());
+                + String.format(
+                        Locale.UK, "%,." + (isWhole ? 0 : decimals) + "f", new BigDecimal(minor, decimals).abs());
     }
 
     public String count(long number) {
@@ -62,11 +70,11 @@ record Reader(String name, List<String> roles, ZoneId zone, Instant now) {
     }
 
     public String time(Instant time) {
-        return TIME.format(time.atZone(zone));
+        return Words.format("format.time").format(time.atZone(zone));
     }
 
     public String day(Instant time) {
-        return DAY.format(time.atZone(zone));
+        return Words.format("format.day").format(time.atZone(zone));
     }
 
     public String clock(Instant time) {
@@ -80,12 +88,12 @@ record Reader(String name, List<String> roles, ZoneId zone, Instant now) {
     /** {@code 40 s}, {@code 5 min}, {@code 30 h}, {@code 3 days}. */
     public String age(Duration time) {
         if (time.toMinutes() < 1) {
-            return Math.max(0, time.toSeconds()) + " s";
+            return say("age.seconds", Math.max(0, time.toSeconds()));
         }
         if (time.toHours() < 2) {
-            return time.toMinutes() + " min";
+            return say("age.minutes", time.toMinutes());
         }
-        return time.toDays() < 2 ? time.toHours() + " h" : time.toDays() + " days";
+        return time.toDays() < 2 ? say("age.hours", time.toHours()) : say("age.days", time.toDays());
     }
 
     public String since(Instant time) {

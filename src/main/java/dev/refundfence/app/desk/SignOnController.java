@@ -3,12 +3,9 @@ package dev.refundfence.app.desk;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.refundfence.app.operator.Logins;
-import dev.refundfence.app.operator.OperatorProblem;
 import dev.refundfence.app.operator.SingleSignOn;
 import dev.refundfence.app.reviews.RequestRules;
 import dev.refundfence.app.settings.RefundsProperties;
-import dev.refundfence.http.ProblemException;
-import dev.refundfence.http.RequestProblem;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.net.URLDecoder;
@@ -59,9 +56,7 @@ class SignOnController {
         String begun = DeskCookie.SIGN_ON.read(request);
         DeskCookie.SIGN_ON.write(request, response, "");
         if (code.isBlank() || !begun.matches("\\p{XDigit}{64}:([\\w.*+-]|%\\p{XDigit}{2})*+")) {
-            throw new ProblemException(
-                    OperatorProblem.CREDENTIALS_INVALID,
-                    "the single sign-on was refused, or was begun in another browser; log in again");
+            throw DeskProblem.DESK_SIGN_ON.because("login.sso_refused");
         }
         String[] secretAndNext = begun.split(":", 2);
         SingleSignOn.Grant grant;
@@ -70,13 +65,10 @@ class SignOnController {
             grant = logins.withinLimit(
                     RequestRules.sender(request), () -> sso.logIn(secretAndNext[0], back, code, state));
         } catch (Logins.TooManyException tooMany) {
-            throw new ProblemException(
-                    OperatorProblem.TOO_MANY_LOGINS, "too many logins have failed; wait a minute and try again");
+            throw DeskProblem.DESK_TOO_MANY.because("login.sso_too_many");
         }
         if (sso.login(grant.claims()).roles().isEmpty()) {
-            throw new ProblemException(
-                    OperatorProblem.ROLE_MISSING,
-                    "none of your groups has a role at the desk; your administrator sets them in refunds.sso.roles");
+            throw DeskProblem.DESK_ROLE.because("login.sso_no_role");
         }
         sessions.end(DeskCookie.SESSION.read(request));
         DeskCookie.SESSION.write(request, response, sessions.start(grant));
@@ -85,7 +77,7 @@ class SignOnController {
 
     private String back(HttpServletRequest request) {
         if (!isOn) {
-            throw new ProblemException(RequestProblem.NOT_FOUND, "no single sign-on is set up here");
+            throw DeskProblem.DESK_NOT_FOUND.because("login.no_sso");
         }
         return ServletUriComponentsBuilder.fromContextPath(request)
                 .path(BACK)

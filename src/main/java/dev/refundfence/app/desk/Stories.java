@@ -6,7 +6,6 @@ import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Scope;
 import dev.refundfence.http.ProblemException;
-import dev.refundfence.http.RequestProblem;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.query.RefundDetails;
@@ -108,6 +107,6 @@ final class Stories {
     }
 
     static ProblemException notFound() {
-        return new ProblemException(RequestProblem.NOT_FOUND, "there is no such refund. Try the search field");
+        return DeskProblem.DESK_NOT_FOUND.because("refund.not_found");
     }
 }

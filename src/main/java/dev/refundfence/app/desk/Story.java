@@ -1,5 +1,7 @@
 package dev.refundfence.app.desk;
 
+import static dev.refundfence.app.desk.Words.say;
+
 import dev.refundfence.app.desk.Timeline.Event;
 import dev.refundfence.core.Money;
 import dev.refundfence.refund.RefundState;
@@ -68,7 +70,7 @@ record Story(
     /** Why the customer may have the money in spite of this refund's state, as a sentence; empty if nothing suggests that. */
     public String doubt() {
         if (standing.disputed()) {
-            return "The payment is disputed, so the customer probably has the money from their bank, or will get it.";
+            return say("doubt.disputed");
         }
         long elsewhere = standing.suspects().stream()
                 .filter(suspect -> suspect.operationKey() == null)
@@ -77,19 +79,17 @@ record Story(
                 .mapToLong(Entry::countedMinor)
                 .sum();
         if (elsewhere >= refund().amountMinor()) {
-            return "The customer probably has the money: at least as much has left this payment in another way.";
+            return say("doubt.probably");
         }
         if (isUnpaid()
                 && standing.outflows().stream()
                         .anyMatch(own -> own.state() != Outflow.State.REVERSED && !isOnlyProposed(own))) {
-            return "Money was reported for this refund all the same, so the customer may have it.";
+            return say("doubt.reported");
         }
         if (standing.suspects().stream().anyMatch(suspect -> suspect.state() == Outflow.State.REVERSED)) {
-            return "The provider still shows money of this payment that operators have dismissed, so the customer may get that.";
+            return say("doubt.dismissed");
         }
-        return standing.suspects().isEmpty() && standing.laterRefunds().isEmpty()
-                ? ""
-                : "Other money from the same payment may have paid it already.";
+        return standing.suspects().isEmpty() && standing.laterRefunds().isEmpty() ? "" : say("doubt.possibly");
     }
 
     private boolean isOnlyProposed(Entry own) {

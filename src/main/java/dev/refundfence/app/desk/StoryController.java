@@ -1,5 +1,7 @@
 package dev.refundfence.app.desk;
 
+import static dev.refundfence.app.desk.Words.say;
+
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.store.query.RefundDetails.Resolved;
@@ -62,7 +64,7 @@ class StoryController {
     @GetMapping("/desk/refund/news")
     ModelAndView news(@RequestParam String scope, @RequestParam String key, @RequestParam Instant seen, Reader reader) {
         boolean changed = !stories.read(scope, key, reader).after(seen).isEmpty();
-        return news(changed, "This refund has changed.", reader.link(scope, key) + "&seen=" + seen);
+        return news(changed, say("refund.changed"), reader.link(scope, key) + "&seen=" + seen);
     }
 
     /** The answer to a page's polling. It is the last one if the page is out of date. */

@@ -1,5 +1,7 @@
 package dev.refundfence.app.desk;
 
+import static dev.refundfence.app.desk.Words.say;
+
 import dev.refundfence.core.NextAction;
 import dev.refundfence.provider.BankDetailsWait;
 import dev.refundfence.refund.RefundState;
@@ -15,48 +17,37 @@ import org.jspecify.annotations.Nullable;
 /** A refund in three parts that support can read to a customer. It must never claim more than the evidence shows. */
 record Summary(String known, String unknown, String next) {
 
-    private static final String NOTHING_OPEN = "Nothing is in doubt.";
-    private static final String WHAT_RECEIVED = "What the customer has received, if anything.";
-    private static final String WHETHER_PAID = "Whether the money has been paid.";
-
     static Summary of(Story story, Reader reader) {
         Refund refund = story.refund();
-        String amount = "The refund of " + reader.money(refund.amountMinor(), refund.currency());
+        String amount = reader.money(refund.amountMinor(), refund.currency());
         String closed = reader.day(Objects.requireNonNullElse(refund.closedAt(), refund.updatedAt()))
                 .replace(' ', '\u00a0');
         Item work = story.work();
         if (story.mayHaveLostSend() && work == null) {
             return new Summary(
-                    amount + " is accepted. After a technical fault our record of it may be incomplete.",
-                    WHETHER_PAID,
-                    "We make sure that it is not paid twice, which takes longer than usual.");
+                    say("summary.incomplete", amount), say("summary.whether_paid"), say("summary.make_sure"));
         }
         if (work != null && story.isHeld()) {
             return new Summary(
-                    Words.of("about", work.reason()),
-                    "Whether and when it will be sent.",
-                    Words.of("next", work.reason()));
+                    Words.of("about", work.reason()), say("summary.whether_sent"), Words.of("next", work.reason()));
         }
         if (work != null && !work.reason().equals(WorkList.RETURNED)) {
             return waitingForPerson(story, work);
         }
         if (Cause.PAID_ANOTHER_WAY.word().equals(refund.failureCode())) {
             return new Summary(
-                    amount
-                            + (story.passed(Cause.ALREADY_PAID)
-                                    ? " was not needed: other money from the same payment has paid it."
-                                    : " was paid in another way, not to the original payment method."),
-                    "When it shows on the customer's account.",
-                    "Nothing more is needed from us.");
+                    say(story.passed(Cause.ALREADY_PAID) ? "summary.not_needed" : "summary.transferred", amount),
+                    say("summary.when_on_account"),
+                    say("summary.nothing_needed"));
         }
         return switch (RefundState.of(refund.state())) {
             case SUCCEEDED -> refunded(refund, closed, reader);
             case FAILED, RETURNED -> unpaid(story, amount);
             case CANCELLED ->
                 new Summary(
-                        amount + " was cancelled on " + closed + ", before it was sent.",
-                        story.doubt().isEmpty() ? NOTHING_OPEN : WHAT_RECEIVED,
-                        "Nothing.");
+                        say("summary.cancelled", amount, closed),
+                        story.doubt().isEmpty() ? say("summary.nothing_open") : say("summary.what_received"),
+                        say("summary.nothing_next"));
             case READY, RUNNING, MANUAL_REVIEW -> onItsWay(story, amount, reader);
         };
     }
@@ -65,52 +56,42 @@ record Summary(String known, String unknown, String next) {
         boolean returned = RefundState.of(story.refund().state()) == RefundState.RETURNED;
         String known = returned
                 ? Words.of("about", WorkList.RETURNED)
-                : amount + " was not made: "
-                        + Words.of("failure", String.valueOf(story.refund().failureCode())) + ".";
+                : say(
+                        "summary.not_made",
+                        amount,
+                        Words.of("failure", String.valueOf(story.refund().failureCode())));
         if (!story.doubt().isEmpty()) {
             return new Summary(
-                    known + " " + story.doubt(),
-                    WHAT_RECEIVED,
-                    story.standing().disputed()
-                            ? "We pay nothing more until the dispute is decided."
-                            : "It is not sent again. We check the other money before we pay more.");
+                    Words.sentences(known, story.doubt()),
+                    say("summary.what_received"),
+                    story.standing().disputed() ? say("summary.wait_for_dispute") : say("summary.check_other_money"));
         }
-        String next = "It is not sent again. If the money is still owed, we need a new refund or another way to pay.";
+        String next = say("summary.new_refund");
         return returned
-                ? new Summary(
-                        known + " The customer does not have it.",
-                        "Whether the card or account can still receive money.",
-                        next)
-                : new Summary(known, NOTHING_OPEN, next);
+                ? new Summary(Words.sentences(known, say("summary.not_received")), say("summary.can_receive"), next)
+                : new Summary(known, say("summary.nothing_open"), next);
     }
 
     private static Summary refunded(Refund refund, String closed, Reader reader) {
         String paid = reader.money(
                 Objects.requireNonNullElse(refund.movedMinor(), refund.amountMinor()),
                 Objects.requireNonNullElse(refund.movedCurrency(), refund.currency()));
-        String known = paid + " was refunded to the original payment method, as confirmed on " + closed + ".";
-        String unknown = "When it shows on the customer's statement. For a card, that can take ten working days.";
+        String known = say("summary.refunded", paid, closed);
+        String unknown = say("summary.when_on_statement");
         return refund.bankReference() == null
                 ? new Summary(
-                        known,
-                        unknown + " The provider has not given us a bank reference.",
-                        "If the customer's bank wants a number, we ask the provider for one.")
-                : new Summary(
-                        known,
-                        unknown,
-                        "The customer's bank can trace it by the reference " + refund.bankReference() + ".");
+                        known, Words.sentences(unknown, say("summary.no_reference")), say("summary.ask_for_reference"))
+                : new Summary(known, unknown, say("summary.trace", refund.bankReference()));
     }
 
     private static Summary waitingForPerson(Story story, Item work) {
         boolean closed = RefundState.of(story.refund().state()).isClosed();
         return new Summary(
-                (Words.of("about", work.reason()) + " " + story.doubt()).strip(),
+                Words.sentences(Words.of("about", work.reason()), story.doubt()),
                 closed || mayBePaid(story) || !story.doubt().isEmpty()
-                        ? WHAT_RECEIVED
-                        : "When it will be sent. This refund has not been paid so far.",
-                story.standing().proposal() == null
-                        ? "One of us checks it and decides. This refund is not sent until then."
-                        : "We have decided what to do, and a second person must approve it.");
+                        ? say("summary.what_received")
+                        : say("summary.when_sent"),
+                story.standing().proposal() == null ? say("summary.person_decides") : say("summary.second_person"));
     }
 
     private static Summary onItsWay(Story story, String amount, Reader reader) {
@@ -119,29 +100,31 @@ record Summary(String known, String unknown, String next) {
         if (wait != null) {
             Instant until = wait.until();
             return new Summary(
-                    amount + " has reached the provider, which waits for the customer's bank details"
-                            + (until == null ? "." : " until " + reader.time(until) + "."),
-                    "Whether the customer has given them since we last asked the provider.",
-                    "The customer must answer the provider's e-mail. Without an answer in time, the refund fails.");
+                    until == null
+                            ? say("summary.bank_details", amount)
+                            : say("summary.bank_details_until", amount, reader.time(until)),
+                    say("summary.whether_given"),
+                    say("summary.answer_mail"));
         }
-        Instant due = refund.nextRunAt();
-        String when = due == null || !due.isAfter(reader.now()) ? "as soon as possible" : "on " + reader.time(due);
-        String next = !refund.nextAction().equals("send")
-                ? "We ask the provider about it " + when + "."
-                : story.isPaused()
-                        ? "Refunds through this provider are paused. It is sent when they resume."
-                        : "We send it " + when + ".";
+        String next = nextCall(story, reader);
         if (!mayBePaid(story)) {
-            return new Summary(
-                    amount + " is accepted. It has not been paid yet.", "When the provider will pay it.", next);
+            return new Summary(say("summary.accepted", amount), say("summary.when_paid"), next);
         }
         return refund.providerRefundId() == null
-                ? new Summary(
-                        amount + " is with the provider or on its way there. We have no clear answer yet.",
-                        WHETHER_PAID,
-                        next)
-                : new Summary(
-                        amount + " has reached the provider, which has not confirmed it yet.", WHETHER_PAID, next);
+                ? new Summary(say("summary.no_answer", amount), say("summary.whether_paid"), next)
+                : new Summary(say("summary.unconfirmed", amount), say("summary.whether_paid"), next);
+    }
+
+    private static String nextCall(Story story, Reader reader) {
+        Instant due = story.refund().nextRunAt();
+        String time = due == null || !due.isAfter(reader.now()) ? null : reader.time(due);
+        if (!story.refund().nextAction().equals("send")) {
+            return time == null ? say("summary.ask_soon") : say("summary.ask_on", time);
+        }
+        if (story.isPaused()) {
+            return say("summary.paused");
+        }
+        return time == null ? say("summary.send_soon") : say("summary.send_on", time);
     }
 
     /** From the provider's latest reply that showed the refund as pending. A webhook may be older than it seems. */

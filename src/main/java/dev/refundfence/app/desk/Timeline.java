@@ -1,5 +1,7 @@
 package dev.refundfence.app.desk;
 
+import static dev.refundfence.app.desk.Words.say;
+
 import dev.refundfence.core.Money;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.store.query.RefundDetails;
@@ -32,9 +34,15 @@ final class Timeline {
      * One entry.
      *
      * @param tone the class of its mark: {@code good}, {@code bad}, {@code warn} or empty
+     * @param english technical detail that exists only in English; empty if there is none
      * @param payload the provider's own text; empty if there is none
      */
-    record Event(Instant at, String tone, String title, String detail, String payload) {}
+    record Event(Instant at, String tone, String title, String detail, String english, String payload) {
+
+        Event(Instant at, String tone, String title, String detail) {
+            this(at, tone, title, detail, "", "");
+        }
+    }
 
     private final List<Event> events = new ArrayList<>();
     private final RefundDetails details;
@@ -55,8 +63,10 @@ final class Timeline {
         line.add(
                 refund.createdAt(),
                 "",
-                Objects.requireNonNullElse(details.requestedBy(), refund.scope()) + " asked for "
-                        + reader.money(refund.amountMinor(), refund.currency()),
+                say(
+                        "timeline.asked",
+                        Objects.requireNonNullElse(details.requestedBy(), refund.scope()),
+                        reader.money(refund.amountMinor(), refund.currency())),
                 background.reason());
         details.claims().forEach(line::call);
         List<Observation> evidence = details.evidence();
@@ -70,7 +80,11 @@ final class Timeline {
                 .forEach(decided -> line.add(
                         decided.at(),
                         "",
-                        decided.operator() + " " + decided.decision() + " the request",
+                        say(
+                                decided.decision().equals("approved")
+                                        ? "timeline.request_approved"
+                                        : "timeline.request_rejected",
+                                decided.operator()),
                         decided.reason()));
         details.transitions().forEach(line::change);
         for (Standing.StoredCase stored : standing.cases()) {
@@ -80,7 +94,7 @@ final class Timeline {
             line.add(
                     background.handledAt(),
                     "",
-                    background.handledBy() + " handled the return",
+                    say("timeline.handled", String.valueOf(background.handledBy())),
                     background.handledHow());
         }
         return line.shortened();
@@ -92,14 +106,14 @@ final class Timeline {
         for (Refund other : ofPayment) {
             if (!other.operationKey().equals(details.refund().operationKey())) {
                 String state = switch (other.state()) {
-                    case "succeeded" -> "refunded";
-                    case "failed", "returned", "cancelled" -> "may have been paid after all";
-                    default -> "still open";
+                    case "succeeded" -> say("timeline.other_refunded");
+                    case "failed", "returned", "cancelled" -> say("timeline.other_in_doubt");
+                    default -> say("timeline.other_open");
                 };
                 line.add(
                         other.createdAt(),
                         "warn",
-                        "Another refund of this payment was asked for",
+                        say("timeline.other_refund"),
                         reader.money(other.amountMinor(), other.currency()) + " · " + other.operationKey() + " · "
                                 + state);
             }
@@ -112,29 +126,24 @@ final class Timeline {
         if (called == null) {
             return;
         }
-        add(
-                called,
-                "",
-                claim.kind().equals("send")
-                        ? "We sent the refund to " + provider
-                        : "We asked " + provider + " about it",
-                null);
+        add(called, "", say(claim.kind().equals("send") ? "timeline.sent" : "timeline.looked_up", provider), null);
         boolean answered =
                 details.evidence().stream().anyMatch(seen -> Objects.equals(seen.attempt(), claim.attempt()));
         if (!answered && claim.endedAt() != null) {
             add(
                     claim.endedAt(),
                     "warn",
-                    "not_sent".equals(claim.outcome()) ? "The request did not get through" : "No answer came",
+                    "not_sent".equals(claim.outcome()) ? say("timeline.not_sent") : say("timeline.no_answer"),
                     null);
         }
     }
 
     private void answer(Observation seen, boolean withPayload) {
-        String source = switch (seen.kind()) {
-            case "event" -> "Message from " + provider + ": ";
-            case "settlement" -> "In a settlement file that one of us brought: ";
-            default -> "Answer from " + provider + ": ";
+        String outcome = Words.of("outcome", seen.outcome());
+        String title = switch (seen.kind()) {
+            case "event" -> say("timeline.message", provider, outcome);
+            case "settlement" -> say("timeline.in_file", outcome);
+            default -> say("timeline.answer", provider, outcome);
         };
         String tone = switch (seen.outcome()) {
             case "succeeded" -> "good";
@@ -151,19 +160,19 @@ final class Timeline {
                         && String.valueOf(seen.detail()).startsWith("amount")
                 ? null
                 : seen.detail();
-        String detail = Stream.of(amount, seen.providerRefundId(), why)
+        String detail = Stream.of(amount, seen.providerRefundId())
                 .filter(Objects::nonNull)
                 .collect(Collectors.joining(" · "));
         String payload = withPayload
                 ? seen.payload().substring(0, Math.min(seen.payload().length(), LONGEST_PAYLOAD))
                 : "";
-        events.add(new Event(seen.receivedAt(), tone, source + Words.of("outcome", seen.outcome()), detail, payload));
+        events.add(new Event(seen.receivedAt(), tone, title, detail, why == null ? "" : why, payload));
     }
 
     private void suspect(PaymentBooks.Entry outflow) {
         Instant since = outflow.since();
         if (since != null && since.isAfter(details.refund().createdAt())) {
-            add(since, "warn", "Other money left this payment", Words.outflow(outflow, reader));
+            add(since, "warn", say("timeline.other_money"), Words.outflow(outflow, reader));
         }
     }
 
@@ -172,17 +181,22 @@ final class Timeline {
         List<Event> events = new ArrayList<>();
         for (Resolved decided :
                 resolutions.subList(Math.max(0, resolutions.size() - MOST_DECISIONS), resolutions.size())) {
-            String what = "“" + Words.of("choice", decided.resolution()) + "”";
+            String what = Words.of("choice", decided.resolution());
             boolean alone = decided.appliedAt() != null && decided.approvedBy() == null;
-            String end = decided.status().equals("rejected") ? ", which was rejected" : "";
+            String how = alone
+                    ? "timeline.decided"
+                    : decided.status().equals("rejected") ? "timeline.proposed_in_vain" : "timeline.proposed";
             events.add(new Event(
                     decided.proposedAt(),
                     "",
-                    decided.proposedBy() + (alone ? " decided " : " proposed ") + what + end,
-                    decided.reason() + " · Evidence: " + decided.evidence(),
-                    ""));
+                    say(how, decided.proposedBy(), what),
+                    say("timeline.grounds", decided.reason(), decided.evidence())));
             if (decided.approvedAt() != null) {
-                events.add(new Event(decided.approvedAt(), "", decided.approvedBy() + " approved " + what, "", ""));
+                events.add(new Event(
+                        decided.approvedAt(),
+                        "",
+                        say("timeline.approved", String.valueOf(decided.approvedBy()), what),
+                        ""));
             }
         }
         return events;
@@ -205,14 +219,14 @@ final class Timeline {
     }
 
     private void add(Instant at, String tone, String title, @Nullable String detail) {
-        events.add(new Event(at, tone, title, detail == null ? "" : detail, ""));
+        events.add(new Event(at, tone, title, detail == null ? "" : detail));
     }
 
     private List<Event> shortened() {
         events.sort(Comparator.comparing(Event::at));
         if (events.size() > MOST_EVENTS) {
             List<Event> middle = events.subList(MOST_EVENTS / 4, events.size() - MOST_EVENTS * 3 / 4);
-            Event gap = new Event(middle.getFirst().at(), "", middle.size() + " more entries are not shown", "", "");
+            Event gap = new Event(middle.getFirst().at(), "", say("timeline.gap", middle.size()), "");
             middle.clear();
             middle.add(gap);
         }

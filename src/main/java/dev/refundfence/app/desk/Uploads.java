@@ -56,9 +56,6 @@ class Uploads {
         String size = limit < 1_000_000 ? limit / 1_000 + " KB" : limit / 1_000_000 + " MB";
         return length >= 0 && length <= limit + AROUND_THE_FILE
                 ? null
-                : new ErrorPages.Failure(
-                        413,
-                        "This file is too large",
-                        "Nothing was changed. A file may have up to " + size + " here: go back and send it in parts.");
+                : new ErrorPages.Failure(413, "too_large", Told.of(Words.of("remedy", "too_large", size)));
     }
 }

@@ -1,8 +1,6 @@
 package dev.refundfence.app.desk;
 
-import dev.refundfence.app.operator.ApprovalService.LineResult;
 import dev.refundfence.core.Money;
-import dev.refundfence.http.ProblemException;
 import dev.refundfence.rules.Cause;
 import dev.refundfence.rules.Hold;
 import dev.refundfence.rules.Outflow;
@@ -10,41 +8,61 @@ import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.store.query.RefundDetails.Refund;
 import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.review.Approvals.Waiting;
+import dev.refundfence.store.review.Resolution;
 import java.math.BigInteger;
-import java.time.Duration;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
-import java.util.ResourceBundle;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 import org.springframework.util.StringUtils;
 
-/** Plain words for stored codes, from {@code desk/words.properties}. Templates call it as {@code @words}. */
+/** The desk's words in the {@linkplain Language#current reader's language}, from {@code desk/words*.properties}. Templates call it as {@code @words}. */
 @Component("words")
 final class Words {
 
-    private static final ResourceBundle WORDS = ResourceBundle.getBundle("desk.words", Locale.ROOT);
+    static final Messages MESSAGES = new Messages();
+
+    /** The resolution that a cause's advice names, where it names one. */
+    private static final Map<String, Resolution> USUAL = Map.of(
+            "amount_mismatch",
+            Resolution.LOOK_UP_AGAIN,
+            "pending_too_long",
+            Resolution.LOOK_UP_AGAIN,
+            "provider_unreachable",
+            Resolution.SEND_AGAIN,
+            "insufficient_balance",
+            Resolution.SEND_AGAIN,
+            "refused_for_now",
+            Resolution.SEND_AGAIN);
+
+    static String say(String key, Object... arguments) {
+        return MESSAGES.getMessage(key, arguments, Language.current().locale());
+    }
 
     /** A code without words, such as a provider's own, is shown with spaces for its underscores. */
-    static String of(String kind, String code) {
-        return WORDS.containsKey(kind + "." + code) ? WORDS.getString(kind + "." + code) : code.replace('_', ' ');
+    static String of(String kind, String code, Object... arguments) {
+        return has(kind, code) ? say(kind + "." + code, arguments) : code.replace('_', ' ');
     }
 
-    static String refusal(ProblemException refused, Reader reader) {
-        String key = "refusal." + refused.problem().code();
-        Duration wait = Objects.requireNonNullElse(refused.retryAfter(), Duration.ZERO);
-        return WORDS.containsKey(key)
-                ? WORDS.getString(key).replace("%s", reader.age(wait.plusSeconds(1)))
-                : ErrorPages.sentence(refused.problem().detail());
+    static boolean has(String kind, String code) {
+        return MESSAGES.has(kind + "." + code);
     }
 
-    /** Why a request for a refund is refused, and what to do. */
-    static String refusal(LineResult refused) {
-        String key = "request." + refused.code();
-        return WORDS.containsKey(key) ? WORDS.getString(key) : ErrorPages.sentence(String.valueOf(refused.detail()));
+    /** Joins whole sentences as the language does. Empty ones are left out. */
+    static String sentences(String... sentences) {
+        return Stream.of(sentences)
+                .filter(sentence -> !sentence.isEmpty())
+                .reduce((some, next) -> say("format.sentences", some, next))
+                .orElse("");
+    }
+
+    static DateTimeFormatter format(String key) {
+        return DateTimeFormatter.ofPattern(say(key), Language.current().locale());
     }
 
     /** {@code €45.00 + US$10.00}. */
@@ -66,14 +84,14 @@ final class Words {
     static String effect(String effect, Reader reader) {
         String[] words = effect.split(" ", -1);
         return words.length != 3
-                ? effect
-                : words[0] + " " + reader.money(Long.parseLong(words[1].replace(".", "")), words[2]);
+                ? of("effect", effect)
+                : of("effect", words[0], reader.money(Long.parseLong(words[1].replace(".", "")), words[2]));
     }
 
     /** {@code €15.00 · Refund at the provider re_1 · Confirmed}. */
     public static String outflow(PaymentBooks.Entry outflow, Reader reader) {
         Money amount = outflow.amount();
-        return (amount == null ? "Amount unknown" : reader.money(amount.minor(), amount.currency()))
+        return (amount == null ? say("common.amount_unknown") : reader.money(amount.minor(), amount.currency()))
                 + " · " + of("kind", outflow.kind().word())
                 + (outflow.kind() == Outflow.Kind.UNEXPLAINED ? "" : " " + outflow.reference())
                 + " · " + of("state", outflow.state().word());
@@ -88,24 +106,33 @@ final class Words {
         return of("cause", cause);
     }
 
-    /** What to do next, in one word. */
+    /** The code of what to do next. */
     public String step(String cause) {
-        return WORDS.containsKey("step." + cause) ? of("step", cause) : "Decide";
+        return switch (cause) {
+            case "proposed", "held_approval" -> "approve";
+            case "returned" -> "contact";
+            case "paid_twice", "booking_differs", "not_paid_after_all", "exceeds_captured", "hint_unproven" -> "check";
+            case "request_altered" -> "escalate";
+            case "held_disputed" -> "held";
+            default -> "decide";
+        };
     }
 
     /** What deciding many of this cause is called. */
     public String together(String cause) {
-        return (cause.equals(WorkList.RETURNED) ? "Handle" : isApproval(cause) ? "Approve" : "Decide") + " together";
+        return cause.equals(WorkList.RETURNED)
+                ? say("needs_me.handle_together")
+                : isApproval(cause) ? say("needs_me.approve_together") : say("needs_me.decide_together");
     }
 
     /** Whether this resolution is the usual one for this cause. */
     public boolean isUsual(String resolution, String cause) {
-        return of("usual", cause).equals(resolution);
+        return USUAL.get(cause) == Resolution.of(resolution);
     }
 
     /** The operation key, or else which payment the entry is about. */
     public static String name(WorkList.Item item) {
-        return Objects.requireNonNullElse(item.operationKey(), "payment " + item.paymentId());
+        return Objects.requireNonNullElse(item.operationKey(), say("common.about_payment", item.paymentId()));
     }
 
     /** A provider's configured name, with a capital. */
@@ -119,6 +146,27 @@ final class Words {
             return "transferred";
         }
         return refund.state().equals("ready") && refund.nextRunAt() == null ? "held" : refund.state();
+    }
+
+    public String badgeText(String badge) {
+        return of("badge", badge.matches("ready|running") ? "on_its_way" : badge);
+    }
+
+    public String badgeClass(String badge) {
+        return switch (badge) {
+            case "succeeded", "transferred" -> "badge good";
+            case "failed", "returned" -> "badge bad";
+            case "manual_review", "held" -> "badge warn";
+            case "ready", "running" -> "badge busy";
+            default -> "badge";
+        };
+    }
+
+    public String roles(List<String> roles) {
+        return roles.stream()
+                .map(role -> of("role", role))
+                .reduce((some, next) -> say("format.list", some, next))
+                .orElse("");
     }
 
     /** The value by which a form names a refund that waits for approval. */

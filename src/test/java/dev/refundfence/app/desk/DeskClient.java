@@ -27,9 +27,28 @@ final class DeskClient {
             .build();
     private final String address;
 
+    private String languages = "en";
+
     DeskClient(String address, String operator) {
-        this.address = address;
+        this(address, operator, "en");
+    }
+
+    /** {@code languages}: as the header Accept-Language has them. */
+    DeskClient(String address, String operator, String languages) {
+        this(address);
+        this.languages = languages;
         open("/desk/login").send("/desk/login", "name", operator, "password", DeskFixture.SECRET);
+    }
+
+    private DeskClient(String address) {
+        this.address = address;
+    }
+
+    /** Not logged in. */
+    static DeskClient stranger(String address, String languages) {
+        DeskClient client = new DeskClient(address);
+        client.languages = languages;
+        return client;
     }
 
     /** A page as it was when it was read. */
@@ -92,10 +111,14 @@ final class DeskClient {
 
     private Page call(HttpRequest.Builder request) {
         try {
-            HttpResponse<String> response = http.send(request.build(), HttpResponse.BodyHandlers.ofString(UTF_8));
+            HttpResponse<String> response = http.send(
+                    request.header("Accept-Language", languages).build(), HttpResponse.BodyHandlers.ofString(UTF_8));
             assertThat(response.statusCode()).as("%s", response.uri()).isLessThan(500);
             // A template that fails late has sent its status already.
-            assertThat(response.body().strip()).as("%s", response.uri()).endsWith("</html>");
+            assertThat(response.body().strip())
+                    .as("%s", response.uri())
+                    .endsWith("</html>")
+                    .doesNotContain("??");
             return new Page(response.body());
         } catch (IOException e) {
             throw new UncheckedIOException(e);

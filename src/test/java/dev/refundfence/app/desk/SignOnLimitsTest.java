@@ -56,7 +56,7 @@ class SignOnLimitsTest implements TimeMeter {
                 assertThatThrownBy(() -> finish(controller, "10.0.0.1")).hasMessageStartingWith("issuer_unavailable");
             }
 
-            assertThatThrownBy(() -> finish(controller, "10.0.0.1")).hasMessageStartingWith("too_many_logins");
+            assertThatThrownBy(() -> finish(controller, "10.0.0.1")).hasMessageStartingWith("desk_too_many");
             assertThatThrownBy(() -> finish(controller, "10.0.0.2")).hasMessageStartingWith("issuer_unavailable");
         }
     }

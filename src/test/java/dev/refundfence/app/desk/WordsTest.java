@@ -8,8 +8,11 @@ import dev.refundfence.core.Money;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.rules.CaseReason;
+import dev.refundfence.rules.Hold;
 import dev.refundfence.rules.Outflow;
+import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.review.Resolution;
+import dev.refundfence.store.settlement.DifferenceKind;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Collections;
@@ -41,6 +44,13 @@ class WordsTest {
         assertThat(Outflow.State.values()).allSatisfy(state -> assertThat(keys).contains("state." + state.word()));
         assertThat(Outflow.Source.values())
                 .allSatisfy(source -> assertThat(keys).contains("source." + source.word()));
+        for (Hold hold : Hold.values()) {
+            assertThat(keys).contains("about." + WorkList.HELD + hold.word(), "next." + WorkList.HELD + hold.word());
+        }
+        for (DifferenceKind kind : DifferenceKind.values()) {
+            assertThat(Words.of("difference", kind.word())).isEqualTo(kind.title());
+            assertThat(Words.of("explanation", kind.word())).isEqualTo(kind.advice());
+        }
         for (Resolution resolution : Resolution.values()) {
             assertThat(keys)
                     .contains(
@@ -54,6 +64,26 @@ class WordsTest {
             value = {"EUR|€1,234.56", "JPY|JP¥123,456", "KWD|KWD\u00a0123.456", "USD|US$1,234.56"})
     void an_amount_has_the_sign_and_the_decimals_of_its_currency(String currency, String shown) {
         assertThat(READER.money(123_456, currency)).isEqualTo(shown);
+    }
+
+    @Test
+    void taiwan_dollars_show_cents_only_if_there_are_any() {
+        assertThat(READER.money(150_000, "TWD")).isEqualTo("NT$1,500");
+        assertThat(READER.money(-150_000, "TWD")).isEqualTo("-NT$1,500");
+        assertThat(READER.money(150_050, "TWD")).isEqualTo("NT$1,500.50");
+        assertThat(Words.effect("book 1500.00 TWD", READER)).isEqualTo("book NT$1,500");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1500", "1,500", "1,500.00", "NT$1,500", "１，５００"})
+    void taiwan_dollars_are_typed_as_they_are_shown(String amount) {
+        assertThat(paid(amount, "TWD").movedMinor()).isEqualTo(150_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1,50", "15,00", "1,5000", "0,500", "1.500", ",500", "0"})
+    void in_taiwan_dollars_a_comma_never_begins_the_cents(String amount) {
+        assertThatThrownBy(() -> paid(amount, "TWD")).hasMessageContaining("1500 or 1,500");
     }
 
     @ParameterizedTest

@@ -1,0 +1,40 @@
+package dev.refundfence.app.desk;
+
+import dev.refundfence.http.Problem;
+import dev.refundfence.http.ProblemCode;
+import dev.refundfence.http.ProblemException;
+import java.util.stream.Stream;
+
+/** The desk's own refusals. Unlike the API's, their detail is a sentence in the reader's language. */
+enum DeskProblem implements ProblemCode {
+    DESK_ADDRESS(400),
+    DESK_FORM(400),
+    DESK_SIGN_ON(401),
+    DESK_ROLE(403),
+    DESK_NOT_FOUND(404),
+    DESK_TOO_MANY(429);
+
+    private final int status;
+
+    DeskProblem(int status) {
+        this.status = status;
+    }
+
+    static boolean isOne(Problem problem) {
+        return Stream.of(values()).anyMatch(own -> own.word().equals(problem.code()));
+    }
+
+    ProblemException because(String key, Object... arguments) {
+        return new ProblemException(this, Words.say(key, arguments));
+    }
+
+    @Override
+    public int status() {
+        return status;
+    }
+
+    @Override
+    public String title() {
+        return word();
+    }
+}

@@ -1,0 +1,94 @@
+package dev.refundfence.app.desk;
+
+import jakarta.servlet.http.HttpServletRequest;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.springframework.context.i18n.LocaleContext;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.http.HttpHeaders;
+
+/** The languages of the desk. Templates call the public methods. */
+enum Language {
+    ENGLISH("en", Locale.ENGLISH),
+    TRADITIONAL_CHINESE("zh-Hant-TW", Locale.TAIWAN);
+
+    private static final String ATTRIBUTE = Language.class.getName();
+    private static final Set<String> WRITE_TRADITIONAL = Set.of("TW", "HK", "MO");
+
+    private final String tag;
+    private final Locale locale;
+
+    Language(String tag, Locale locale) {
+        this.tag = tag;
+        this.locale = locale;
+    }
+
+    /** The operator's choice, or else the first of the browser's languages that the desk has, or else English. */
+    static Language of(HttpServletRequest request) {
+        // Asked for each sentence of a page.
+        if (request.getAttribute(ATTRIBUTE) instanceof Language known) {
+            return known;
+        }
+        Language language = tagged(DeskCookie.LANGUAGE.read(request))
+                .or(() -> accepted(request))
+                .orElse(ENGLISH);
+        request.setAttribute(ATTRIBUTE, language);
+        return language;
+    }
+
+    /** That of the request which this thread serves; English outside a request. */
+    static Language current() {
+        LocaleContext context = LocaleContextHolder.getLocaleContext();
+        return context != null && TRADITIONAL_CHINESE.locale.equals(context.getLocale())
+                ? TRADITIONAL_CHINESE
+                : ENGLISH;
+    }
+
+    static Optional<Language> tagged(String tag) {
+        return Stream.of(values()).filter(language -> language.tag.equals(tag)).findAny();
+    }
+
+    // Not the server's own reading of the header, which loses the script of zh-Hant.
+    private static Optional<Language> accepted(HttpServletRequest request) {
+        try {
+            return Locale.LanguageRange.parse(
+                            Objects.requireNonNullElse(request.getHeader(HttpHeaders.ACCEPT_LANGUAGE), "en"))
+                    .stream()
+                    .filter(range -> range.getWeight() > 0)
+                    .flatMap(range -> readBy(Locale.forLanguageTag(range.getRange())).stream())
+                    .findFirst();
+        } catch (IllegalArgumentException | IndexOutOfBoundsException malformed) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<Language> readBy(Locale wanted) {
+        boolean isTraditional = wanted.getScript().isEmpty()
+                ? WRITE_TRADITIONAL.contains(wanted.getCountry())
+                : wanted.getScript().equals("Hant");
+        return wanted.getLanguage().equals("zh") && isTraditional
+                ? Optional.of(TRADITIONAL_CHINESE)
+                : tagged(wanted.getLanguage());
+    }
+
+    /** As HTML's {@code lang} and the cookie have it. */
+    public String tag() {
+        return tag;
+    }
+
+    Locale locale() {
+        return locale;
+    }
+
+    public String ownName() {
+        return Words.MESSAGES.getMessage("language.name", null, locale);
+    }
+
+    public List<Language> others() {
+        return Stream.of(values()).filter(other -> other != this).toList();
+    }
+}

@@ -1,0 +1,175 @@
+package dev.refundfence.app.desk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.rules.Hold;
+import dev.refundfence.store.query.WorkList;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
+import java.nio.charset.CharsetEncoder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The bundles have the same keys, and exactly those that the code and the templates use. */
+class BundlesTest {
+
+    private static final Path HOME = Path.of(System.getProperty("refunds.home"));
+    private static final Path RESOURCES = HOME.resolve("src/main/resources/desk");
+    private static final Map<String, String> ENGLISH = bundle("words.properties");
+    private static final Map<String, String> CHINESE = bundle("words_zh_TW.properties");
+    private static final String TEMPLATES = text(RESOURCES.resolve("templates"), ".html");
+    private static final String CODE = text(HOME.resolve("src/main/java/dev/refundfence/app/desk"), ".java");
+
+    private static final String KEY = "([a-z_]+\\.[a-z_]+(?:\\.html)?)";
+    private static final String TAG = "<(?:[^>\"']|\"[^\"]*\"|'[^']*')*+>";
+    private static final String EXPRESSION = "\\$\\{(?:[^{}]|\\{[^{}]*})*+}";
+
+    @Test
+    void both_languages_have_the_same_keys_arguments_and_markup() {
+        assertThat(CHINESE.keySet()).containsExactlyInAnyOrderElementsOf(ENGLISH.keySet());
+        ENGLISH.forEach((key, english) -> {
+            String chinese = CHINESE.get(key);
+            assertThat(all("\\{(\\d+)", chinese)).as(key).isEqualTo(all("\\{(\\d+)", english));
+            assertThat(all("(</?[a-z]+[^<>{]*(?:\\{\\d}[^<>{]*)*>)", chinese))
+                    .as(key)
+                    .isEqualTo(all("(</?[a-z]+[^<>{]*(?:\\{\\d}[^<>{]*)*>)", english));
+            assertThat(english.contains("</")).as("%s has markup", key).isEqualTo(key.endsWith(".html"));
+            for (Language language : Language.values()) {
+                assertThat(Words.MESSAGES.getMessage(key, new Object[] {1, 2, 3, 4, 5, 6, 7}, language.locale()))
+                        .as(key)
+                        .doesNotContain("{", "''");
+            }
+        });
+    }
+
+    @Test
+    void no_key_is_missing() {
+        assertThat(namedKeys())
+                .hasSizeGreaterThan(400)
+                .allSatisfy(key -> assertThat(ENGLISH).containsKey(key));
+        assertThat(kindsOfCodes())
+                .isSubsetOf(ENGLISH.keySet().stream().map(BundlesTest::kind).toList());
+    }
+
+    /** A key is named as a whole, or it is a kind that is looked up with a code which the application has. */
+    @Test
+    void no_key_is_unused() {
+        String sources = Stream.of(".", "activities", "libs/core", "libs/http", "providers/api", "providers/stripe")
+                .map(module -> text(HOME.resolve(module + "/src/main/java"), ".java"))
+                .collect(Collectors.joining());
+        Set<String> codes = all("\"([a-z_]+) ?\"", sources);
+        all("\\b([A-Z_]{3,})\\b", sources).forEach(constant -> codes.add(constant.toLowerCase(Locale.ROOT)));
+        codes.addAll(all("'([a-z_]+)'", TEMPLATES));
+        Stream.of(Hold.values()).forEach(hold -> codes.add(WorkList.HELD + hold.word()));
+        Set<String> named = namedKeys();
+        Set<String> kinds = kindsOfCodes();
+
+        assertThat(ENGLISH.keySet())
+                .filteredOn(key -> !named.contains(key))
+                .filteredOn(key -> !kinds.contains(kind(key)) || !codes.contains(key.substring(key.indexOf('.') + 1)))
+                .isEmpty();
+    }
+
+    @Test
+    void no_template_has_words_of_its_own() {
+        String markup = TEMPLATES.replaceAll("(?s)<!--.*?-->|<pre class=\"sample\">.*?</pre>|Refund Fence", "");
+        String text = markup.replaceAll("(?s)\\[\\[.*?]]|&nbsp;", " ").replaceAll(TAG, " ");
+        String shown = String.join("\n", all("(?s)th:(?:text|title|aria-label|placeholder)=\"([^\"]*)\"", markup))
+                + String.join("\n", all("(?s)\\[\\[(.*?)]]", markup));
+
+        assertThat(all("(\\p{L}+)", text)).as("between tags").isEmpty();
+        assertThat(all("\\s(?:aria-label|title|placeholder|alt)=\"([^\"]+)", markup))
+                .as("in attributes")
+                .isEmpty();
+        assertThat(all("(\\p{L}+)", shown.replaceAll(EXPRESSION + "|#\\{" + KEY, " ")))
+                .as("beside expressions")
+                .isEmpty();
+        assertThat(all("'(\\p{Lu}\\p{Ll}[^']*)'", markup)).as("in expressions").isEmpty();
+    }
+
+    @Test
+    void no_class_has_a_sentence_of_its_own() {
+        String code = CODE.replaceAll("(?s)/\\*.*?\\*/|LOG\\.\\w+\\(.*?;", "");
+
+        assertThat(all("\"(\\p{Lu}\\p{Ll}+ [^\"\n]*)\"", code)).isEmpty();
+    }
+
+    @Test
+    void only_markup_of_the_bundles_is_written_unescaped_and_its_arguments_are_escaped() {
+        assertThat(all("th:utext=\"([^\"]*)\"", TEMPLATES))
+                .allMatch(value -> value.matches("(?s)#\\{[a-z_.]+\\.html(\\(.*\\))?}"));
+        assertThat(TEMPLATES).doesNotContain("[(");
+        assertThat(Words.say("refund.of_payment.html", "\"><b>", "<i>"))
+                .isEqualTo("of payment <a href=\"&quot;&gt;&lt;b&gt;\">&lt;i&gt;</a>");
+    }
+
+    /** Big5 has no simplified characters. */
+    @Test
+    void the_chinese_is_that_of_taiwan() {
+        CharsetEncoder big5 = Charset.forName("Big5").newEncoder();
+        String chinese = String.join("\n", CHINESE.values());
+
+        assertThat(all("(\\p{IsHan})", chinese)).allMatch(big5::canEncode);
+        assertThat(chinese).doesNotContain("信息", "數據", "用戶", "默認", "網絡", "服務器", "文件", "賬", "支付商", "設置", "搜索", "導出");
+        assertThat(CHINESE.keySet())
+                .as("not translated")
+                .noneMatch(key -> !key.startsWith("format.") && CHINESE.get(key).matches("\\p{ASCII}*"));
+    }
+
+    private static Set<String> namedKeys() {
+        Set<String> keys = all("#\\{" + KEY, TEMPLATES);
+        keys.addAll(all("\"" + KEY + "\"", CODE));
+        // The name of the bundles.
+        keys.remove("desk.words");
+        return keys;
+    }
+
+    private static Set<String> kindsOfCodes() {
+        Set<String> kinds = all("@words\\.word\\('(\\w+)'", TEMPLATES);
+        kinds.addAll(all("(?:Words\\.|[^.\\w])of\\(\\s*\"(\\w+)\",", CODE));
+        return kinds;
+    }
+
+    private static String kind(String key) {
+        return key.substring(0, key.indexOf('.'));
+    }
+
+    private static Set<String> all(String pattern, String text) {
+        return Pattern.compile(pattern)
+                .matcher(text)
+                .results()
+                .map(found -> found.group(1))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private static Map<String, String> bundle(String name) {
+        // A repeated key fails here.
+        return text(RESOURCES.resolve(name), "")
+                .lines()
+                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+                .map(line -> line.split("=", 2))
+                .collect(Collectors.toMap(entry -> entry[0], entry -> entry[1]));
+    }
+
+    private static String text(Path place, String ending) {
+        StringBuilder text = new StringBuilder();
+        try (Stream<Path> files = Files.walk(place)) {
+            for (Path file :
+                    files.filter(found -> found.toString().endsWith(ending)).toList()) {
+                text.append(Files.readString(file));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return text.toString();
+    }
+}

@@ -1,0 +1,77 @@
+package dev.refundfence.app.desk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Which language a reader gets, and that the pages are whole in it. */
+@Tag("service")
+class LanguageTest {
+
+    private static final String LANGUAGE = "<html[^>]* lang=\"([^\"]+)";
+    private static final String CHOOSE = "/desk/login/language";
+
+    private final DeskFixture desk = DeskFixture.shared();
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "zh-TW,zh;q=0.9,en;q=0.8|zh-Hant-TW",
+                "zh-Hant|zh-Hant-TW",
+                "zh-HK|zh-Hant-TW",
+                "ja,zh-tw;q=0.5|zh-Hant-TW",
+                "zh-TW;q=0.5,en-GB|en",
+                "zh-CN,zh;q=0.9|en",
+                "zh-Hans-HK|en",
+                "de|en",
+                ";;q=x|en",
+                "-|en",
+                "zh-TW;q=0|en"
+            })
+    void the_browser_chooses_the_language(String accepted, String shown) {
+        assertThat(DeskClient.stranger(desk.address, accepted)
+                        .open("/desk/login")
+                        .all(LANGUAGE))
+                .containsExactly(shown);
+    }
+
+    @Test
+    void the_operators_choice_wins_and_can_be_made_before_the_login() {
+        DeskClient browser = DeskClient.stranger(desk.address, "en");
+        String refund = desk.page("refund", desk.failed());
+
+        DeskClient.Page login = browser.open(refund).send(CHOOSE, "language", "zh-Hant-TW");
+        assertThat(login.text()).contains("帳號", "密碼", "English");
+
+        DeskClient.Page page = login.send("/desk/login", "name", "ann", "password", DeskFixture.SECRET, "next", refund);
+        assertThat(page.text()).contains("可以這樣告訴顧客").containsPattern("\\d{4}/\\d\\d/\\d\\d \\d\\d:\\d\\d");
+        assertThat(page.send(CHOOSE, "language", "en", "back", refund).text())
+                .contains("What you can tell the customer");
+        assertThat(page.send(CHOOSE, "language", "en", "back", "//evil.example").text())
+                .contains("Needs me");
+    }
+
+    @Test
+    void a_refusal_is_told_in_chinese_and_the_stores_detail_is_marked_as_english() {
+        DeskClient ann = new DeskClient(desk.address, "ann", "zh-TW");
+        DeskClient.Page form = ann.open(desk.page("decide", desk.failed()));
+
+        assertThat(form.decide("/desk/decide", "").text()).contains("沒有儲存。請選擇處理方式。");
+        DeskClient.Page refused = form.decide("/desk/decide", "paid_another_way", "evidence", "");
+        assertThat(refused.text()).contains("沒有儲存。請填寫佐證。");
+        assertThat(refused.all("<span lang=\"en\">([^<]*)")).contains("Evidence must not be empty.");
+        assertThat(form.decide("/desk/decide", "paid_another_way").text()).contains("您的決定已儲存");
+        assertThat(ann.open("/desk/nowhere").text()).contains("找不到", "工作台沒有這個網址的頁面");
+    }
+
+    @Test
+    void a_page_that_a_filter_writes_is_in_the_readers_language_too() {
+        DeskClient vera = new DeskClient(desk.address, "vera", "zh-TW");
+
+        assertThat(vera.open("/desk/zone").send("/desk/decide").text()).contains("您的角色沒有這項權限");
+    }
+}
