@@ -41,6 +41,7 @@ final class Batches {
 
     private static final Set<String> SHOWN_BY_PROVIDER = Set.of(
             ReviewReason.AMOUNT_MISMATCH.word(),
+            ReviewReason.DIFFERENCE_UNCLEAR.word(),
             ReviewReason.AMBIGUOUS_LOOKUP.word(),
             ReviewReason.PENDING_TOO_LONG.word());
 

@@ -1,5 +1,7 @@
 package dev.refundfence.app.desk;
 
+import static dev.refundfence.app.desk.Words.say;
+
 import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer.Refused;
@@ -29,13 +31,22 @@ record Choice(String word, String title, String money, String books, boolean nee
                 .toList();
     }
 
+    /** As it is for a refund that is never sent again. */
+    Choice withoutResend() {
+        return word.equals(Resolution.LOOK_UP_AGAIN.word())
+                ? new Choice(word, title, say("reads.only_read"), books, needsApproval)
+                : this;
+    }
+
     /** The titles of the choices that are not possible now, by the reason. */
-    static Map<Told, List<String>> impossible(Standing standing, Reader reader) {
+    static Map<Told, List<String>> impossible(Story story, Reader reader) {
         Map<Told, List<String>> impossible = new LinkedHashMap<>();
-        for (Standing.Choice choice : standing.choices()) {
+        for (Standing.Choice choice : story.standing().choices()) {
             Refused obstacle = choice.obstacle();
             if (obstacle != null) {
-                Told why = Told.refusal(ReviewService.problem(obstacle), reader);
+                Told why = choice.resolution() == Resolution.SEND_AGAIN && story.reads() != null
+                        ? Told.of(say("reads.never_again"))
+                        : Told.refusal(ReviewService.problem(obstacle), reader);
                 impossible
                         .computeIfAbsent(why, any -> new ArrayList<>())
                         .add(Words.of("choice", choice.resolution().word()));

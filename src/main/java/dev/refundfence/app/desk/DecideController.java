@@ -35,7 +35,8 @@ class DecideController {
 
     @GetMapping("/desk/decide")
     ModelAndView form(@RequestParam String scope, @RequestParam String key, Reader reader) {
-        return page(stories.read(scope, key, reader), DecisionForm.EMPTY, reader);
+        Story story = stories.read(scope, key, reader);
+        return page(story, DecisionForm.first(story), reader);
     }
 
     /** {@code seen} only says which events to show as new after a refusal. */
@@ -103,13 +104,18 @@ class DecideController {
     private ModelAndView page(Story story, DecisionForm form, Reader reader) {
         String amount =
                 reader.money(story.refund().amountMinor(), story.refund().currency());
+        List<Choice> offered = Choice.offered(story.standing(), amount);
         List<Timeline.Event> latest = story.events()
                 .subList(Math.max(0, story.events().size() - 6), story.events().size());
         return new ModelAndView("decide")
                 .addObject("story", story)
                 .addObject("form", form)
-                .addObject("choices", Choice.offered(story.standing(), amount))
-                .addObject("impossible", Choice.impossible(story.standing(), reader))
+                .addObject(
+                        "choices",
+                        story.reads() == null
+                                ? offered
+                                : offered.stream().map(Choice::withoutResend).toList())
+                .addObject("impossible", Choice.impossible(story, reader))
                 .addObject("latest", latest)
                 .addObject("changes", List.of())
                 .addObject("dashboard", stories.dashboard(story))

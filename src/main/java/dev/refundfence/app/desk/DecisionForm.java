@@ -4,9 +4,11 @@ import static dev.refundfence.app.desk.Words.say;
 
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.operator.ReviewService;
+import dev.refundfence.core.Money;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.Standing;
+import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -45,6 +47,21 @@ record DecisionForm(
                 field.apply("currency").toUpperCase(Locale.ROOT),
                 field.apply("providerRefundId"),
                 field.apply(field.apply("resolution")));
+    }
+
+    /** Empty, except where the provider names no refund that the operator could copy. */
+    static DecisionForm first(Story story) {
+        Reads reads = story.reads();
+        if (reads == null || !story.isInReview()) {
+            return EMPTY;
+        }
+        BigDecimal sent = BigDecimal.valueOf(
+                reads.sentMinor(), Money.decimals(story.refund().currency()));
+        return of(Map.of(
+                "providerRefundId",
+                reads.bookingId(),
+                "amount",
+                sent.stripTrailingZeros().toPlainString()));
     }
 
     /** Throws a {@link ProblemException} if a field that the resolution needs is missing or unclear. */

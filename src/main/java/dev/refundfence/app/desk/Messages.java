@@ -38,7 +38,7 @@ final class Messages extends ResourceBundleMessageSource {
 
     // So that an apostrophe is written the same way in a sentence with arguments and in one without.
     @Override
-    protected MessageFormat createMessageFormat(String pattern, Locale locale) {
+    protected MessageFormat createMessageFormat(String pattern, @Nullable Locale locale) {
         return super.createMessageFormat(pattern.replace("'", "''"), locale);
     }
 }

@@ -73,6 +73,11 @@ record Reader(String name, List<String> roles, ZoneId zone, Instant now) {
         return Words.format("format.time").format(time.atZone(zone));
     }
 
+    /** With seconds. */
+    public String moment(Instant time) {
+        return Words.format("format.moment").format(time.atZone(zone));
+    }
+
     public String day(Instant time) {
         return Words.format("format.day").format(time.atZone(zone));
     }

@@ -44,6 +44,7 @@ record Story(
 
     // Keeps the page small. The payment's page has more.
     private static final int MOST_LISTED = 20;
+    private static final String STOPPED = "not sent: ";
 
     public Refund refund() {
         return details.refund();
@@ -135,6 +136,39 @@ record Story(
                 && work.reason().equals(stored.reason().word());
     }
 
+    /** Null unless it was sent to a provider without keys, and is open or was looked up since. */
+    public @Nullable Reads reads() {
+        Reads reads = Reads.of(details);
+        return reads == null
+                        || (reads.newest() == null
+                                && RefundState.of(refund().state()).isClosed())
+                ? null
+                : reads;
+    }
+
+    /** In English: what stopped the last send of an open refund before it began; null if nothing did. */
+    public @Nullable String stoppedBy() {
+        String reason = refund().pendingReason();
+        return reason != null
+                        && reason.startsWith(STOPPED)
+                        && !RefundState.of(refund().state()).isClosed()
+                ? reason.substring(STOPPED.length())
+                : null;
+    }
+
+    boolean awaitsCapture() {
+        return String.valueOf(stoppedBy()).contains("not captured yet");
+    }
+
+    public boolean isInReview() {
+        return RefundState.of(refund().state()) == RefundState.MANUAL_REVIEW;
+    }
+
+    /** Whether this id is ours, and stands for one that the provider does not have. */
+    public boolean isLocal(@Nullable String providerRefundId) {
+        return Reads.of(details) != null && Reads.localId(refund()).equals(providerRefundId);
+    }
+
     /** The state, as its badge shows it. */
     public String badge() {
         return isHeld() ? "held" : Words.badge(refund());
@@ -155,6 +189,13 @@ record Story(
         Observation report = report();
         if (proposal == null) {
             return false;
+        }
+        Reads reads = reads();
+        if (reads != null && reads.newest() != null && isInReview()) {
+            return proposal.providerRefundId() != null
+                    ? !reads.mayShowOurs()
+                            || !proposal.effect().endsWith(" " + new Money(reads.sentMinor(), refund().currency()))
+                    : reads.mayShowOurs();
         }
         if (proposal.providerRefundId() == null) {
             return List.of(Resolution.CONFIRM_NOTHING_MOVED, Resolution.PAID_ANOTHER_WAY, Resolution.SEND_AGAIN)

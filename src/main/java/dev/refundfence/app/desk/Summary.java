@@ -4,6 +4,7 @@ import static dev.refundfence.app.desk.Words.say;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.provider.BankDetailsWait;
+import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Cause;
 import dev.refundfence.store.query.RefundDetails.Observation;
@@ -27,9 +28,12 @@ record Summary(String known, String unknown, String next) {
             return new Summary(
                     say("summary.incomplete", amount), say("summary.whether_paid"), say("summary.make_sure"));
         }
-        if (work != null && story.isHeld()) {
+        String hold = story.details().hold();
+        if (hold != null && (work == null || story.isHeld())) {
             return new Summary(
-                    Words.of("about", work.reason()), say("summary.whether_sent"), Words.of("next", work.reason()));
+                    Words.of("about", WorkList.HELD + hold),
+                    say("summary.whether_sent"),
+                    Words.of("next", WorkList.HELD + hold));
         }
         if (work != null && !work.reason().equals(WorkList.RETURNED)) {
             return waitingForPerson(story, work);
@@ -91,7 +95,9 @@ record Summary(String known, String unknown, String next) {
                 closed || mayBePaid(story) || !story.doubt().isEmpty()
                         ? say("summary.what_received")
                         : say("summary.when_sent"),
-                story.standing().proposal() == null ? say("summary.person_decides") : say("summary.second_person"));
+                story.standing().proposal() == null
+                        ? say(story.reads() == null ? "summary.person_decides" : "summary.person_checks")
+                        : say("summary.second_person"));
     }
 
     private static Summary onItsWay(Story story, String amount, Reader reader) {
@@ -108,7 +114,12 @@ record Summary(String known, String unknown, String next) {
         }
         String next = nextCall(story, reader);
         if (!mayBePaid(story)) {
-            return new Summary(say("summary.accepted", amount), say("summary.when_paid"), next);
+            return new Summary(
+                    story.awaitsCapture()
+                            ? Words.of("about", ReviewReason.NOT_CAPTURED.word())
+                            : say("summary.accepted", amount),
+                    say("summary.when_paid"),
+                    next);
         }
         return refund.providerRefundId() == null
                 ? new Summary(say("summary.no_answer", amount), say("summary.whether_paid"), next)
@@ -120,6 +131,9 @@ record Summary(String known, String unknown, String next) {
         String time = due == null || !due.isAfter(reader.now()) ? null : reader.time(due);
         if (!story.refund().nextAction().equals("send")) {
             return time == null ? say("summary.ask_soon") : say("summary.ask_on", time);
+        }
+        if (story.awaitsCapture()) {
+            return say("summary.after_capture");
         }
         if (story.isPaused()) {
             return say("summary.paused");

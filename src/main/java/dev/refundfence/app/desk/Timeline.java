@@ -126,7 +126,16 @@ final class Timeline {
         if (called == null) {
             return;
         }
-        add(called, "", say(claim.kind().equals("send") ? "timeline.sent" : "timeline.looked_up", provider), null);
+        Long baseline = claim.kind().equals("send") ? claim.refundedMinor() : null;
+        add(
+                called,
+                "",
+                say(claim.kind().equals("send") ? "timeline.sent" : "timeline.looked_up", provider),
+                baseline == null
+                        ? null
+                        : say(
+                                "timeline.baseline",
+                                reader.money(baseline, details.refund().currency())));
         boolean answered =
                 details.evidence().stream().anyMatch(seen -> Objects.equals(seen.attempt(), claim.attempt()));
         if (!answered && claim.endedAt() != null) {
@@ -139,7 +148,13 @@ final class Timeline {
     }
 
     private void answer(Observation seen, boolean withPayload) {
-        String outcome = Words.of("outcome", seen.outcome());
+        Long total = totalRead(seen);
+        String outcome = total != null && Words.has("total", seen.outcome())
+                ? Words.of(
+                        "total",
+                        seen.outcome(),
+                        reader.money(total, details.refund().currency()))
+                : Words.of("outcome", seen.outcome());
         String title = switch (seen.kind()) {
             case "event" -> say("timeline.message", provider, outcome);
             case "settlement" -> say("timeline.in_file", outcome);
@@ -163,10 +178,26 @@ final class Timeline {
         String detail = Stream.of(amount, seen.providerRefundId())
                 .filter(Objects::nonNull)
                 .collect(Collectors.joining(" · "));
-        String payload = withPayload
-                ? seen.payload().substring(0, Math.min(seen.payload().length(), LONGEST_PAYLOAD))
-                : "";
+        if (total != null) {
+            // Its title says it all, and its id may be only what a booking would use.
+            events.add(new Event(seen.receivedAt(), tone, title, "", "", withPayload ? cut(seen) : ""));
+            return;
+        }
+        String payload = withPayload ? cut(seen) : "";
         events.add(new Event(seen.receivedAt(), tone, title, detail, why == null ? "" : why, payload));
+    }
+
+    private static String cut(Observation seen) {
+        return seen.payload().substring(0, Math.min(seen.payload().length(), LONGEST_PAYLOAD));
+    }
+
+    /** The payment's refunded total, if this is a look-up that was judged by it; else null. */
+    private @Nullable Long totalRead(Observation seen) {
+        return details.claims().stream()
+                .filter(claim -> !claim.kind().equals("send") && Objects.equals(seen.attempt(), claim.attempt()))
+                .flatMap(claim -> Stream.ofNullable(claim.refundedMinor()))
+                .findAny()
+                .orElse(null);
     }
 
     private void suspect(PaymentBooks.Entry outflow) {

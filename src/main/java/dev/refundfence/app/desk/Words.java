@@ -135,9 +135,9 @@ final class Words {
         return Objects.requireNonNullElse(item.operationKey(), say("common.about_payment", item.paymentId()));
     }
 
-    /** A provider's configured name, with a capital. */
+    /** A provider's configured name, with a capital, or as its customers know it. */
     public static String provider(String name) {
-        return StringUtils.capitalize(name);
+        return has("brand", name) ? of("brand", name) : StringUtils.capitalize(name);
     }
 
     /** A refund's state, as its badge shows it. */

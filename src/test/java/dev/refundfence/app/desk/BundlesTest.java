@@ -63,7 +63,14 @@ class BundlesTest {
     /** A key is named as a whole, or it is a kind that is looked up with a code which the application has. */
     @Test
     void no_key_is_unused() {
-        String sources = Stream.of(".", "activities", "libs/core", "libs/http", "providers/api", "providers/stripe")
+        String sources = Stream.of(
+                        ".",
+                        "activities",
+                        "libs/core",
+                        "libs/http",
+                        "providers/api",
+                        "providers/stripe",
+                        "providers/stand-ins")
                 .map(module -> text(HOME.resolve(module + "/src/main/java"), ".java"))
                 .collect(Collectors.joining());
         Set<String> codes = all("\"([a-z_]+) ?\"", sources);
@@ -122,7 +129,8 @@ class BundlesTest {
         assertThat(chinese).doesNotContain("信息", "數據", "用戶", "默認", "網絡", "服務器", "文件", "賬", "支付商", "設置", "搜索", "導出");
         assertThat(CHINESE.keySet())
                 .as("not translated")
-                .noneMatch(key -> !key.startsWith("format.") && CHINESE.get(key).matches("\\p{ASCII}*"));
+                .noneMatch(key ->
+                        !key.matches("(format|brand)\\..*") && CHINESE.get(key).matches("\\p{ASCII}*"));
     }
 
     private static Set<String> namedKeys() {

@@ -2,7 +2,11 @@ package dev.refundfence.app.desk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.core.Money;
 import dev.refundfence.provider.BankDetailsWait;
+import dev.refundfence.provider.RefundedTotal;
+import dev.refundfence.rules.DifferenceRules;
+import dev.refundfence.rules.Hold;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.PaymentBooks.Entry;
 import dev.refundfence.store.query.RefundDetails;
@@ -12,11 +16,13 @@ import dev.refundfence.store.review.Standing;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** What support is told to say in cases that are hard to bring about in a browser. */
 class SummaryTest {
 
+    private static final String KEY = "abcdefgh23456789";
     private static final Instant NOW = Instant.EPOCH;
     private static final Reader READER = new Reader("ann", List.of(), ZoneOffset.UTC, NOW);
 
@@ -62,6 +68,81 @@ class SummaryTest {
         assertThat(known(waits, pending("processing", true))).doesNotContain("bank details");
     }
 
+    @Test
+    void a_refund_that_waits_for_the_capture_says_so() {
+        var total = new RefundedTotal(RefundedTotal.Capture.AWAITED, 0, false, Map.of(), "");
+        String why = "not sent: "
+                + DifferenceRules.refusal(total, new Money(0, "EUR"), false).note();
+
+        Summary summary = Summary.of(story(refund("ready", why, null), null, List.of()), READER);
+
+        assertThat(summary.known()).contains("has not collected this payment");
+        assertThat(summary.next()).contains("once the payment is captured");
+    }
+
+    @Test
+    void a_refund_that_waits_for_its_turn_says_so() {
+        assertThat(Summary.of(story(refund("ready", null, null), Hold.TURN.word(), List.of()), READER)
+                        .known())
+                .contains("one at a time");
+    }
+
+    @Test
+    void without_an_unclear_look_up_a_booking_still_needs_no_id_from_the_operator() {
+        Story story = story(
+                refund("manual_review", null, null),
+                null,
+                List.of(claim(1, "send", "unknown", 500), claim(2, "reconcile", "not_found", 500)));
+
+        assertThat(story.reads().meaning()).contains("has not changed");
+        assertThat(DecisionForm.first(story).providerRefundId()).isEqualTo("local:" + KEY);
+        assertThat(DecisionForm.first(story).amount()).isEqualTo("15");
+    }
+
+    @Test
+    void a_send_that_did_not_get_through_has_no_reads_to_compare() {
+        assertThat(story(refund("manual_review", null, null), null, List.of(claim(1, "send", "not_sent", 0)))
+                        .reads())
+                .isNull();
+    }
+
+    private static RefundDetails.Claim claim(long attempt, String kind, String outcome, long total) {
+        return new RefundDetails.Claim(attempt, kind, NOW, NOW, outcome, NOW, null, "worker", total, "");
+    }
+
+    private static RefundDetails.Refund refund(String state, String pendingReason, String failure) {
+        return new RefundDetails.Refund(
+                "key",
+                "shop",
+                "pay",
+                "stripe",
+                1500,
+                null,
+                null,
+                "EUR",
+                state,
+                "send",
+                0,
+                pendingReason,
+                null,
+                failure,
+                KEY,
+                null,
+                null,
+                null,
+                NOW,
+                NOW,
+                NOW,
+                null);
+    }
+
+    private static Story story(RefundDetails.Refund refund, String hold, List<RefundDetails.Claim> claims) {
+        return story(
+                new RefundDetails(refund, claims, List.of(), List.of(), List.of(), hold, null, List.of()),
+                false,
+                List.of());
+    }
+
     private static String known(Observation... evidence) {
         return Summary.of(story("ready", null, false, evidence), READER).known();
     }
@@ -96,11 +177,19 @@ class SummaryTest {
 
     private static Story story(
             String state, String failure, boolean mayHaveLostSend, List<Entry> suspects, Observation... evidence) {
-        var refund = new RefundDetails.Refund(
-                "key", "shop", "pay", "stripe", 1500, null, null, "EUR", state, "send", 0, null, null, failure, "k",
-                null, null, null, NOW, NOW, NOW, null);
-        var details =
-                new RefundDetails(refund, List.of(), List.of(evidence), List.of(), List.of(), null, null, List.of());
+        var details = new RefundDetails(
+                refund(state, null, failure),
+                List.of(),
+                List.of(evidence),
+                List.of(),
+                List.of(),
+                null,
+                null,
+                List.of());
+        return story(details, mayHaveLostSend, suspects);
+    }
+
+    private static Story story(RefundDetails details, boolean mayHaveLostSend, List<Entry> suspects) {
         return new Story(
                 details,
                 new Standing("v", List.of(), List.of(), suspects, List.of(), false, List.of(), null),

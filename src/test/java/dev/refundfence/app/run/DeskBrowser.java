@@ -66,12 +66,13 @@ final class DeskBrowser implements AutoCloseable {
     private final boolean javaScript;
     private final List<String> scriptErrors = new CopyOnWriteArrayList<>();
 
-    private DeskBrowser(String url, boolean javaScript) {
+    private DeskBrowser(String url, boolean javaScript, String language) {
         this.url = url;
         this.javaScript = javaScript;
         BrowserContext context = chromium()
                 .newContext(new Browser.NewContextOptions()
                         .setJavaScriptEnabled(javaScript)
+                        .setLocale(language)
                         .setTimezoneId("Asia/Taipei")
                         .setViewportSize(1280, 800));
         context.setDefaultTimeout(60_000);
@@ -86,11 +87,15 @@ final class DeskBrowser implements AutoCloseable {
 
     /** Not logged in. {@code url}: the application's. */
     static DeskBrowser at(String url) {
-        return new DeskBrowser(url, true);
+        return inLanguage(url, "en-US");
+    }
+
+    static DeskBrowser inLanguage(String url, String language) {
+        return new DeskBrowser(url, true, language);
     }
 
     static DeskBrowser withoutJavaScript(String url) {
-        return new DeskBrowser(url, false);
+        return new DeskBrowser(url, false, "en-US");
     }
 
     /** Skips the test if there is no browser, unless {@code BROWSER_REQUIRED} is set. */
@@ -272,11 +277,16 @@ final class DeskBrowser implements AutoCloseable {
 
     /** With {@code -Drefunds.rewrite-docs=true}, saves the page as {@code docs/images/desk-NAME.png}. */
     DeskBrowser picture(String name) {
+        return pictureAs("desk-" + name);
+    }
+
+    /** The same, as {@code docs/images/NAME.png}. */
+    DeskBrowser pictureAs(String name) {
         if (Boolean.getBoolean("refunds.rewrite-docs")) {
             page.evaluate("document.activeElement.blur()");
             page.screenshot(new Page.ScreenshotOptions()
                     .setFullPage(true)
-                    .setPath(Path.of(System.getProperty("refunds.home"), "docs/images/desk-" + name + ".png")));
+                    .setPath(Path.of(System.getProperty("refunds.home"), "docs/images/" + name + ".png")));
         }
         return this;
     }

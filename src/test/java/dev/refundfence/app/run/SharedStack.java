@@ -55,10 +55,12 @@ final class SharedStack {
     static {
         Map<String, String> others = new HashMap<>();
         try {
-            for (String name : List.of("adyen", "paypal", "mollie")) {
+            for (String name : List.of("adyen", "paypal", "mollie", "ecpay")) {
                 OTHERS.put(name, StandIn.start(name));
                 others.putAll(OTHERS.get(name).environment(name));
             }
+            // Else a lost reply would reach a person only after an hour.
+            others.put("REFUNDS_PROVIDERS_ECPAY_CONTRACT_MAX_IN_FLIGHT", "1s");
             STRIPE = new StandInStripe();
             RECEIVER = Receiver.open();
         } catch (IOException e) {
@@ -89,6 +91,7 @@ final class SharedStack {
                                         "clients",
                                         "nexus",
                                         "desk-shop",
+                                        "taipei-shop",
                                         "others",
                                         "sso-shop",
                                         "thief"))
