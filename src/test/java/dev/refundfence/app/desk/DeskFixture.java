@@ -21,6 +21,7 @@ import dev.refundfence.store.outbox.UndeliveredEvents;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.query.PaymentQueries;
 import dev.refundfence.store.query.RefundQueries;
+import dev.refundfence.store.query.RefundSearch;
 import dev.refundfence.store.review.Approvals;
 import dev.refundfence.store.review.Resolutions;
 import dev.refundfence.store.review.Reviews;
@@ -101,6 +102,7 @@ final class DeskFixture {
         List.of(
                         Reviews.class,
                         PaymentQueries.class,
+                        RefundSearch.class,
                         DeskSessions.class,
                         UndeliveredEvents.class,
                         ProviderControls.class)
