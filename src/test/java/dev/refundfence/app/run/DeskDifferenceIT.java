@@ -73,11 +73,15 @@ class DeskDifferenceIT {
             assertThat(ecpay.moved(payment)).containsExactly(150_000L);
             assertThat(scene.shop.booked(KEY)).isEqualTo("150000, reserved 0");
 
-            for (String page : List.of("", "/find", "/providers", "/audit")) {
-                assertThat(chinese.open("/desk" + page).page.content())
-                        .contains("lang=\"zh-Hant-TW\"", "待我處理")
-                        .doesNotContain("??", "系統發生錯誤");
-            }
+            assertListsAreInChinese(chinese);
+        }
+    }
+
+    private static void assertListsAreInChinese(DeskBrowser chinese) {
+        for (String page : List.of("", "/find", "/providers", "/audit")) {
+            assertThat(chinese.open("/desk" + page).page.content())
+                    .contains("lang=\"zh-Hant-TW\"", "待我處理")
+                    .doesNotContain("??", "系統發生錯誤");
         }
     }
 }
