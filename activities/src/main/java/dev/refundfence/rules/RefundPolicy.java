@@ -217,7 +217,9 @@ public final class RefundPolicy {
                             : notSent.reason().reviewReason(),
                     why);
         }
-        Duration wait = Backoff.after(facts.trailingUnsent().size(), notSent.retryAfter());
+        Duration wait = notSent.reason() == StopReason.TOTAL_DIFFERS
+                ? backoff(facts.trailingUnsent().size())
+                : Backoff.after(facts.trailingUnsent().size(), notSent.retryAfter());
         return new Reschedule(sameAction(), wait, why);
     }
 
@@ -368,11 +370,15 @@ public final class RefundPolicy {
     }
 
     private Duration lookUpBackoff() {
-        Duration backoff = Backoff.after(facts.trailingInconclusive().size());
+        return backoff(facts.trailingInconclusive().size());
+    }
+
+    private Duration backoff(int tries) {
+        Duration usual = Backoff.after(tries);
         // Providers without keys lock an account out that asks often.
         return contract.goesByDifference()
-                ? Backoff.longer(backoff, contract.timeLimits().pollAfter(0))
-                : backoff;
+                ? Backoff.longer(usual, contract.timeLimits().pollAfter(Math.max(0, tries - 1)))
+                : usual;
     }
 
     private static Decision reconcile(Duration wait, String text) {

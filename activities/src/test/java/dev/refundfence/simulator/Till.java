@@ -126,8 +126,11 @@ final class Till {
     void pass(Duration time) {
         Instant end = account.now.plus(time);
         while (true) {
-            Optional<RefundJobsRecord> next = nextDue();
-            if (next.isEmpty() && !new Holds(transactions).liftLeftOver(10).isEmpty()) {
+            List<RefundJobsRecord> open = open();
+            Optional<RefundJobsRecord> next =
+                    open.stream().filter(row -> Jobs.dueAt(row) != null).min(Comparator.comparing(this::dueAt));
+            if (open.stream().anyMatch(row -> row.getHold() != null)
+                    && !new Holds(transactions).liftLeftOver(10).isEmpty()) {
                 continue;
             }
             if (next.isEmpty() || dueAt(next.get()).isAfter(end)) {
@@ -135,14 +138,9 @@ final class Till {
             }
             advanceTo(dueAt(next.get()));
             work(next.get().getOperationKey());
-            new Holds(transactions).liftLeftOver(10);
         }
         advanceTo(end);
         outflows.lookUpDue(account.name);
-    }
-
-    private Optional<RefundJobsRecord> nextDue() {
-        return open().stream().filter(row -> Jobs.dueAt(row) != null).min(Comparator.comparing(this::dueAt));
     }
 
     private Instant dueAt(RefundJobsRecord row) {

@@ -42,7 +42,8 @@ class WithoutKeysSimulatorTest {
     private final Stage stage = new Stage();
 
     static List<String> providers() {
-        return StandInWithoutKeys.PROVIDERS;
+        String only = System.getProperty("simulator.provider");
+        return only == null ? StandInWithoutKeys.PROVIDERS : List.of(only);
     }
 
     /** {@code unpaid}: booked although none of its requests was carried out. */

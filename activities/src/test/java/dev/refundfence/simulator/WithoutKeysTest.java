@@ -122,7 +122,7 @@ class WithoutKeysTest {
         refund("a", 300, ofHours(1));
         account.provider.giveBack(till.payment);
 
-        refund("b", 200, ofHours(25));
+        refund("b", 200, ofHours(31));
 
         assertThat(till.state("b")).isEqualTo("total_differs");
     }

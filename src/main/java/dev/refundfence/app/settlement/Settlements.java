@@ -7,7 +7,6 @@ import dev.refundfence.app.temporal.WorkflowWaker;
 import dev.refundfence.core.Bounded;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.csv.CsvFile;
-import dev.refundfence.csv.TextFiles;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.provider.SettlementLine;
@@ -221,10 +220,6 @@ public final class Settlements {
 
     private static FileCheck check(Upload upload, SettlementAccount account, @Nullable Long refunds)
             throws IOException {
-        if (!upload.isDecodable()) {
-            throw new ProblemException(
-                    OperatorProblem.FILE_REFUSED, "nothing was stored, because " + TextFiles.WRONG_ENCODING);
-        }
         try (CsvFile csv = upload.csv()) {
             FileCheck check = new FileCheck(csv, account);
             if (refunds != null && refunds != check.payouts()) {

@@ -54,16 +54,7 @@ final class Upload implements Closeable {
 
     /** Reads from the first row. Throws {@link IllegalArgumentException} if that cannot be read. */
     CsvFile csv() throws IOException {
-        return new CsvFile(TextFiles.open(bytes()));
-    }
-
-    /** Whether all of it is text in an encoding that is read. */
-    boolean isDecodable() throws IOException {
-        return TextFiles.isDecodable(bytes());
-    }
-
-    private InputStream bytes() throws IOException {
-        return StreamUtils.nonClosing(Channels.newInputStream(copy.position(0)));
+        return new CsvFile(TextFiles.open(StreamUtils.nonClosing(Channels.newInputStream(copy.position(0)))));
     }
 
     @Override

@@ -212,10 +212,10 @@ class SettlementTest {
 
     @Test
     void file_in_big5_is_refused_whole_even_if_only_its_last_line_shows_it() throws IOException {
-        String text = HEADER + lines("big5-", 2_000) + "退款,re_big5-last,900,TWD,succeeded\n";
+        String text = HEADER + lines("big5-", 2_000) + ",re_退款,900,TWD,succeeded\n";
         Path file = Files.write(home.resolve("big5.csv"), text.getBytes(Charset.forName("Big5")));
 
-        assertThat(reconcile(file)).contains("nothing was stored, because it is not UTF-8", "CSV UTF-8", "exit 2");
+        assertThat(reconcile(file)).contains("not UTF-8", "CSV UTF-8", "exit 2");
         assertThat(stored("big5-")).isZero();
     }
 

@@ -25,7 +25,9 @@ final class ShopFiles {
         }
 
         String debit() {
-            return providerPaymentId.substring(providerPaymentId.indexOf('/') + 1);
+            return provider.equals("ledger")
+                    ? providerPaymentId.substring(providerPaymentId.indexOf('/') + 1)
+                    : providerPaymentId;
         }
     }
 

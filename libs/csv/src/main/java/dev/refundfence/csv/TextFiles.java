@@ -5,10 +5,6 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.io.Writer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
-import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,20 +30,6 @@ public final class TextFiles {
 
     /** Like {@link #open(Path)}. Closing the reader closes the stream. */
     public static BufferedReader open(InputStream stream) throws IOException {
-        return open(stream, CodingErrorAction.REPLACE);
-    }
-
-    /** Reads the stream to its end and closes it. False if it is in another encoding, such as Big5. */
-    public static boolean isDecodable(InputStream stream) throws IOException {
-        try (BufferedReader text = open(stream, CodingErrorAction.REPORT)) {
-            text.transferTo(Writer.nullWriter());
-            return true;
-        } catch (CharacterCodingException another) {
-            return false;
-        }
-    }
-
-    private static BufferedReader open(InputStream stream, CodingErrorAction undecodable) throws IOException {
         InputStream bytes = new BufferedInputStream(stream);
         bytes.mark(3);
         String start = HexFormat.of().formatHex(bytes.readNBytes(3));
@@ -55,9 +37,8 @@ public final class TextFiles {
             bytes.reset();
         }
         boolean isUtf16 = start.startsWith("fffe") || start.startsWith("feff");
-        Charset encoding = isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
-        return new BufferedReader(new InputStreamReader(
-                bytes, encoding.newDecoder().onMalformedInput(undecodable).onUnmappableCharacter(undecodable)));
+        return new BufferedReader(
+                new InputStreamReader(bytes, isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8));
     }
 
     /** The start of the text, without consuming it. */
