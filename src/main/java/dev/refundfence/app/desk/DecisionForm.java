@@ -52,7 +52,7 @@ record DecisionForm(
     /** Empty, except where the provider names no refund that the operator could copy. */
     static DecisionForm first(Story story) {
         Reads reads = story.reads();
-        if (reads == null || !story.isInReview()) {
+        if (reads == null || reads.isUnsettled() || !story.isInReview()) {
             return EMPTY;
         }
         BigDecimal sent = BigDecimal.valueOf(

@@ -25,7 +25,8 @@ record Reads(
         @Nullable Total newest,
         String bookingId) {
 
-    record Total(long minor, Instant at) {}
+    /** {@code pending}: whether a refund of the payment was still on its way. */
+    record Total(long minor, Instant at, boolean pending) {}
 
     /** Null unless a send with a baseline may have been carried out. */
     static @Nullable Reads of(RefundDetails details) {
@@ -54,7 +55,7 @@ record Reads(
     }
 
     private static Total total(Claim claim, Instant at) {
-        return new Total(Objects.requireNonNull(claim.refundedMinor()), at);
+        return new Total(Objects.requireNonNull(claim.refundedMinor()), at, "pending".equals(claim.outcome()));
     }
 
     // An id that the provider has given to our send comes before what a look-up has guessed.
@@ -78,6 +79,11 @@ record Reads(
         return newest == null ? 0 : newest.minor() - before.minor();
     }
 
+    /** Whether the newest total may still fall, so that it shows neither a payment nor a failure. */
+    public boolean isUnsettled() {
+        return newest != null && newest.pending();
+    }
+
     /** Whether the total has risen by enough to include our refund. */
     boolean mayShowOurs() {
         return riseMinor() >= sentMinor;
@@ -87,6 +93,9 @@ record Reads(
     public String meaning() {
         if (newest == null) {
             return say("reads.none_since");
+        }
+        if (isUnsettled()) {
+            return say("reads.pending");
         }
         if (riseMinor() == 0) {
             return say("reads.unchanged");

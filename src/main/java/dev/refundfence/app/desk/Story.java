@@ -190,16 +190,19 @@ record Story(
         if (proposal == null) {
             return false;
         }
+        boolean deniesPayment = List.of(
+                        Resolution.CONFIRM_NOTHING_MOVED, Resolution.PAID_ANOTHER_WAY, Resolution.SEND_AGAIN)
+                .contains(Resolution.of(proposal.resolution()));
         Reads reads = reads();
         if (reads != null && reads.newest() != null && isInReview()) {
             return proposal.providerRefundId() != null
                     ? !reads.mayShowOurs()
+                            || reads.isUnsettled()
                             || !proposal.effect().endsWith(" " + new Money(reads.sentMinor(), refund().currency()))
-                    : reads.mayShowOurs();
+                    : deniesPayment && (reads.mayShowOurs() || reads.isUnsettled());
         }
         if (proposal.providerRefundId() == null) {
-            return List.of(Resolution.CONFIRM_NOTHING_MOVED, Resolution.PAID_ANOTHER_WAY, Resolution.SEND_AGAIN)
-                            .contains(Resolution.of(proposal.resolution()))
+            return deniesPayment
                     && report != null
                     && !List.of("failed", "declined").contains(report.outcome());
         }

@@ -32,7 +32,11 @@ final class TypedAmount {
         String plain = text;
         if (currency.equals(TAIWAN_DOLLAR)) {
             Matcher typed = IN_TAIWAN.matcher(Normalizer.normalize(text, Normalizer.Form.NFKC));
-            plain = typed.matches() ? typed.group(1).replace(",", "") : "";
+            // Normalising would make a digit of a superscript too.
+            plain = typed.matches()
+                            && text.chars().noneMatch(letter -> Character.getType(letter) == Character.OTHER_NUMBER)
+                    ? typed.group(1).replace(",", "")
+                    : "";
         }
         try {
             return Money.typed(plain, currency);

@@ -100,6 +100,17 @@ class SummaryTest {
     }
 
     @Test
+    void a_total_with_a_pending_refund_suggests_no_booking() {
+        Story story = story(
+                refund("manual_review", null, null),
+                null,
+                List.of(claim(1, "send", "pending", 0), claim(2, "reconcile", "pending", 1500)));
+
+        assertThat(story.reads().meaning()).contains("can still be cancelled");
+        assertThat(DecisionForm.first(story).providerRefundId()).isEmpty();
+    }
+
+    @Test
     void a_send_that_did_not_get_through_has_no_reads_to_compare() {
         assertThat(story(refund("manual_review", null, null), null, List.of(claim(1, "send", "not_sent", 0)))
                         .reads())

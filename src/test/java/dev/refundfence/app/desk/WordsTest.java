@@ -81,7 +81,7 @@ class WordsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1,50", "15,00", "1,5000", "0,500", "1.500", ",500", "0"})
+    @ValueSource(strings = {"1,50", "15,00", "1,5000", "0,500", "1.500", ",500", "0", "1500²"})
     void in_taiwan_dollars_a_comma_never_begins_the_cents(String amount) {
         assertThatThrownBy(() -> paid(amount, "TWD")).hasMessageContaining("1500 or 1,500");
     }

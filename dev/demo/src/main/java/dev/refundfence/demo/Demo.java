@@ -137,6 +137,10 @@ final class Demo implements Callable<Integer> {
         if (shop != null) {
             out.println("the provider is our own stand-in for " + provider
                     + ", and the contract's waits are cut to seconds");
+            if (!shop.takesKeys()) {
+                out.println(
+                        "only-refunder is on; without it a person would decide each partial refund whose reply is lost");
+            }
             shop.sendWebhooksTo(stack);
             List<PaidOrder> taken = shop.payments(payments);
             return new Demonstration(stack, shop, !noKill, out).run(shop.orders(orders, taken), taken);

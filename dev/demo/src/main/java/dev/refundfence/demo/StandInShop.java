@@ -90,7 +90,9 @@ final class StandInShop implements FaultyProvider, AutoCloseable {
                         standIn.paymentId(number),
                         takesKeys()
                                 ? atTheLedger.get(number).capturedMinor()
-                                : atTheLedger.get(number).capturedMinor() * CENTS,
+                                : inDollars(
+                                        atTheLedger.get(number).capturedMinor(),
+                                        atTheLedger.get(number).currency()),
                         takesKeys() ? "EUR" : "TWD"))
                 .toList();
     }
@@ -110,9 +112,16 @@ final class StandInShop implements FaultyProvider, AutoCloseable {
                         order.scope(),
                         order.operationKey(),
                         order.paymentId(),
-                        whole ? Objects.requireNonNull(captured.get(order.paymentId())) : order.amountMinor() * CENTS,
+                        whole
+                                ? Objects.requireNonNull(captured.get(order.paymentId()))
+                                : inDollars(order.amountMinor(), order.currency()),
                         "TWD"))
                 .toList();
+    }
+
+    /** Each cent or yen of the example becomes a dollar, in minor units. */
+    private static long inDollars(long minor, String currency) {
+        return currency.equals("TWD") ? minor : minor * CENTS;
     }
 
     @Override
