@@ -125,6 +125,8 @@ CREATE TABLE refund_attempts (
     -- That of a send is its baseline, and is committed with called_at.
     refunded_minor BIGINT       NULL,
     payment_read   VARCHAR(1000) NULL,
+    -- Whether the merchant had declared itself the only refunder when this send began.
+    only_refunder  BOOLEAN       NOT NULL DEFAULT FALSE,
     ended_at       DATETIME(6)  NULL,
     ended_as       VARCHAR(32)  NULL,
     CONSTRAINT pk_refund_attempts PRIMARY KEY (job_id, attempt),

@@ -50,13 +50,18 @@ public final class DifferenceRules {
      * a person has closed a refund whose request may still be carried out.
      */
     public static boolean hasOnlyOurRefunds(PaymentBooks books) {
-        return books.refunds().stream()
-                        .noneMatch(refund -> refund.endedUnpaid() && refund.sent() && !refund.turnedAway())
+        return !mayGetALateRequest(books)
                 && books.outflows().stream()
                         .filter(outflow -> outflow.kind() == Outflow.Kind.REFUND)
                         .noneMatch(outflow -> outflow.pays() == null
                                 || outflow.assigned()
                                 || outflow.source().isRefutable());
+    }
+
+    /** Whether a person has ended a refund of the payment as unpaid whose request the provider never refused. */
+    public static boolean mayGetALateRequest(PaymentBooks books) {
+        return books.refunds().stream()
+                .anyMatch(refund -> refund.endedUnpaid() && refund.sent() && !refund.turnedAway());
     }
 
     /**

@@ -8,6 +8,7 @@ import dev.refundfence.rules.Decision.Review;
 import dev.refundfence.rules.Decision.Why;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 
 /** The part of {@link RefundPolicy} for calls that wait for something that takes its own time. Pure. */
@@ -29,7 +30,10 @@ record ProviderWaits(RefundFacts facts, ProviderContract contract, Instant now) 
             // The next claim holds the refund until the turn is free.
             case TURN_TAKEN -> again(Duration.ZERO, why);
             case DAILY_BATCH -> again(contract.account().waitForBatch(now, contract.longestCall()), why);
-            case NOT_CAPTURED -> waited.compareTo(CAPTURE_WITHIN) < 0 ? again(poll, why) : review(reason, why);
+            case NOT_CAPTURED ->
+                waited.compareTo(CAPTURE_WITHIN) < 0
+                        ? again(Collections.min(List.of(poll, CAPTURE_WITHIN.minus(waited))), why)
+                        : review(reason, why);
             // No claim is given during a lock-out. The limit is for an account that is locked out again and again.
             default ->
                 waited.compareTo(contract.timeLimits().pendingFor()) < 0

@@ -203,7 +203,7 @@ enum PolicyRow {
             "reschedule",
             """
             a turn                 | stopped 0 turn_taken, stopped 900000 turn_taken     | turn_taken   | total | 900001 | reschedule send 1.0s
-            a capture              | stopped 0 not_captured, stopped 259000 not_captured | not_captured | total | 259199 | reschedule send 300.0s
+            a capture              | stopped 0 not_captured, stopped 259000 not_captured | not_captured | total | 259100 | reschedule send 100.0s
             an outage after a wait | stopped 0 not_captured, claim-send 90000            | not_sent     | total | 90001  | reschedule send 2.0s
             """),
     NOT_SENT_NOT_CAPTURED(

@@ -1,5 +1,6 @@
 package dev.refundfence.simulator;
 
+import dev.refundfence.provider.AccountTerms;
 import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.ProviderContract;
@@ -46,7 +47,7 @@ final class Line implements ProviderGateway {
     int reads;
 
     private final ProviderGateway adapter;
-    private final ProviderContract contract;
+    private ProviderContract contract;
     private final StandInWithoutKeys provider;
     private final Map<String, Integer> paid = new HashMap<>();
     private final List<Runnable> delayed = new ArrayList<>();
@@ -60,6 +61,10 @@ final class Line implements ProviderGateway {
     /** How often the provider has carried out a request of the refund with this operation key. */
     int timesPaid(String key) {
         return paid.getOrDefault(key, 0);
+    }
+
+    void declareOnlyRefunder() {
+        contract = contract.with(new AccountTerms(true, contract.account().noSends()));
     }
 
     void deliverDelayed() {

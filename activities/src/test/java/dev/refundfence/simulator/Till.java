@@ -187,9 +187,8 @@ final class Till {
     ResolutionAnswer decide(String name, Resolution resolution) {
         tick();
         var subject = new Subject.OfRefund(key(name));
-        var proposal = new Proposal(
+        return decide(
                 subject,
-                resolutions.standing(subject).version(),
                 resolution,
                 switch (resolution) {
                     case CONFIRM_SUCCEEDED -> Proposal.Details.booking(likelyId(name), null);
@@ -200,7 +199,23 @@ final class Till {
                                 .getFirst()
                                 .id());
                     default -> Proposal.Details.NONE;
-                },
+                });
+    }
+
+    ResolutionAnswer recordTransfer(long whole) {
+        tick();
+        return decide(
+                new Subject.OfPayment(SHOP, PAYMENT),
+                Resolution.RECORD_TRANSFER,
+                new Proposal.Details(null, whole * 100, null, null, null));
+    }
+
+    private ResolutionAnswer decide(Subject subject, Resolution resolution, Proposal.Details details) {
+        var proposal = new Proposal(
+                subject,
+                resolutions.standing(subject).version(),
+                resolution,
+                details,
                 new Proposal.Grounds("the dashboard", "seen there"),
                 "ann");
         ResolutionAnswer answer = resolutions.propose(proposal, Resolutions.Manner.SINGLY);

@@ -159,6 +159,7 @@ class WithoutKeysTest {
         at("tappay", true, Fault.REQUEST_IS_DELAYED, Fault.REQUEST_IS_LOST);
         refund("a", 300, ofHours(3));
         till.decide("a", Resolution.CONFIRM_NOTHING_MOVED);
+        till.pass(ofMinutes(1));
         till.line.beforeSend = till.line::deliverDelayed;
 
         refund("b", 300, ofHours(3));

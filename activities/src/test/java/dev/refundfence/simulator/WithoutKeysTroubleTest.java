@@ -154,6 +154,68 @@ class WithoutKeysTroubleTest {
     }
 
     @Test
+    void a_send_that_was_paid_is_counted_after_operators_have_closed_its_refund_with_a_transfer() {
+        at("tappay", false, Fault.REPLY_IS_LOST);
+        refund("a", 300, ofHours(3));
+        till.recordTransfer(300);
+        till.decide("a", Resolution.ALREADY_PAID);
+
+        till.pass(ofHours(1));
+
+        assertThat(till.rows.openCases(Till.PAYMENT)).contains("paid_twice");
+    }
+
+    @Test
+    void a_send_that_was_paid_is_counted_after_operators_have_called_it_unpaid() {
+        at("tappay", false, Fault.REPLY_IS_LOST);
+        refund("a", 300, ofHours(3));
+        till.decide("a", Resolution.CONFIRM_NOTHING_MOVED);
+
+        till.pass(ofHours(1));
+
+        assertThat(till.rows.paymentOf(till.row("a").getId()).getOutsideMinor()).isEqualTo(30_000);
+    }
+
+    @Test
+    void a_refund_from_the_dashboard_that_is_pending_beside_a_transfer_is_counted_when_it_has_settled() {
+        at("ecpay", false);
+        account.provider.takeTime(ofHours(8), Duration.ZERO);
+        till.refundByHand(300);
+        till.recordTransfer(300);
+        till.pass(ofHours(1));
+
+        till.pass(ofHours(12));
+
+        assertThat(till.rows.openCases(Till.PAYMENT)).containsExactly("paid_twice");
+    }
+
+    @Test
+    void a_request_that_is_carried_out_after_its_retry_becomes_a_case() {
+        at("tappay", false, Fault.REQUEST_IS_DELAYED);
+        refund("a", 300, ofHours(3));
+        till.decide("a", Resolution.CONFIRM_NOTHING_MOVED);
+        till.pass(ofMinutes(1));
+        refund("b", 300, ofMinutes(10));
+        till.line.deliverDelayed();
+
+        till.pass(ofHours(2));
+
+        assertThat(till.rows.openCases(Till.PAYMENT)).containsExactly("paid_twice");
+    }
+
+    @Test
+    void the_declaration_does_not_reach_back_to_an_earlier_send() {
+        at("tappay", false, Fault.REQUEST_IS_LOST);
+        refund("a", 300, Duration.ofSeconds(1));
+        till.refundByHand(300);
+        till.line.declareOnlyRefunder();
+
+        till.pass(ofHours(3));
+
+        assertThat(till.state("a")).isEqualTo("difference_unclear");
+    }
+
+    @Test
     void dollars_that_were_registered_as_minor_units_go_to_a_person() {
         at("linepay", false);
         account.provider.capture(till.payment, 10_000_000, "TWD");

@@ -265,7 +265,8 @@ public final class FencedCalls {
         if (takesTurns(refund.row.getProvider())) {
             Turns.take(
                     refund,
-                    Objects.requireNonNull(((PaymentRead.Shown) read).total(), "the adapter must show the total"));
+                    Objects.requireNonNull(((PaymentRead.Shown) read).total(), "the adapter must show the total"),
+                    Objects.requireNonNull(contracts.apply(refund.row.getProvider())));
         }
         refund.row.setSentRequest(Objects.requireNonNullElse(refund.row.getSentRequest(), text));
         refund.row.setFirstSentAt(Objects.requireNonNullElse(refund.row.getFirstSentAt(), refund.now()));

@@ -15,6 +15,7 @@ import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.rules.Cause;
 import dev.refundfence.rules.Decision;
+import dev.refundfence.rules.DifferenceRules;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.RefundPolicy;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
@@ -26,6 +27,7 @@ import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.evidence.EvidenceFold;
 import dev.refundfence.store.evidence.Observation;
+import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.payment.LockedOutflow;
 import dev.refundfence.store.payment.Origin;
 import dev.refundfence.store.payment.Outflows;
@@ -210,9 +212,13 @@ public final class FencedWrites {
         if (inferred) {
             origin = new Origin(origin.provider(), origin.account(), Outflow.Source.INFERRED, origin.grade(), true);
         }
+        // An earlier request may still be carried out, and only a later read would show that.
+        boolean watched = inferred
+                || (contract.goesByDifference()
+                        && DifferenceRules.mayGetALateRequest(Balances.books(refund.sql, refund.payment())));
         boolean mayBeReplayed = refund.history().facts(row).maySuccessBeReplayed();
         if (!mayBeReplayed
-                && !inferred
+                && !watched
                 && !refund.hasOutflows()
                 && Outflows.tryToAddBooked(refund.sql, row, origin.source(), refund.now())) {
             Transitions.apply(refund, Cause.COMPLETED, worker, providerRefundId);
@@ -229,8 +235,7 @@ public final class FencedWrites {
         if (mayBeReplayed) {
             outflow.askAgain(origin);
         }
-        // If the rise was somebody else's, our request may still be carried out, and only a later read shows that.
-        if (inferred) {
+        if (watched) {
             outflow.watch();
         }
         outflow.bookAs(row, refund.now());

@@ -9,14 +9,17 @@ import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ShownRefund;
+import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.CallResult;
 import dev.refundfence.rules.DifferenceRules;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.rules.RefundFacts;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
+import dev.refundfence.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.evidence.Observation;
 import dev.refundfence.store.payment.Balances;
+import dev.refundfence.store.payment.Outflows;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -37,7 +40,8 @@ final class Turns {
     }
 
     /** Takes the turn for a send that begins, and stores its baseline with the claim. The payment must be locked. */
-    static void take(LockedRefund refund, RefundedTotal baseline) {
+    static void take(LockedRefund refund, RefundedTotal baseline, ProviderContract contract) {
+        refund.claim.setOnlyRefunder(contract.account().onlyRefunder());
         set(refund, refund.row.getId());
         refund.claim.setRefundedMinor(baseline.minor());
         refund.claim.setPaymentRead(baseline.evidence());
@@ -48,6 +52,10 @@ final class Turns {
         if (refund.row.getId().equals(refund.history().turn())
                 && (refund.state().isClosed() || !refund.history().maySendHavePaid())) {
             set(refund, null);
+            // No read could count a rise while this refund had the turn.
+            if (refund.state() != RefundState.SUCCEEDED && refund.history().maySendHavePaid()) {
+                Outflows.readAgain(refund.sql, refund.payment());
+            }
         }
     }
 
@@ -79,19 +87,26 @@ final class Turns {
         RefundFacts facts = history.facts(row);
         PaymentsRecord payment = refund.payment();
         PaymentBooks books = Balances.books(refund.sql, payment);
-        var read = new DifferenceRules.Read(
-                total,
-                capturedMinor,
-                DifferenceRules.unknown(total, books),
-                contract.account().onlyRefunder() && facts.doubt() == null && DifferenceRules.hasOnlyOurRefunds(books));
-        String localId = ShownRefund.localId(refund.order().providerKey());
         RefundFacts.Call send = facts.openSends().stream()
                 .filter(call -> !call.isDeclined())
                 .findFirst()
                 .orElse(null);
-        ProviderOutcome outcome = send == null
+        RefundAttemptsRecord stored = send == null
+                ? null
+                : refund.sql.fetchSingle(
+                        REFUND_ATTEMPTS,
+                        REFUND_ATTEMPTS.JOB_ID.eq(row.getId()),
+                        REFUND_ATTEMPTS.ATTEMPT.eq(send.attempt().number()));
+        boolean isDeclared = contract.account().onlyRefunder() && stored != null && stored.getOnlyRefunder();
+        var read = new DifferenceRules.Read(
+                total,
+                capturedMinor,
+                DifferenceRules.unknown(total, books),
+                isDeclared && facts.doubt() == null && DifferenceRules.hasOnlyOurRefunds(books));
+        String localId = ShownRefund.localId(refund.order().providerKey());
+        ProviderOutcome outcome = stored == null
                 ? withoutSend(refund, total, books)
-                : DifferenceRules.judge(send(refund, send, contract, localId), read);
+                : DifferenceRules.judge(send(refund, stored, contract, localId), read);
         refund.claim.setRefundedMinor(total.minor());
         refund.claim.setPaymentRead(total.evidence());
         refund.update();
@@ -108,18 +123,12 @@ final class Turns {
     }
 
     private static DifferenceRules.Send send(
-            LockedRefund refund, RefundFacts.Call call, ProviderContract contract, String localId) {
-        Long baseline = refund.sql.fetchValue(
-                REFUND_ATTEMPTS.REFUNDED_MINOR,
-                REFUND_ATTEMPTS
-                        .JOB_ID
-                        .eq(refund.row.getId())
-                        .and(REFUND_ATTEMPTS.ATTEMPT.eq(call.attempt().number())));
-        Instant shownBy = Objects.requireNonNull(call.calledAt())
+            LockedRefund refund, RefundAttemptsRecord call, ProviderContract contract, String localId) {
+        Instant shownBy = Objects.requireNonNull(call.getCalledAt())
                 .plus(contract.timeLimits().maxInFlight())
                 .plus(contract.lookup().visibilityDelay());
         return new DifferenceRules.Send(
-                Objects.requireNonNull(baseline, "a send begins only with its baseline"),
+                Objects.requireNonNull(call.getRefundedMinor(), "a send begins only with its baseline"),
                 refund.row.getAmountMinor(),
                 acceptance(refund.history()),
                 pending(refund.history(), "lookup").findAny().isPresent(),

@@ -81,6 +81,12 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
     private void overrule(LockedOutflow outflow, Outflow.State state) {
         outflow.set(outflow.outflow().status().overruledAs(state));
         EvidenceRule.save(sql(), locked, outflow, proposed.resolution().word());
+        // No webhook would tell of a refund in the dashboard beside it, which may still be pending.
+        if (outflow.outflow().kind() == Outflow.Kind.TRANSFER
+                && state == Outflow.State.CONFIRMED
+                && rules.contract().goesByDifference()) {
+            Outflows.readAgain(sql(), rules.situation().payment());
+        }
     }
 
     private void decide(LockedRefund refund, String actor) {
