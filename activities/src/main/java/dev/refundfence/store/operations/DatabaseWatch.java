@@ -64,7 +64,7 @@ public final class DatabaseWatch {
         TransfersLostException(long count, @Nullable Instant since) {
             super("the database has lost " + count + " of the bank transfers that operators recorded"
                     + (since == null ? "" : " after " + since.truncatedTo(ChronoUnit.SECONDS))
-                    + ", and a refund could pay those customers again: see that each is entered anew, with"
+                    + ", and a refund could pay those customers again: find them by comparing the audit log with the bank's statement, see that each is entered anew, with"
                     + " record_transfer or paid_another_way, then repeat this");
         }
     }
