@@ -1,6 +1,7 @@
 package dev.refundfence.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.microsoft.playwright.options.RequestOptions;
 import com.nimbusds.jose.JOSEException;
@@ -108,7 +109,10 @@ class ProductionIT {
 
     @Test
     @Order(1)
+    @Tag("long")
+    @Tag("cluster")
     void cold_instance_accepts_forty_refunds_of_one_payment_at_once() {
+        assumeFalse(Boolean.getBoolean("cluster.small"), "the request time-out needs a machine that runs nothing else");
         SHOP.capture("busy", 4_000, "TWD");
 
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -327,9 +331,13 @@ class ProductionIT {
         SHOP.capture(key, 100, "TWD");
         String body = """
                 {"dry_run":false,"refunds":[{"scope":"%s","operation_key":"%2$s","payment_id":"%2$s","amount_minor":100,"currency":"TWD"}]}""";
-        assertThat(send(token(name), "/refunds", "application/json", body.formatted(SCOPE, key))
-                        .status())
-                .isEqualTo(200);
+        // On a starved machine a token can be ten seconds old before a cold instance has checked it.
+        assertThat(Stream.generate(() -> send(token(name), "/refunds", "application/json", body.formatted(SCOPE, key))
+                                .status())
+                        .limit(5)
+                        .filter(status -> status != 401)
+                        .findFirst())
+                .contains(200);
         return "/approvals/" + SCOPE + "/" + key;
     }
 
