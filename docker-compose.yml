@@ -1,6 +1,6 @@
 # The stack in containers. `./refunds up` uses its database and Temporal if Docker is available. To run all of it:
 #   src/main/docker/make-secrets && docker compose --profile all up --wait
-# With `--profile all --profile watch` also Prometheus and Grafana, for metrics and alerts (docs/metrics.md).
+# With `--profile all --profile watch` also Prometheus and Grafana, for metrics and alerts (docs/reference/metrics.md).
 # Ports, variables and settings are the ones of `./refunds up` (a test compares them). Everything listens on this machine only.
 name: refund-fence
 

@@ -96,7 +96,7 @@
     <argLine/>
     <!-- Temporal's shaded Netty loads a native library; the JDK warns unless that is enabled. -->
     <tests.jvm>-Xmx1g --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading</tests.jvm>
-    <!-- Runs of many minutes: see docs/testing.md. -->
+    <!-- Runs of many minutes: see docs/how-to/test.md. -->
     <excludedGroups>long</excludedGroups>
   </properties>
 
@@ -282,7 +282,7 @@
     </profile>
 
     <profile>
-      <!-- The launcher leaves it out for a commit that CI has checked: see docs/testing.md. -->
+      <!-- The launcher leaves it out for a commit that CI has checked: see docs/how-to/test.md. -->
       <id>checkers</id>
       <activation><property><name>!quick</name></property></activation>
       <build>

@@ -24,7 +24,7 @@ async function call(method, path, key, json) {
     const reply = await fetch(request.url, { ...request, body, signal: AbortSignal.timeout(10_000) })
       .catch((error) => ({ status: 503, statusText: error.message }));
     if (reply.ok) return reply.json();
-    if (reply.status < 500 && reply.status !== 429) throw new Error(await reply.text()); // docs/intake.md says what to do
+    if (reply.status < 500 && reply.status !== 429) throw new Error(await reply.text()); // docs/how-to/http-api.md says what to do
     console.error('no answer yet:', reply.status, reply.statusText);
     await setTimeout(1000);
   }

@@ -39,7 +39,7 @@ def call(method, path, key=None, body=None):
                 return json.load(reply)
         except OSError as error:
             if isinstance(error, urllib.error.HTTPError) and error.code < 500 and error.code != 429:
-                sys.exit(error.read().decode())  # docs/intake.md says what to do for each code
+                sys.exit(error.read().decode())  # docs/how-to/http-api.md says what to do for each code
             print("no answer yet:", error, file=sys.stderr)
             time.sleep(1)
 

@@ -1,5 +1,5 @@
 # Defaults of the application. Every key can be set from outside, as everywhere in Spring: REFUNDS_LEASE=20s, SERVER_PORT=8180, …
-# The keys are described in docs/configuration.md.
+# The keys are described in docs/reference/settings.md.
 spring:
   application:
     name: refund-fence
@@ -41,7 +41,7 @@ server:
   error.include-message: never
 
 springdoc:
-  # The operator API is documented in docs/reviews.md.
+  # The operator API is documented in docs/how-to/reviews.md.
   paths-to-match: /v1/**
   default-produces-media-type: application/json
   # SignedApiDocument describes the errors.
@@ -49,7 +49,7 @@ springdoc:
   # Else each new Accept-Language builds the document again and keeps it, until the heap is full.
   allowed-locales: en
   swagger-ui.enabled: false
-  # So that the document can be compared with docs/openapi.json.
+  # So that the document can be compared with docs/reference/openapi.json.
   writer-with-order-by-keys: true
   writer-with-default-pretty-printer: true
 

@@ -1,4 +1,4 @@
-# Alerts for operators. Each alert has a section of its name in docs/runbook.md; a test compares them.
+# Alerts for operators. Each alert has a section of its name in docs/how-to/runbook.md; a test compares them.
 # Every instance reports the same counts of open refunds from the shared database, hence max and not sum.
 groups:
   - name: refunds
@@ -9,7 +9,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.instance }} does not answer"
-          runbook: docs/runbook.md#refundinstancedown
+          runbook: docs/how-to/runbook.md#refundinstancedown
 
       - alert: RefundDatabaseAway
         expr: refund_database_up == 0
@@ -17,7 +17,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.instance }} does not reach its database: it accepts and moves no refund"
-          runbook: docs/runbook.md#refunddatabaseaway
+          runbook: docs/how-to/runbook.md#refunddatabaseaway
 
       # A provider that takes days to refund needs a longer time of its own.
       - alert: RefundsTooOld
@@ -26,7 +26,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "A refund at {{ $labels.provider }} has been open for {{ $value | humanizeDuration }}"
-          runbook: docs/runbook.md#refundstooold
+          runbook: docs/how-to/runbook.md#refundstooold
 
       - alert: RefundProviderFailing
         expr: >
@@ -36,7 +36,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $value | humanizePercentage }} of the calls to {{ $labels.provider }} have no answer"
-          runbook: docs/runbook.md#refundproviderfailing
+          runbook: docs/how-to/runbook.md#refundproviderfailing
 
       - alert: RefundProviderPaused
         expr: max by (provider) (refund_provider_paused) == 1
@@ -44,7 +44,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "Nothing is sent to {{ $labels.provider }}"
-          runbook: docs/runbook.md#refundproviderpaused
+          runbook: docs/how-to/runbook.md#refundproviderpaused
 
       - alert: RefundReviewsWaiting
         expr: sum(max by (reason) (refund_review_open)) > 0
@@ -52,56 +52,56 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $value }} reviews, cases and proposals wait for a person"
-          runbook: docs/runbook.md#refundreviewswaiting
+          runbook: docs/how-to/runbook.md#refundreviewswaiting
 
       - alert: RefundApprovalsWaiting
         expr: max(refund_oldest_held_age_seconds{reason="approval"}) > 86400
         labels: {severity: ticket}
         annotations:
           summary: "A refund has waited for its approval for {{ $value | humanizeDuration }}"
-          runbook: docs/runbook.md#refundapprovalswaiting
+          runbook: docs/how-to/runbook.md#refundapprovalswaiting
 
       - alert: RefundHeldByDispute
         expr: max(refund_oldest_held_age_seconds{reason="disputed"}) > 30 * 86400
         labels: {severity: ticket}
         annotations:
           summary: "A dispute has held a refund for {{ $value | humanizeDuration }}"
-          runbook: docs/runbook.md#refundheldbydispute
+          runbook: docs/how-to/runbook.md#refundheldbydispute
 
       - alert: RefundSucceededAfterFailed
         expr: max(refund_review_open{reason="succeeded_after_failed"}) > 0
         labels: {severity: ticket}
         annotations:
           summary: "The money of {{ $value }} refunds moved although they are booked as failed"
-          runbook: docs/runbook.md#refundsucceededafterfailed
+          runbook: docs/how-to/runbook.md#refundsucceededafterfailed
 
       - alert: RefundPaidTwice
         expr: max(refund_review_open{reason="paid_twice"}) > 0
         labels: {severity: page}
         annotations:
           summary: "{{ $value }} refunds were paid more than once"
-          runbook: docs/runbook.md#refundpaidtwice
+          runbook: docs/how-to/runbook.md#refundpaidtwice
 
       - alert: RefundNotPaid
         expr: max(refund_review_open{reason="not_paid_after_all"}) > 0
         labels: {severity: ticket}
         annotations:
           summary: "{{ $value }} refunds were reported as paid, but the money that paid them no longer counts"
-          runbook: docs/runbook.md#refundnotpaid
+          runbook: docs/how-to/runbook.md#refundnotpaid
 
       - alert: RefundBookingDiffers
         expr: max(refund_review_open{reason="booking_differs"}) > 0
         labels: {severity: ticket}
         annotations:
           summary: "{{ $value }} refunds were paid otherwise than their callers were told"
-          runbook: docs/runbook.md#refundbookingdiffers
+          runbook: docs/how-to/runbook.md#refundbookingdiffers
 
       - alert: RefundEvidenceUnconfirmed
         expr: max(refund_review_open{reason="hint_unproven"}) > 0
         labels: {severity: ticket}
         annotations:
           summary: "{{ $value }} reports of money were neither confirmed nor refuted by a look-up"
-          runbook: docs/runbook.md#refundevidenceunconfirmed
+          runbook: docs/how-to/runbook.md#refundevidenceunconfirmed
 
       # Every transfer waits for its approval for a while.
       - alert: RefundTransferUnapproved
@@ -110,21 +110,21 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $value }} transfers count, and no second operator has confirmed them"
-          runbook: docs/runbook.md#refundtransferunapproved
+          runbook: docs/how-to/runbook.md#refundtransferunapproved
 
       - alert: RefundsReturned
         expr: sum(increase(refund_returned_total[1h])) > 0
         labels: {severity: ticket}
         annotations:
           summary: "The money of refunds came back"
-          runbook: docs/runbook.md#refundsreturned
+          runbook: docs/how-to/runbook.md#refundsreturned
 
       - alert: RefundExcess
         expr: max(refund_review_open{reason="exceeds_captured"}) > 0
         labels: {severity: ticket}
         annotations:
           summary: "{{ $value }} payments have given back more than was captured"
-          runbook: docs/runbook.md#refundexcess
+          runbook: docs/how-to/runbook.md#refundexcess
 
       # Only new ones: where others refund through the same account, there are always some.
       - alert: RefundOrphans
@@ -133,7 +133,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "A provider tells of refunds that are none of ours"
-          runbook: docs/runbook.md#refundorphans
+          runbook: docs/how-to/runbook.md#refundorphans
 
       # A few after each crash are expected.
       - alert: RefundWorkerStale
@@ -141,39 +141,39 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.instance }} keeps coming too late for its own claims"
-          runbook: docs/runbook.md#refundworkerstale
+          runbook: docs/how-to/runbook.md#refundworkerstale
 
       - alert: RefundKeysExpired
         expr: sum(increase(refund_key_expired_total[1h])) > 0
         labels: {severity: ticket}
         annotations:
           summary: "Refunds were not sent again because the provider may have forgotten their keys"
-          runbook: docs/runbook.md#refundkeysexpired
+          runbook: docs/how-to/runbook.md#refundkeysexpired
 
       - alert: RefundEventsDead
         expr: max(refund_events_dead) > 0
         labels: {severity: ticket}
         annotations:
           summary: "{{ $value }} events did not reach their receiver in three days"
-          runbook: docs/runbook.md#refundeventsdead
+          runbook: docs/how-to/runbook.md#refundeventsdead
 
       - alert: RefundDailyLimitReached
         expr: sum(increase(refund_requests_total{answer="daily_limit_exceeded"}[15m])) > 0
         labels: {severity: page}
         annotations:
           summary: "A caller asks for more than its daily limit"
-          runbook: docs/runbook.md#refunddailylimitreached
+          runbook: docs/how-to/runbook.md#refunddailylimitreached
 
       - alert: RefundOrdersUnsigned
         expr: sum(increase(refund_requests_total{answer=~"signature_missing|signature_invalid"}[15m])) > 0
         labels: {severity: page}
         annotations:
           summary: "Refunds are asked for through Temporal without their caller's signature"
-          runbook: docs/runbook.md#refundordersunsigned
+          runbook: docs/how-to/runbook.md#refundordersunsigned
 
       - alert: RefundRequestAltered
         expr: max(refund_review_open{reason="request_altered"}) > 0
         labels: {severity: page}
         annotations:
           summary: "A stored request differs from its order"
-          runbook: docs/runbook.md#refundrequestaltered
+          runbook: docs/how-to/runbook.md#refundrequestaltered

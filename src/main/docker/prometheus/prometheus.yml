@@ -1,4 +1,4 @@
-# Scrapes the application's metrics (docs/metrics.md).
+# Scrapes the application's metrics (docs/reference/metrics.md).
 global:
   # Twice as often as the application counts open refunds.
   scrape_interval: 7s

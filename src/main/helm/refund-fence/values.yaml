@@ -1,4 +1,4 @@
-# docs/deployment.md has an example. No value of this file is a secret.
+# docs/how-to/deploy.md has an example. No value of this file is a secret.
 
 image:
   # Required. No image is published: build src/main/docker/Dockerfile and push it to your registry.
@@ -27,7 +27,7 @@ temporal:
 # Required: a Secret that is mounted as files. Each key is a setting, such as refunds.db.password, or a name that "settings" uses as ${name}.
 secret: ""
 
-# Any other settings, as in an application.yml (docs/configuration.md).
+# Any other settings, as in an application.yml (docs/reference/settings.md).
 settings: {}
 
 # Such as /refunds, if the application shares its host name. The ingress must not strip it.

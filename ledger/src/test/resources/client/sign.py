@@ -1,4 +1,4 @@
-"""A client of the ledger that shares no line with it: the profile of docs/signed-requests.md, by a library of other people.
+"""A client of the ledger that shares no line with it: the profile of docs/reference/signed-requests.md, by a library of other people.
 
 Arguments: the ledger's address, and the client's name. The secret comes from LEDGER_SECRET. Prints one line for each call:
 its name, the status, and the code of the problem or the answer's status.

@@ -3,7 +3,7 @@
 --
 -- Text is compared byte for byte (utf8mb4_bin), so A and a are two keys.
 -- Times are UTC and come from the database's own clock. Amounts are integer minor units, such as cents.
--- There are no foreign keys, because their shared locks deadlock concurrent refunds of one payment (docs/fencing.md).
+-- There are no foreign keys, because their shared locks deadlock concurrent refunds of one payment (docs/explanation/fencing.md).
 -- ./refunds verify checks what they would.
 -- The application's user may neither update nor delete the rows of a table that is called append-only here
 -- (db/grants/afterMigrate.sql).
@@ -197,7 +197,7 @@ CREATE TABLE payments (
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 CREATE INDEX ix_payments_disputed ON payments (disputed, dispute_open, provider);
 
--- One movement of money to a customer, whoever caused it (docs/outflows.md). This is a refund's business row: it is
+-- One movement of money to a customer, whoever caused it (docs/explanation/outflows.md). This is a refund's business row: it is
 -- booked in the transaction that ends the refund. Whoever changes a row then recounts its payment under that one's lock.
 CREATE TABLE outflows (
     id                  BIGINT       NOT NULL AUTO_INCREMENT,
@@ -672,7 +672,7 @@ CREATE TABLE database_id (
 INSERT INTO database_id VALUES (UUID());
 /* [jooq ignore stop] */
 
--- One row: the server that these tables live on, and what they may have lost (docs/failover.md).
+-- One row: the server that these tables live on, and what they may have lost (docs/explanation/failover.md).
 CREATE TABLE database_identity (
     id              INT          NOT NULL,
     server          VARCHAR(64)  NOT NULL,

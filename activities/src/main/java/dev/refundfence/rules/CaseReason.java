@@ -6,7 +6,7 @@ import java.util.Locale;
 public enum CaseReason {
     /** The caller heard that the refund was not paid by the provider, but an outflow for it is confirmed. */
     SUCCEEDED_AFTER_FAILED,
-    /** One debt may have been paid twice, with or without a refund of ours (docs/outflows.md). */
+    /** One debt may have been paid twice, with or without a refund of ours (docs/explanation/outflows.md). */
     PAID_TWICE,
     /** The refund succeeded, but its confirmed outflow has another id or amount than the caller heard. */
     BOOKING_DIFFERS,

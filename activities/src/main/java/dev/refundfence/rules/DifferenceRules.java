@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules for a provider that takes no key, and shows only how much of a payment is refunded (docs/providers-without-keys.md). Pure.
+ * The rules for a provider that takes no key, and shows only how much of a payment is refunded (docs/explanation/providers-without-keys.md). Pure.
  * Amounts are minor units.
  *
  * <p>For example, the total was 0 before we sent 500, the reply was lost, and now it is 500. That may be our refund, or one from the

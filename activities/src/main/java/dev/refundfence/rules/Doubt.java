@@ -6,7 +6,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the database may have lost about one refund (docs/failover.md). It counts as an unanswered send that began at {@code until}. All
+ * What the database may have lost about one refund (docs/explanation/failover.md). It counts as an unanswered send that began at {@code until}. All
  * times are database time.
  *
  * @param from no lost send began earlier; null if that is unknown

@@ -8,7 +8,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One movement of money from a payment to its customer, whoever caused it (docs/outflows.md). Times are the database's.
+ * One movement of money from a payment to its customer, whoever caused it (docs/explanation/outflows.md). Times are the database's.
  *
  * @param reference the provider's id of the refund or dispute, or our own name for a transfer
  * @param pays the row id of the refund that it pays; null if none

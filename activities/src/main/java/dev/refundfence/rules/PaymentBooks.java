@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One payment's refunds and outflows, and all that follows from them: its sums, its cases, and the money that may have paid a
- * refund's debt already (docs/outflows.md). Pure and immutable. Amounts are minor units of the payment's currency.
+ * refund's debt already (docs/explanation/outflows.md). Pure and immutable. Amounts are minor units of the payment's currency.
  */
 public final class PaymentBooks {
 

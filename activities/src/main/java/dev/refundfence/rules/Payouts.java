@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 
 /**
  * Compares the payouts of one payment in pairs. Any two may have paid the same debt, unless {@link #areTwoDebts} has a reason why not.
- * So a story that nobody has thought of ends in a case. The reasons are listed under "Paid twice" in docs/outflows.md. Pure.
+ * So a story that nobody has thought of ends in a case. The reasons are listed under "Paid twice" in docs/explanation/outflows.md. Pure.
  */
 record Payouts(PaymentBooks books, List<Answer> answers) {
 

@@ -141,7 +141,7 @@ public record RefundFacts(
         return hasDeclinedSend() && openSends().stream().allMatch(Call::isDeclined);
     }
 
-    /** Whether a send may have moved money (guards every-send-was-refused and stored-refusal-is-final in docs/fencing-guards.md). */
+    /** Whether a send may have moved money (guards every-send-was-refused and stored-refusal-is-final in docs/reference/fencing-guards.md). */
     public boolean hasSendInDoubt(ProviderContract contract) {
         return openSends().stream()
                 .anyMatch(send -> !send.isDeclined() || contract.key().resend().storesRefusals());

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * that writes its decision. A case that it cannot decide goes to review, never to {@code fail} or another send.
  *
  * <p>An unknown outcome is looked up with {@link Backoff} until {@link ProviderContract.TimeLimits#unknownFor} has passed since
- * the first send: one day for the shipped providers. {@code docs/refund-policy.md} lists every rule.
+ * the first send: one day for the shipped providers. {@code docs/reference/refund-policy.md} lists every rule.
  */
 public final class RefundPolicy {
 
@@ -335,7 +335,7 @@ public final class RefundPolicy {
 
     /**
      * Whether the failure was reported after every send's time in flight. An earlier report may be outdated by a send that
-     * arrived later and paid (docs/fencing-guards.md, failed-looks-again).
+     * arrived later and paid (docs/reference/fencing-guards.md, failed-looks-again).
      */
     private boolean isFailureFinal() {
         Duration maxInFlight = contract.timeLimits().maxInFlight();

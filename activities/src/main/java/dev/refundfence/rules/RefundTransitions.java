@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The state machine: every allowed transition, as an immutable table. {@code docs/state-machine.md} is generated from it. */
+/** The state machine: every allowed transition, as an immutable table. {@code docs/reference/state-machine.md} is generated from it. */
 public final class RefundTransitions {
 
     /**

@@ -11,7 +11,7 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The outflows and the other refunds of a payment that may pay the same debt as one refund (docs/outflows.md). Pure and immutable. */
+/** The outflows and the other refunds of a payment that may pay the same debt as one refund (docs/explanation/outflows.md). Pure and immutable. */
 public final class Suspects {
 
     private final PaymentBooks books;

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The failure scenarios of docs/fencing.md, with the real activities on a real database. Each ends by checking the provider's
+ * The failure scenarios of docs/explanation/fencing.md, with the real activities on a real database. Each ends by checking the provider's
  * count of payouts, our books and the observations.
  */
 @Tag("service")
@@ -76,7 +76,7 @@ class SeedScenarioTest {
         assertThat(store.rows.observations(fence.jobId())).containsExactly(heard);
     }
 
-    /** See docs/fencing.md, "The zombie". */
+    /** See docs/explanation/fencing.md, "The zombie". */
     @ParameterizedTest
     @MethodSource("everyDecision")
     void zombie_that_wakes_after_its_successor_closed_changes_no_row(Decision late) {
@@ -102,7 +102,7 @@ class SeedScenarioTest {
                 new Decision.Review(ReviewReason.OUTCOME_UNKNOWN, why));
     }
 
-    /** See docs/fencing.md, "The zombie": this one wakes before its request has left. */
+    /** See docs/explanation/fencing.md, "The zombie": this one wakes before its request has left. */
     @Test
     void zombie_that_wakes_before_its_request_left_sends_nothing() {
         Fence lost = store.held();
@@ -118,7 +118,7 @@ class SeedScenarioTest {
         assertThat(store.rows.observations(lost.jobId())).containsExactly("lookup 2 not_found");
     }
 
-    /** See docs/fencing.md, "The slow holder". */
+    /** See docs/explanation/fencing.md, "The slow holder". */
     @Test
     void holder_whose_lease_expired_without_a_takeover_completes_and_a_late_claimer_leaves() {
         Fence slow = store.held();
@@ -131,7 +131,7 @@ class SeedScenarioTest {
         isPaidOnce(slow, "send 1 succeeded");
     }
 
-    /** See docs/fencing.md, "The lost reply". */
+    /** See docs/explanation/fencing.md, "The lost reply". */
     @Test
     void refund_whose_reply_was_cut_is_found_by_its_key_and_not_sent_again() {
         Fence first = store.held();
@@ -145,7 +145,7 @@ class SeedScenarioTest {
         isPaidOnce(first, "lookup 2 succeeded");
     }
 
-    /** See docs/fencing.md, "The lost reply": here the reply comes after all, when nobody waits for it. */
+    /** See docs/explanation/fencing.md, "The lost reply": here the reply comes after all, when nobody waits for it. */
     @Test
     void reply_that_comes_when_its_call_was_given_up_becomes_an_observation_and_moves_nothing() {
         Fence first = store.held();
@@ -170,7 +170,7 @@ class SeedScenarioTest {
         return claimed.fence();
     }
 
-    /** See docs/fencing.md, "The lost COMMIT". */
+    /** See docs/explanation/fencing.md, "The lost COMMIT". */
     @Test
     void commit_that_was_done_and_whose_answer_was_cut_is_found_closed_by_itself_and_nothing_is_sent() {
         Fence fence = store.held();
@@ -185,7 +185,7 @@ class SeedScenarioTest {
         isPaidOnce(fence, "send 1 succeeded");
     }
 
-    /** See docs/fencing.md, "The uncertain claim". */
+    /** See docs/explanation/fencing.md, "The uncertain claim". */
     @Test
     void claim_whose_commit_is_uncertain_makes_no_call_until_its_own_id_proves_it() {
         long job = store.accepted();
@@ -202,7 +202,7 @@ class SeedScenarioTest {
         isPaidOnce(fence, "send 1 succeeded");
     }
 
-    /** See docs/fencing.md, "The uncertain claim": the answer of a begin-call can be lost as well. */
+    /** See docs/explanation/fencing.md, "The uncertain claim": the answer of a begin-call can be lost as well. */
     @Test
     void call_whose_begin_is_uncertain_is_never_made_and_the_next_claim_asks() {
         Fence first = store.held();
@@ -218,7 +218,7 @@ class SeedScenarioTest {
         assertThat(store.rows.observations(first.jobId())).containsExactly("lookup 2 not_found");
     }
 
-    /** See docs/fencing.md, "The late call result". */
+    /** See docs/explanation/fencing.md, "The late call result". */
     @Test
     void success_received_after_the_lease_and_before_a_takeover_is_kept_and_books_the_refund() {
         Fence slow = store.held();
@@ -232,7 +232,7 @@ class SeedScenarioTest {
         isPaidOnce(slow, "send 1 succeeded");
     }
 
-    /** See docs/fencing.md, "The late call result". */
+    /** See docs/explanation/fencing.md, "The late call result". */
     @Test
     void success_received_after_a_takeover_is_kept_and_books_nothing_but_its_successor_evaluates_it() {
         Fence slow = store.held();
@@ -251,7 +251,7 @@ class SeedScenarioTest {
         isPaidOnce(slow, "send 1 succeeded");
     }
 
-    /** See docs/fencing.md, "The repeated workflow task". */
+    /** See docs/explanation/fencing.md, "The repeated workflow task". */
     @Test
     void steps_that_all_run_again_on_another_worker_do_not_send_again() {
         Fence first = store.held();

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The text of {@code docs/provider-contracts.md}: the shipped contracts, and what each kind of provider does after a lost reply. */
+/** The text of {@code docs/reference/provider-contracts.md}: the shipped contracts, and what each kind of provider does after a lost reply. */
 public final class ContractsPage {
 
     static final String REWRITE = "./refunds test ContractsPageTest -Drefunds.rewrite-docs=true";
@@ -56,7 +56,7 @@ public final class ContractsPage {
 
             A contract states what a provider guarantees, and the [refund policy](refund-policy.md) decides by it. The column "silent" has
             the safe defaults for whatever a provider does not document. Each provider's page gives the sources of its values: %s.
-            For another provider, see [adding a provider](adding-a-provider.md).
+            For another provider, see [adding a provider](../how-to/add-a-provider.md).
 
             **An unknown outcome is polled for `unknown-for`**, counted from the first send, with a backoff from one second to five
             minutes. A pending refund is polled at the `polling` delays for `pending-for`. After either limit the refund goes to review.
@@ -77,7 +77,7 @@ public final class ContractsPage {
             """.formatted(
                         REWRITE,
                         SHIPPED.keySet().stream()
-                                .map(type -> "[" + type + "](../providers/" + type + "/README.md)")
+                                .map(type -> "[" + type + "](../../providers/" + type + "/README.md)")
                                 .collect(Collectors.joining(", ")),
                         table(),
                         SHIPPED.entrySet().stream()

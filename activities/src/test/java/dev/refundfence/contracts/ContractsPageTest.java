@@ -19,7 +19,7 @@ class ContractsPageTest {
 
     // Tests run in their module's folder; the build also says where the project is.
     private static final Path DOCS = Path.of(System.getProperty("refunds.home", ".."), "docs");
-    private static final Path PAGE = DOCS.resolve("provider-contracts.md");
+    private static final Path PAGE = DOCS.resolve("reference/provider-contracts.md");
 
     @Test
     void the_checked_in_page_is_what_the_contracts_say() throws IOException {
@@ -29,7 +29,7 @@ class ContractsPageTest {
 
         assertThat(Files.readString(PAGE))
                 .as(
-                        "docs/provider-contracts.md is not what the contracts say; write it anew: %s",
+                        "docs/reference/provider-contracts.md is not what the contracts say; write it anew: %s",
                         ContractsPage.REWRITE)
                 .isEqualTo(ContractsPage.text());
     }

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Models two refunds of one unit each at a provider without keys (docs/providers-without-keys.md). Requests are lost or delayed without
+ * Models two refunds of one unit each at a provider without keys (docs/explanation/providers-without-keys.md). Requests are lost or delayed without
  * limit, replies are lost, and a read may be of any age. Somebody may refund one unit in the dashboard, or cancel a pending refund there.
  * The real {@link DifferenceRules} judge each read.
  *

@@ -3,7 +3,7 @@ package dev.refundfence.model;
 import java.util.Set;
 
 /**
- * Models one refund across a failover that loses commits (docs/failover.md). The provider ignores keys, executes late and shows late. The
+ * Models one refund across a failover that loses commits (docs/explanation/failover.md). The provider ignores keys, executes late and shows late. The
  * old primary may go on with an instance of its own. Server 0 is the old one, and server 1 its replica or its backup.
  */
 record FailoverModel(Set<Rule> rules) implements Model<FailoverModel.State> {

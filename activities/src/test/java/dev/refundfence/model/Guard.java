@@ -10,7 +10,7 @@ import static dev.refundfence.model.Scenario.two;
 import java.util.Locale;
 
 /**
- * The protocol's guards. The search removes each in turn, and docs/fencing-guards.md shows the result. Those from {@link
+ * The protocol's guards. The search removes each in turn, and docs/reference/fencing-guards.md shows the result. Those from {@link
  * #ATTEMPT_BESIDE_CLAIM_ID} on are not needed for safety.
  */
 enum Guard {

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Generates docs/fencing-guards.md from {@link Guard} and the counterexamples that the search finds. */
+/** Generates docs/reference/fencing-guards.md from {@link Guard} and the counterexamples that the search finds. */
 final class GuardsPage {
     static final String REWRITE = "./refunds test GuardsPageTest -Drefunds.rewrite-docs=true";
 
@@ -27,7 +27,7 @@ final class GuardsPage {
 
                     %s
 
-                The model in `activities/src/test/java/dev/refundfence/model` is the protocol of [fencing.md](fencing.md) as a finite
+                The model in `activities/src/test/java/dev/refundfence/model` is the protocol of [fencing.md](../explanation/fencing.md) as a finite
                 state machine: two workers, the database, a provider, time, the sweep and an operator. A breadth-first search with every pair of
                 the faults below finds no violation. The search is then repeated with one guard removed at a time. Each counterexample here is the
                 shortest one that the search finds under the named contract and faults; every line is one step.
@@ -46,10 +46,10 @@ final class GuardsPage {
                 ## What the model leaves out
 
                 - Limits: two workers, three claims, two duplicate executions, two operator actions, one hint, two kinds of fault at a time.
-                - A failover that loses a confirmed COMMIT has [its own model](failover.md#how-a-loss-is-noticed).
+                - A failover that loses a confirmed COMMIT has [its own model](../explanation/failover.md#how-a-loss-is-noticed).
                 - Not modelled: a wrong account, pauses, disputes, acceptance, forged messages,
                   an amount that differs from the order, and a listing that never ends.
-                - The look-ups of outflows, and money between keys, are left to `SimulatorTest` ([outflows.md](outflows.md)).
+                - The look-ups of outflows, and money between keys, are left to `SimulatorTest` ([outflows.md](../explanation/outflows.md)).
                 - A look-up finds a refund by its key, except in the model of two refunds of one payment.
                 - Durations are not counted. A lease, a Retry-After and the time in which a claim may begin its call are either running or over.
                   A backoff or a polling interval may end at any time.

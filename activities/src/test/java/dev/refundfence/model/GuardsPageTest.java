@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class GuardsPageTest {
 
     // Tests run in their module's folder, unless the build passes the project root.
-    private static final Path PAGE = Path.of(System.getProperty("refunds.home", ".."), "docs", "fencing-guards.md");
+    private static final Path PAGE = Path.of(System.getProperty("refunds.home", ".."), "docs/reference/fencing-guards.md");
 
     @Test
     void the_checked_in_page_is_what_the_search_finds() throws IOException {
@@ -21,7 +21,7 @@ class GuardsPageTest {
         }
 
         assertThat(Files.readString(PAGE))
-                .as("docs/fencing-guards.md is out of date; regenerate it: %s", GuardsPage.REWRITE)
+                .as("docs/reference/fencing-guards.md is out of date; regenerate it: %s", GuardsPage.REWRITE)
                 .isEqualTo(text);
     }
 }

@@ -1,4 +1,4 @@
-/** A finite model of the protocol in docs/fencing.md, searched exhaustively to check the invariants and show what each guard prevents. */
+/** A finite model of the protocol in docs/explanation/fencing.md, searched exhaustively to check the invariants and show what each guard prevents. */
 @NullMarked
 package dev.refundfence.model;
 

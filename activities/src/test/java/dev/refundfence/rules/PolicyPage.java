@@ -3,7 +3,7 @@ package dev.refundfence.rules;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The text of {@code docs/refund-policy.md}: the rows of {@link PolicyRow} and the names of their tests. */
+/** The text of {@code docs/reference/refund-policy.md}: the rows of {@link PolicyRow} and the names of their tests. */
 final class PolicyPage {
 
     static final String REWRITE = "./refunds test PolicyPageTest -Drefunds.rewrite-docs=true";
@@ -18,7 +18,7 @@ final class PolicyPage {
 
                     %s
 
-                After each call, `RefundPolicy` decides what happens to an open refund. A closed one is never claimed; see [outflows](outflows.md).
+                After each call, `RefundPolicy` decides what happens to an open refund. A closed one is never claimed; see [outflows](../explanation/outflows.md).
 
                 - The **outcome** is the combined result of all evidence, not only of the last reply.
                 - An **open send** is one that may have reached the provider. `reconcile` is the name of the look-up step.

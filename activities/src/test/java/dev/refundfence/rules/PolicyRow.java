@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The rows of {@code docs/refund-policy.md}, each with the examples that test it. An example's columns are: name, call history,
+ * The rows of {@code docs/reference/refund-policy.md}, each with the examples that test it. An example's columns are: name, call history,
  * outcome, contract (see {@link Contracts}), seconds since the start, expected decision.
  */
 enum PolicyRow {
@@ -21,7 +21,7 @@ enum PolicyRow {
             """),
     DIFFERENCE_UNCLEAR(
             "Ambiguous",
-            "[without keys](providers-without-keys.md): the payment's total does not tell",
+            "[without keys](../explanation/providers-without-keys.md): the payment's total does not tell",
             "review difference_unclear",
             """
             unclear | send 0 unknown, look-up 4000 ambiguous | ambiguous | total | 4001 | review difference_unclear
@@ -148,7 +148,7 @@ enum PolicyRow {
             """),
     NOT_SENT_LOST_COMMITS(
             "NotSent",
-            "the refund is in doubt after a failover, and neither a look-up nor its key can tell; [that page](failover.md) has the other rules for it",
+            "the refund is in doubt after a failover, and neither a look-up nor its key can tell; [that page](../explanation/failover.md) has the other rules for it",
             "review lost_commits",
             """
             at once | claim-send 0 | lost_commits | usual | 1 | review lost_commits

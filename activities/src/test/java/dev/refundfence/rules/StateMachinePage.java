@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The text of {@code docs/state-machine.md}: the picture and the table of {@link RefundTransitions}. */
+/** The text of {@code docs/reference/state-machine.md}: the picture and the table of {@link RefundTransitions}. */
 final class StateMachinePage {
 
     static final String REWRITE = "./refunds test StateMachinePageTest -Drefunds.rewrite-docs=true";

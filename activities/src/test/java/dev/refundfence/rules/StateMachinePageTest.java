@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class StateMachinePageTest {
 
     // Tests run in their module's folder; the build also says where the project is.
-    private static final Path PAGE = Path.of(System.getProperty("refunds.home", ".."), "docs", "state-machine.md");
+    private static final Path PAGE = Path.of(System.getProperty("refunds.home", ".."), "docs/reference/state-machine.md");
 
     @Test
     void the_checked_in_page_is_what_the_table_says() throws IOException {
@@ -20,7 +20,7 @@ class StateMachinePageTest {
 
         assertThat(Files.readString(PAGE))
                 .as(
-                        "docs/state-machine.md is not what RefundTransitions says; write it anew: %s",
+                        "docs/reference/state-machine.md is not what RefundTransitions says; write it anew: %s",
                         StateMachinePage.REWRITE)
                 .isEqualTo(StateMachinePage.text());
     }

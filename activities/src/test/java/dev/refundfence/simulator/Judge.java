@@ -15,7 +15,7 @@ import dev.refundfence.simulator.Truth.Way;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Checks the invariants M1 to M7 (docs/simulator.md) against the {@link Truth}. A story ends at its first violation. */
+/** Checks the invariants M1 to M7 (docs/how-to/test.md) against the {@link Truth}. A story ends at its first violation. */
 final class Judge {
 
     /**

@@ -21,7 +21,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Runs the simulator (docs/simulator.md). */
+/** Runs the simulator (docs/how-to/test.md). */
 @Tag("service")
 class SimulatorTest {
 

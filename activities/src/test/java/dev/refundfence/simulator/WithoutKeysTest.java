@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** One story for each rule of docs/providers-without-keys.md. The payment is NT$1,000. */
+/** One story for each rule of docs/explanation/providers-without-keys.md. The payment is NT$1,000. */
 @Tag("service")
 class WithoutKeysTest {
 

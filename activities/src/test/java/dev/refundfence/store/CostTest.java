@@ -39,7 +39,7 @@ class CostTest {
     private static final String WITH_SIGNS =
             "refund_jobs, outflows, review_resolutions, " + HISTORY.replace("outflows, ", "");
 
-    private static final Path PAGE = Path.of(System.getProperty("refunds.home", ".."), "docs", "fencing.md");
+    private static final Path PAGE = Path.of(System.getProperty("refunds.home", ".."), "docs/reference/sql.md");
     private static final Pattern ROW = Pattern.compile("(?m)^\\| ([a-z-]+) \\| `(.+)` \\|");
 
     static StoreFixture store;

@@ -13,7 +13,7 @@ public final class StartRefused extends RuntimeException {
             + " named shop: LEDGER_CLIENTS_SHOP_SECRETS_0=$(openssl rand -hex 32).";
 
     private static final String FAULTS = "Leave ledger.faults.plan (LEDGER_FAULTS_PLAN) out, or run ./refunds ledger"
-            + " --spring.profiles.active=dev and write the plan as docs/ledger.md says.";
+            + " --spring.profiles.active=dev and write the plan as docs/reference/ledger.md says.";
 
     /**
      * The exit status for an unavailable service. It is not passed to Spring, which would publish it to a closed context and print a

@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
-/** The {@code approvals} commands. See docs/approvals.md for the rules. */
+/** The {@code approvals} commands. See docs/how-to/reviews.md for the rules. */
 @Command(
         name = "approvals",
         mixinStandardHelpOptions = true,

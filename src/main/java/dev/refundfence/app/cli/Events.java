@@ -15,7 +15,7 @@ import tools.jackson.databind.JsonNode;
         name = "events",
         mixinStandardHelpOptions = true,
         description = "Lists undelivered events, or sends dead ones again.",
-        footer = "An event is dead after three days of failed deliveries; see docs/events.md.")
+        footer = "An event is dead after three days of failed deliveries; see docs/how-to/events.md.")
 final class Events extends PrintingCommand {
 
     private static final String ALL = "all";

@@ -64,7 +64,7 @@ abstract class ProviderCommand extends PrintingCommand {
         @Option(
                 names = "--new-database",
                 description = "Adopts the database after a failover, a move or a restore. Each refund then counts"
-                        + " as possibly sent: see docs/failover.md.")
+                        + " as possibly sent: see docs/explanation/failover.md.")
         private boolean newDatabase;
 
         @Override

@@ -34,7 +34,7 @@ import tools.jackson.databind.JsonNode;
         },
         footer = {
             "Takes the reports of Stripe, Adyen and PayPal as they are downloaded, and CSV with the header",
-            "provider_refund_id,amount_minor,currency,status. See docs/closing-the-day.md.",
+            "provider_refund_id,amount_minor,currency,status. See docs/how-to/close-the-day.md.",
             "Exit status: 0 nothing is open, 1 a difference is open, 2 the file is refused and nothing was stored."
         })
 final class Reconcile extends PrintingCommand {

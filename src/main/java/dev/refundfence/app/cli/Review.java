@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import tools.jackson.databind.JsonNode;
 
-/** The {@code review} commands. See docs/reviews.md for the rules. */
+/** The {@code review} commands. See docs/how-to/reviews.md for the rules. */
 @Command(
         name = "review",
         subcommands = {ResolveAll.class, ApproveAll.class},

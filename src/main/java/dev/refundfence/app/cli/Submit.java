@@ -28,7 +28,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
 
-/** Submits a file of refunds or payments. See docs/submitting-files.md for the rules. */
+/** Submits a file of refunds or payments. See docs/how-to/submit-files.md for the rules. */
 @Command(
         name = "submit",
         mixinStandardHelpOptions = true,

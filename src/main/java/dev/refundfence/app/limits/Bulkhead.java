@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Limits how much work each principal has in progress on this instance, so that connections, threads and memory are left
- * for the others (docs/security.md). Work beyond a principal's share waits behind that principal's own. Thread-safe.
+ * for the others (docs/explanation/security.md). Work beyond a principal's share waits behind that principal's own. Thread-safe.
  */
 public final class Bulkhead implements ServletRequestListener {
 

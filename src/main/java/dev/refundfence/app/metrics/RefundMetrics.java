@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.stereotype.Component;
 
-/** Turns the store's metric events into the meters listed in {@code docs/metrics.md}. Thread-safe. */
+/** Turns the store's metric events into the meters listed in {@code docs/reference/metrics.md}. Thread-safe. */
 @Component
 class RefundMetrics implements MetricListener {
 

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /**
- * Lets operators ask for refunds, and approve or reject refunds before they are sent (docs/approvals.md). The caller checks
+ * Lets operators ask for refunds, and approve or reject refunds before they are sent (docs/how-to/reviews.md). The caller checks
  * roles. Refusals throw {@link ProblemException}. Every method can be repeated. Thread-safe.
  */
 @Component

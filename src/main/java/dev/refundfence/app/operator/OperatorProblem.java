@@ -3,7 +3,7 @@ package dev.refundfence.app.operator;
 import dev.refundfence.http.ProblemCode;
 import java.util.Locale;
 
-/** The problem codes specific to the operator API, listed in docs/reviews.md and docs/settlement-files.md. Codes are stable; titles may change. */
+/** The problem codes specific to the operator API, listed in docs/how-to/reviews.md and docs/how-to/close-the-day.md. Codes are stable; titles may change. */
 public enum OperatorProblem implements ProblemCode {
     HTTPS_REQUIRED(403, "HTTPS required"),
     ORIGIN_FOREIGN(403, "Foreign origin"),

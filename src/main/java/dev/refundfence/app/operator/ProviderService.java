@@ -83,7 +83,7 @@ public final class ProviderService {
                 case INTACT ->
                     throw StrictJson.invalid(
                             "new_database: the database is adopted already, or no loss was noticed; resume"
-                                    + " without it, or see docs/failover.md, What cannot be noticed");
+                                    + " without it, or see docs/explanation/failover.md, What cannot be noticed");
                 case OTHER_TABLES, REPLACED, ORIGINAL_IN_USE ->
                     throw new ProblemException(
                             OperatorProblem.DATABASE_CHANGED, "another database is in use: stop its instances first");

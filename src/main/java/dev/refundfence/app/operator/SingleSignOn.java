@@ -42,7 +42,7 @@ import org.springframework.security.oauth2.jwt.JwtDecoder;
 import org.springframework.security.oauth2.jwt.JwtException;
 
 /**
- * Turns an issuer's tokens into people and roles (docs/single-sign-on.md). The issuer is first asked when somebody logs in, so refunds go on
+ * Turns an issuer's tokens into people and roles (docs/how-to/single-sign-on.md). The issuer is first asked when somebody logs in, so refunds go on
  * without it. Each refusal is a {@link ProblemException}. Thread-safe.
  */
 public final class SingleSignOn {
@@ -188,7 +188,7 @@ public final class SingleSignOn {
         List<String> roles = accounts.rolesStillHeld(claims);
         if (roles == null) {
             throw refusal(
-                    "this account has worked here as another person; your administrator must release it (docs/single-sign-on.md)");
+                    "this account has worked here as another person; your administrator must release it (docs/how-to/single-sign-on.md)");
         }
         return new Login(claims.person(), roles);
     }

@@ -9,7 +9,7 @@ import java.util.Collections;
 import java.util.Set;
 import java.util.UUID;
 
-/** Nonces of writes go to the database. Those of reads stay in memory, so that a read needs no write (docs/security.md). Thread-safe. */
+/** Nonces of writes go to the database. Those of reads stay in memory, so that a read needs no write (docs/explanation/security.md). Thread-safe. */
 final class IntakeNonces implements Nonces {
 
     // Hashed, they take about 15 MB.

@@ -101,7 +101,7 @@ public final class SettingsCheck implements BindHandler {
             return "one of " + Arrays.toString(kind.getEnumConstants());
         }
         if (kind.isRecord() || kind == Map.class) {
-            return "a group of settings, not one value (docs/configuration.md)";
+            return "a group of settings, not one value (docs/reference/settings.md)";
         }
         return switch (kind.getSimpleName()) {
             case "Duration" -> "a duration such as 500ms, 30s or 5m";

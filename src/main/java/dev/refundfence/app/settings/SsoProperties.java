@@ -13,7 +13,7 @@ import org.hibernate.validator.constraints.time.DurationMin;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Single sign-on by OpenID Connect (docs/single-sign-on.md). Immutable.
+ * Single sign-on by OpenID Connect (docs/how-to/single-sign-on.md). Immutable.
  *
  * @param issuer the issuer's address, exactly as its tokens name it; empty for no single sign-on
  * @param clientId the desk's id at the issuer

@@ -23,7 +23,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.annotation.Order;
 
-/** Exports traces as OpenTelemetry's standard environment variables say (docs/metrics.md). */
+/** Exports traces as OpenTelemetry's standard environment variables say (docs/reference/metrics.md). */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnExpression(
         "environment['OTEL_EXPORTER_OTLP_TRACES_ENDPOINT'] > '' or environment['OTEL_EXPORTER_OTLP_ENDPOINT'] > ''")

@@ -46,7 +46,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Validates what the adapters send and the stand-ins answer against the makers' own API descriptions, and reads the makers' samples and
- * vectors. These are not in this repository; {@code docs/testing.md} says which files {@code -Dproviders.specs=FOLDER} needs.
+ * vectors. These are not in this repository; {@code docs/how-to/test.md} says which files {@code -Dproviders.specs=FOLDER} needs.
  */
 @Tag("long")
 @Tag("providers")

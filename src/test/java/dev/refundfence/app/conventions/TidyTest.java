@@ -165,7 +165,7 @@ class TidyTest {
 
     @Test
     void the_glossary_has_at_most_25_entries() throws IOException {
-        assertThat(Files.readAllLines(HOME.resolve("docs/glossary.md")))
+        assertThat(Files.readAllLines(HOME.resolve("docs/reference/glossary.md")))
                 .filteredOn(line -> line.startsWith("| **"))
                 .hasSizeBetween(1, MAX_GLOSSARY_ENTRIES);
     }

@@ -84,7 +84,7 @@ class MetricNamesTest {
                 .map(Meter.Id::getName)
                 .collect(Collectors.toCollection(TreeSet::new));
 
-        assertThat(found(METER, read(HOME.resolve("docs/metrics.md")))).isEqualTo(there);
+        assertThat(found(METER, read(HOME.resolve("docs/reference/metrics.md")))).isEqualTo(there);
     }
 
     @Test
@@ -94,7 +94,7 @@ class MetricNamesTest {
                 ALERTS,
                 HOME.resolve("src/test/resources/prometheus/alerts-test.yml"),
                 DOCKER.resolve("grafana/dashboards/refunds.json"),
-                HOME.resolve("docs/metrics.md"));
+                HOME.resolve("docs/reference/metrics.md"));
 
         assertThat(speaking)
                 .allSatisfy(file ->

@@ -27,7 +27,7 @@ class RunbookTest {
     private static final Pattern QUERY = Pattern.compile("(?m)^ {4}(Refund.*)$|`(Refund\\w+[=>][^`]*)`");
     private static final Pattern ATTRIBUTE = Pattern.compile("(Refund\\w+)[=>]");
 
-    private static final String PAGE = MetricNamesTest.read(MetricNamesTest.HOME.resolve("docs/runbook.md"));
+    private static final String PAGE = MetricNamesTest.read(MetricNamesTest.HOME.resolve("docs/how-to/runbook.md"));
 
     @Test
     void every_alert_has_its_section_and_leads_there() {

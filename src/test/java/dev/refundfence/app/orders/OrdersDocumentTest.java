@@ -50,7 +50,7 @@ class OrdersDocumentTest {
         String served = fixture.as(IntakeFixture.SHOP).get("/v3/api-docs").raw().body() + "\n";
         Files.writeString(home.resolve("src/target/openapi.json"), served);
 
-        assertThat(home.resolve("docs/openapi.json"))
+        assertThat(home.resolve("docs/reference/openapi.json"))
                 .as("if you changed the API: cp src/target/openapi.json docs")
                 .hasContent(served);
     }

@@ -74,7 +74,7 @@ class BacklogFailoverIT {
                                     time -> (time - times.getFirst()) / (30 * SECOND),
                                     TreeMap::new,
                                     Collectors.counting())));
-            // docs/operating.md: a call may begin up to five seconds after its claim.
+            // docs/how-to/operate.md: a call may begin up to five seconds after its claim.
             assertThat(List.of(1, 10, 60))
                     .allSatisfy(
                             window -> assertThat(mostWithin(times, window)).isLessThanOrEqualTo(LIMIT * (window + 6L)));

@@ -14,7 +14,7 @@ import org.springframework.http.HttpMethod;
 import org.springframework.http.MediaType;
 import org.springframework.web.client.RestClient;
 
-/** Controls the ledger's injected faults (docs/ledger.md) for the refunds of one scope, and reads what really moved. */
+/** Controls the ledger's injected faults (docs/reference/ledger.md) for the refunds of one scope, and reads what really moved. */
 record FaultyLedger(String scope, RestClient http) {
 
     /** The probability of each fault. With thirteen of them, about every third refund meets one. */

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What this process remembers of its own confirmed commits: its heartbeat and its latest sends. A database that lacks one of them has lost
- * commits, whatever its server is called (docs/failover.md). Thread-safe.
+ * commits, whatever its server is called (docs/explanation/failover.md). Thread-safe.
  */
 public final class Witnesses {
 

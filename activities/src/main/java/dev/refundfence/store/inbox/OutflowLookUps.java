@@ -54,7 +54,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Claims and concludes the look-ups of outflows (docs/outflows.md). A claim is fenced like a refund's. If its holder dies or gets a
+ * Claims and concludes the look-ups of outflows (docs/explanation/outflows.md). A claim is fenced like a refund's. If its holder dies or gets a
  * {@link CommitUnknownException}, the look-up is due again when the lease ends. Thread-safe, also across processes.
  */
 public final class OutflowLookUps {

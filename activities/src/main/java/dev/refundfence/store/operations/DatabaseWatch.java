@@ -27,7 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notices that the database may have lost commits, or that another has replaced it, and lets an operator adopt it (docs/failover.md).
+ * Notices that the database may have lost commits, or that another has replaced it, and lets an operator adopt it (docs/explanation/failover.md).
  * Methods throw the store's exceptions, and {@link Owner.UnavailableException}. Thread-safe.
  */
 public final class DatabaseWatch {

@@ -26,7 +26,7 @@ public final class AuditLog {
      * One action.
      *
      * @param id unique in the log; it says nothing about the order
-     * @param action a stable word, listed in docs/desk.md
+     * @param action a stable word, listed in docs/how-to/desk.md
      * @param scope null unless it concerns one refund, named by {@code operationKey}, or one payment, named by {@code paymentId}
      * @param amount what the action books, or else what was ordered; null if it concerns no money
      * @param detail what was done, such as a resolution's word or a provider's name

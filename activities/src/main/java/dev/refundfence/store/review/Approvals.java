@@ -33,7 +33,7 @@ import org.jooq.Records;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records operators' approvals and rejections of refunds that are not sent yet (docs/approvals.md). Role and digest are checked here, under the payment's lock. Each decision is idempotent, also after a
+ * Records operators' approvals and rejections of refunds that are not sent yet (docs/how-to/reviews.md). Role and digest are checked here, under the payment's lock. Each decision is idempotent, also after a
  * {@link CommitUnknownException}. Thread-safe.
  */
 public final class Approvals {

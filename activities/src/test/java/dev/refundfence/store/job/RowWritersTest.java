@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Compares the code that writes a refund's row with the list in {@code docs/fencing.md}. */
+/** Compares the code that writes a refund's row with the list in {@code docs/reference/sql.md}. */
 class RowWritersTest {
 
     private static final Path HOME = Path.of(System.getProperty("refunds.home", ".."));
@@ -82,7 +82,7 @@ class RowWritersTest {
 
     /** The first column of the table under that heading. */
     private static SortedSet<String> documented(String heading) throws IOException {
-        List<String> lines = Files.readAllLines(HOME.resolve("docs/fencing.md"));
+        List<String> lines = Files.readAllLines(HOME.resolve("docs/reference/sql.md"));
         return lines.stream()
                 .skip(lines.indexOf(heading) + 1L)
                 .takeWhile(line -> !line.startsWith("#"))

@@ -23,7 +23,7 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link RefundClient} over the signed HTTP API (docs/intake.md). A call that gets no answer, or is asked to wait, is repeated with
+ * A {@link RefundClient} over the signed HTTP API (docs/how-to/http-api.md). A call that gets no answer, or is asked to wait, is repeated with
  * the same key and a new signature until the time-out. Thread-safe; create one and share it.
  */
 public final class HttpRefundClient implements RefundClient {

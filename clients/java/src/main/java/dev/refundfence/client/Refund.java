@@ -23,7 +23,7 @@ public record Refund(
         @Nullable String failureCode,
         @Nullable String waitsFor) {
 
-    /** Where a refund stands. A closed state can still be followed by another closed one (docs/events.md). */
+    /** Where a refund stands. A closed state can still be followed by another closed one (docs/how-to/events.md). */
     public enum State {
         /** It waits for its next send or look-up. */
         READY,

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Requests the refunds of one caller (docs/java-client.md).
+ * Requests the refunds of one caller (docs/how-to/java-client.md).
  *
  * <p><b>The key</b> names one decision to refund. Create it when the refund is decided, commit it with that decision, and only then
  * call this client. A retry after a crash then requests the same refund, where a new key would request another.

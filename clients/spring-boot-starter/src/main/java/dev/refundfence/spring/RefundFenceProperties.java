@@ -7,7 +7,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * The settings under {@code refund-fence.*} (docs/spring-boot.md). Those of the connection are not read if the shop has a {@code RefundClient} bean.
+ * The settings under {@code refund-fence.*} (docs/how-to/spring-boot.md). Those of the connection are not read if the shop has a {@code RefundClient} bean.
  *
  * @param url the refund service, such as {@code https://refunds.example}
  * @param scope this caller's name there

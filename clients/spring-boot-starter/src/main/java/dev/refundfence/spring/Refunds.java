@@ -8,7 +8,7 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Decides refunds inside the shop's own transaction (docs/spring-boot.md). Each call only writes a row, so it works while the refund
+ * Decides refunds inside the shop's own transaction (docs/how-to/spring-boot.md). Each call only writes a row, so it works while the refund
  * service is down. The order is sent after the commit, also after a crash, and never after a rollback. {@link RefundListener}s hear
  * the outcome.
  *

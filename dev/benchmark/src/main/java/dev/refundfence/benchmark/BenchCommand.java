@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
         sortOptions = false,
         showDefaultValues = true,
         usageHelpWidth = 120,
-        description = "Measures the product against three simpler designs; docs/benchmark.md says how.",
+        description = "Measures the product against three simpler designs; docs/explanation/benchmark.md says how.",
         footer = {
             "%nTo profile (a killed JVM writes no recording):",
             "  ./refunds bench --only product --skip crash --product-jvm=-XX:StartFlightRecording=filename=product.jfr"
@@ -74,7 +74,7 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(names = "--product-jar", paramLabel = "FILE", description = "The build of the product to measure.")
     Path productJar = Folders.home().resolve("src/target/refunds-exec.jar");
 
-    @Option(names = "--write", description = "Put the table and its picture into docs/benchmark.md.")
+    @Option(names = "--write", description = "Put the table and its picture into docs/explanation/benchmark.md.")
     boolean write;
 
     @Option(

@@ -61,7 +61,7 @@ final class Contender {
         worker.launch();
     }
 
-    /** The product's settings (docs/configuration.md); the others read the addresses from the same names. */
+    /** The product's settings (docs/reference/settings.md); the others read the addresses from the same names. */
     private Map<String, String> environment() {
         SchemaAccess schema = servers.mysql.createSchema("" + design);
         return Map.ofEntries(

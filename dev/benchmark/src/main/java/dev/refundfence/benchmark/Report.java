@@ -72,7 +72,7 @@ final class Report {
 
     /** Replaces the results in the page, and leaves the rest of it as it is. */
     void write(Path docs) throws IOException {
-        Path page = docs.resolve("benchmark.md");
+        Path page = docs.resolve("explanation/benchmark.md");
         String old = Files.readString(page);
         if (!old.contains(BEGIN) || !old.contains(END)) {
             throw new IOException(page + " must have the lines " + BEGIN + END);
@@ -81,7 +81,7 @@ final class Report {
         Files.writeString(
                 page,
                 old.substring(0, old.indexOf(BEGIN)) + BEGIN
-                        + "![The main rows of the table as bars](images/benchmark.svg)\n\n" + text()
+                        + "![The main rows of the table as bars](../images/benchmark.svg)\n\n" + text()
                         + old.substring(old.indexOf(END)));
     }
 

@@ -68,7 +68,8 @@ class ArithmeticTest {
     void writing_replaces_only_the_results_and_draws_bars_to_scale(@TempDir Path docs) throws IOException {
         Path images = Files.createDirectory(docs.resolve("images"));
         Path page = Files.writeString(
-                docs.resolve("benchmark.md"), "above\n<!-- results -->\nstale\n<!-- end of results -->\nbelow");
+                Files.createDirectory(docs.resolve("explanation")).resolve("benchmark.md"),
+                "above\n<!-- results -->\nstale\n<!-- end of results -->\nbelow");
         Report report = new Report(List.of(Design.PRODUCT, Design.NAIVE), "");
         report.add(Design.PRODUCT, Map.of(Figure.THROUGHPUT, 40.0));
         report.add(Design.NAIVE, Map.of(Figure.THROUGHPUT, 25.0));

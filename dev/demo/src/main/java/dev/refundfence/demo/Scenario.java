@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 /**
  * One kind of provider failure in the demo.
  *
- * @param faults as the ledger takes them ({@code docs/ledger.md}, "Faults on request"); several are injected together
+ * @param faults as the ledger takes them ({@code docs/reference/ledger.md}, "Faults on request"); several are injected together
  * @param what its description in the report
  * @param then what becomes of the refund
  */

@@ -29,7 +29,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** The demo's shop at a provider's stand-in, into which it injects the faults of {@code docs/ledger.md}, "Faults on request". */
+/** The demo's shop at a provider's stand-in, into which it injects the faults of {@code docs/reference/ledger.md}, "Faults on request". */
 final class StandInShop implements FaultyProvider, AutoCloseable {
 
     private record Fault(Map<String, Object> spec, AtomicLong struck) {

@@ -86,7 +86,7 @@ final class Up implements Callable<Integer> {
         progress.say(
                 "all logins are in " + LoginFile.of(LocalStack.folder()) + "; each start of the stack makes new ones");
         progress.say(
-                "./refunds test-payment order-1001 makes a payment to refund; docs/first-refund.md goes on from there");
+                "./refunds test-payment order-1001 makes a payment to refund; docs/tutorial/first-refund.md goes on from there");
         progress.say(
                 "./refunds review list finds this stack as 'operator'; to approve, REFUNDS_OPERATOR=second-operator");
     }

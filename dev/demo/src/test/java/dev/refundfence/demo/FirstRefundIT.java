@@ -48,7 +48,7 @@ class FirstRefundIT {
     static void followTheTutorial() throws Exception {
         project = ProjectCopy.make();
         String commands = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(Folders.home().resolve("docs/first-refund.md")))
+                .matcher(Files.readString(Folders.home().resolve("docs/tutorial/first-refund.md")))
                 .results()
                 .map(block -> block.group(1))
                 .collect(Collectors.joining());

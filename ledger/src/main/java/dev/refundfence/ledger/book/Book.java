@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Books each idempotency key once and replays the stored result for repeated requests. Safe for many threads and many processes on one
- * database. The rules are in {@code docs/ledger.md}.
+ * database. The rules are in {@code docs/reference/ledger.md}.
  */
 public final class Book {
 

@@ -5,7 +5,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The allowed state transitions: one table for entries, one for booked debits. Both are immutable. {@code docs/ledger.md} is generated
+ * The allowed state transitions: one table for entries, one for booked debits. Both are immutable. {@code docs/reference/ledger.md} is generated
  * from both.
  *
  * @param <S> the states

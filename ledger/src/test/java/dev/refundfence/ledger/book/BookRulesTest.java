@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The rules of {@code docs/ledger.md}, one by one. */
+/** The rules of {@code docs/reference/ledger.md}, one by one. */
 @Tag("service")
 class BookRulesTest {
 
@@ -88,7 +88,7 @@ class BookRulesTest {
         assertThat(shop.balance()).isEqualTo(800);
     }
 
-    /** The ledger cannot know that such keys mean one operation; docs/ledger.md warns of this. */
+    /** The ledger cannot know that such keys mean one operation; docs/reference/ledger.md warns of this. */
     @Test
     void key_with_a_session_in_it_charges_twice() {
         Shop shop = shop(1000);

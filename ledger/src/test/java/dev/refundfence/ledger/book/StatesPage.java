@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The part of {@code docs/ledger.md} that is generated: the pictures and the tables of {@link StateTable}. */
+/** The part of {@code docs/reference/ledger.md} that is generated: the pictures and the tables of {@link StateTable}. */
 final class StatesPage {
 
     static final String REWRITE = "./refunds test StatesPageTest -Drefunds.rewrite-docs=true";

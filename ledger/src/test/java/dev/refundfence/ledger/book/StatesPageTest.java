@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class StatesPageTest {
 
     // Tests run in their module's folder; the build also says where the project is.
-    private static final Path PAGE = Path.of(System.getProperty("refunds.home", ".."), "docs", "ledger.md");
+    private static final Path PAGE = Path.of(System.getProperty("refunds.home", ".."), "docs/reference/ledger.md");
 
     @Test
     void the_checked_in_part_of_the_page_is_what_the_tables_say() throws IOException {
@@ -21,7 +21,7 @@ class StatesPageTest {
         }
 
         assertThat(page)
-                .as("docs/ledger.md is not what StateTable says; write it anew: %s", StatesPage.REWRITE)
+                .as("docs/reference/ledger.md is not what StateTable says; write it anew: %s", StatesPage.REWRITE)
                 .isEqualTo(StatesPage.renewed(page));
     }
 }

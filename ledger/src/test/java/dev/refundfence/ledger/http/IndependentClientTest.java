@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A Python client with a third-party signing library, written only from docs/signed-requests.md. */
+/** A Python client with a third-party signing library, written only from docs/reference/signed-requests.md. */
 @Tag("service")
 @Tag("long")
 @Tag("ledger")

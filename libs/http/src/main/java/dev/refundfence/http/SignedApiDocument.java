@@ -87,7 +87,7 @@ public final class SignedApiDocument implements GlobalOperationCustomizer, Globa
                                 .in(SecurityScheme.In.HEADER)
                                 .name("Signature")
                                 .description(
-                                        "RFC 9421, with Signature-Input and Content-Digest; see docs/signed-requests.md"))
+                                        "RFC 9421, with Signature-Input and Content-Digest; see docs/reference/signed-requests.md"))
                 .addSecurityItem(new SecurityRequirement().addList("signature"));
         for (Class<?> type : records) {
             Schema<?> schema = document.getComponents().getSchemas().get(type.getSimpleName());

@@ -81,7 +81,7 @@ public final class SignatureVerifier {
                     "the signature has the right form, but does not match: check keyid and the secret, whose UTF-8 bytes are"
                             + " the key, and that method, path and query arrive as they were signed");
         } catch (BrokenRuleException broken) {
-            return new Refused(Why.SIGNATURE_INVALID, broken.getMessage() + " (docs/signed-requests.md)");
+            return new Refused(Why.SIGNATURE_INVALID, broken.getMessage() + " (docs/reference/signed-requests.md)");
         }
         Duration age = Duration.between(parsed.created(), now).abs();
         return age.compareTo(window) > 0

@@ -64,7 +64,7 @@ class SignatureTest {
         assertThat(new Signer("shop", SECRET).sign(request, NOW, NONCE))
                 .hasSize(3)
                 .allSatisfy((name, value) -> assertThat(
-                                Path.of(System.getProperty("refunds.home"), "docs/signed-requests.md"))
+                                Path.of(System.getProperty("refunds.home"), "docs/reference/signed-requests.md"))
                         .content()
                         .contains(name + ": " + value, body));
     }

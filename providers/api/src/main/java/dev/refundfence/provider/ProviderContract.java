@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Each part throws {@link IllegalArgumentException} for an impossible value, and names the field by its key under
  * {@code refunds.providers.<name>.contract}. The values of the shipped providers are in
- * {@code docs/provider-contracts.md}.
+ * {@code docs/reference/provider-contracts.md}.
  *
  * @param key how the provider treats our idempotency key
  * @param lookup how a refund can be looked up
@@ -181,7 +181,7 @@ public record ProviderContract(
         LIST_BY_PAYMENT,
         /**
          * By how much the payment's {@link RefundedTotal} has risen since the send. The adapter only reads the payment. Such a payment has
-         * one refund in flight at a time (docs/providers-without-keys.md).
+         * one refund in flight at a time (docs/explanation/providers-without-keys.md).
          */
         DIFFERENCE
     }

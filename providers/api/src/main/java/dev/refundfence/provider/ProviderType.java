@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A kind of provider, such as Stripe. The application finds implementations with {@link java.util.ServiceLoader}, so one needs a public
- * constructor without parameters and a line in {@code META-INF/services}. See {@code docs/adding-a-provider.md}. Thread-safe.
+ * constructor without parameters and a line in {@code META-INF/services}. See {@code docs/how-to/add-a-provider.md}. Thread-safe.
  */
 public interface ProviderType {
 

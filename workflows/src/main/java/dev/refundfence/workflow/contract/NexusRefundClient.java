@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link RefundClient} for workflow code, through the Nexus service (docs/java-client.md). Create it inside the workflow. Temporal
+ * A {@link RefundClient} for workflow code, through the Nexus service (docs/how-to/java-client.md). Create it inside the workflow. Temporal
  * retries each call until the service answers. Results lack reason and metadata, because they are stored in the caller's history.
  */
 public final class NexusRefundClient implements RefundClient {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Signs orders that are sent through Temporal, with the caller's HTTP secret: HMAC-SHA256 in hex over the kind of order, its
- * scope and its fields (docs/signed-requests.md). Immutable and thread-safe.
+ * scope and its fields (docs/reference/signed-requests.md). Immutable and thread-safe.
  */
 public final class OrderSigner {
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class OrderSignerTest {
 
-    /** The expected values were made with Python's hmac, from the lines that docs/signed-requests.md names. */
+    /** The expected values were made with Python's hmac, from the lines that docs/reference/signed-requests.md names. */
     @Test
     void a_summary_is_genuine_only_for_its_question_and_its_document() {
         var orders = new SignedOrders("shop", "s".repeat(32));

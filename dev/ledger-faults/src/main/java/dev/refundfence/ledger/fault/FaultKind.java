@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The faults that can be injected. {@code docs/ledger.md} describes each. */
+/** The faults that can be injected. {@code docs/reference/ledger.md} describes each. */
 enum FaultKind {
     CUT_REPLY(Moment.REPLY, Moment.LOOK_UP),
     DELAY_AFTER(Moment.REPLY, Moment.LOOK_UP),
