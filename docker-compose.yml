@@ -150,6 +150,8 @@ services:
       REFUNDS_OPERATORS_1_ROLES_1: approver
       # The port is published on loopback only, but requests come from Docker's gateway.
       REFUNDS_REVIEW_ALLOW_PLAIN_HTTP: "true"
+      # This stack holds no real money, and may be down for days. Keep the default in production.
+      REFUNDS_DB_LONGEST_SILENCE: 0s
       SERVER_PORT: "8080"
       SERVER_ADDRESS: 0.0.0.0
       MANAGEMENT_SERVER_PORT: "8081"

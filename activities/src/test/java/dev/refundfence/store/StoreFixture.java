@@ -165,7 +165,9 @@ public final class StoreFixture implements AutoCloseable {
     /** With a registry of its own, and a lease that no slow machine outlasts. */
     public DatabaseWatch watch() {
         return new DatabaseWatch(
-                transactions, new Owner.InMemory(), new DatabaseWatch.Times(Duration.ofHours(1), Duration.ofDays(30)));
+                transactions,
+                new Owner.InMemory(),
+                new DatabaseWatch.Settings(Duration.ofHours(1), Duration.ofDays(30), Duration.ZERO, false));
     }
 
     public Claims claims(Duration lease) {

@@ -86,6 +86,8 @@ public record RefundsProperties(
      *     sender's other requests before it gets a 429
      * @param checkEvery how often each instance checks that the database has lost nothing and is still its namespace's
      * @param doubtFor the longest time for which a caller may repeat a request that a failover has lost
+     * @param longestSilence for how long no instance may have run before the first one suspects a restored backup, and pauses sends.
+     *     Raise it for the start after a longer stop that restored nothing. With 0s, a restore of both the database and Temporal goes unnoticed
      * @param diskMayLag whether the server may come back under its name on a copy of its disk that is a few seconds old
      */
     public record Db(
@@ -115,6 +117,11 @@ public record RefundsProperties(
             @DurationMin(hours = 1, message = "must be 1h or more")
             @DurationMax(days = 3650, message = "must be 3650d or less")
             Duration doubtFor,
+
+            @DefaultValue("1h")
+            @DurationMin(message = "must not be negative")
+            @DurationMax(days = 3650, message = "must be 3650d or less")
+            Duration longestSilence,
 
             @DefaultValue("false") boolean diskMayLag) {
 

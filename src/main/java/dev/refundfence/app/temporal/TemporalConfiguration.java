@@ -152,10 +152,11 @@ class TemporalConfiguration {
                 transactions,
                 new ScheduleRegistry(
                         client.getWorkflowServiceStubs(), client.getOptions().getNamespace()),
-                new DatabaseWatch.Times(
+                new DatabaseWatch.Settings(
                         properties.db().checkEvery().multipliedBy(NamespaceOwner.CHECKS_PER_LEASE),
-                        properties.db().doubtFor()),
-                properties.db().diskMayLag());
+                        properties.db().doubtFor(),
+                        properties.db().longestSilence(),
+                        properties.db().diskMayLag()));
     }
 
     /** Runs after the gates, whose check reports an unreachable server better, and before any polling or serving. */

@@ -183,7 +183,8 @@ final class ReviewApiFixture implements AutoCloseable {
                             () -> new DatabaseWatch(
                                     transactions,
                                     new Owner.InMemory(),
-                                    new DatabaseWatch.Times(Duration.ofHours(1), Duration.ZERO)));
+                                    new DatabaseWatch.Settings(
+                                            Duration.ofHours(1), Duration.ZERO, Duration.ZERO, false)));
                     beans.registerBean(
                             RateLimits.class,
                             () -> new RateLimits(Map.of("ledger", 100.0), Set.of(), controls, this::holds));

@@ -9,6 +9,7 @@ import dev.refundfence.client.Cancellation;
 import dev.refundfence.services.Instance;
 import dev.refundfence.services.MysqlNode;
 import dev.refundfence.services.Progress;
+import dev.refundfence.services.TemporalProbe;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
@@ -137,6 +138,27 @@ class LossyFailoverIT {
         scene.control(ADOPT);
         scene.awaitState(names, "succeeded");
         scene.assertPaid(names, 1);
+    }
+
+    @Test
+    @Order(5)
+    void data_folder_that_is_restored_beside_an_emptied_temporal_pays_nothing_twice() {
+        assumeFalse(Boolean.getBoolean("cluster.small"), "not at the daily size");
+        scene.query("UPDATE database_identity SET lost_until = NULL, doubt_until = NULL");
+        Instance instance = scene.stack.application();
+        Lost lost = waitingRefunds("emptied");
+        Runnable restore = replica.killAndBackUp();
+        replica.start();
+        goOn(lost);
+
+        instance.kill();
+        restore.run();
+        var temporal = scene.stack.temporal();
+        new TemporalProbe(temporal.address(), temporal.namespace()).releaseNamespace(Progress.to(System.out));
+        replica.start();
+        instance.start();
+
+        recover(lost);
     }
 
     private static Lost waitingRefunds(String prefix) {

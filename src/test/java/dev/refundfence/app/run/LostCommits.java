@@ -49,7 +49,7 @@ record LostCommits(SchemaAccess schema) {
             new DatabaseWatch(
                             new Transactions(pool),
                             new Owner.InMemory(),
-                            new DatabaseWatch.Times(Duration.ZERO, Duration.ofDays(30)))
+                            new DatabaseWatch.Settings(Duration.ZERO, Duration.ofDays(30), Duration.ZERO, false))
                     .adopt(new ProviderControl.By("ann", "the replica was behind"));
         }
     }

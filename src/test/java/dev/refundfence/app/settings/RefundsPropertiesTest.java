@@ -256,6 +256,7 @@ class RefundsPropertiesTest {
                 Duration.ZERO,
                 Duration.ZERO,
                 Duration.ZERO,
+                Duration.ZERO,
                 false);
 
         assertThat(db.where()).isEqualTo("jdbc:mysql://h:3306/refunds");

@@ -47,7 +47,7 @@ class NamespaceOwnerTest {
     }
 
     private NamespaceOwner started(StoreFixture database) throws InterruptedException {
-        var times = new DatabaseWatch.Times(Duration.ofHours(1), Duration.ofDays(30));
+        var times = new DatabaseWatch.Settings(Duration.ofHours(1), Duration.ofDays(30), Duration.ZERO, false);
         var owner = new NamespaceOwner(
                 new DatabaseWatch(new Transactions(database.pool), registry, times), "default", Set.of("ledger"));
         owner.requireOurs(Duration.ZERO);

@@ -19,7 +19,6 @@ import dev.refundfence.store.operations.ProviderControls.ProviderControl.Change;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.List;
 import java.util.stream.Stream;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
@@ -43,19 +42,21 @@ public final class DatabaseWatch {
     private final Transactions transactions;
     private final Witnesses witnesses;
     private final Owner.Registry registry;
-    private final Times times;
-    private final boolean diskMayLag;
+    private final Settings settings;
 
     private int ownerChanges;
+    private boolean hasChecked;
     private @Nullable RollCall lastRollCall;
 
     /**
-     * How long things take.
+     * What the operator has configured.
      *
      * @param lease how long after the start of a successful check this process may send and cancel; the same on all instances
      * @param doubtFor how long after an adoption a new refund may be the repeated request for a lost one
+     * @param longestSilence for how long no instance may have run before the database counts as restored; zero if it never does
+     * @param diskMayLag whether the server may come back under its name on a copy of its disk that is a few seconds old
      */
-    public record Times(Duration lease, Duration doubtFor) {}
+    public record Settings(Duration lease, Duration doubtFor, Duration longestSilence, boolean diskMayLag) {}
 
     /** The database lacks records of bank transfers, which only operators can enter again. */
     public static final class TransfersLostException extends RuntimeException {
@@ -91,18 +92,11 @@ public final class DatabaseWatch {
         }
     }
 
-    /** For a server that comes back on its own disk. */
-    public DatabaseWatch(Transactions transactions, Owner.Registry registry, Times times) {
-        this(transactions, registry, times, false);
-    }
-
-    /** {@code diskMayLag}: whether the server may come back under its name on a copy of its disk that is a few seconds old. */
-    public DatabaseWatch(Transactions transactions, Owner.Registry registry, Times times, boolean diskMayLag) {
-        this.diskMayLag = diskMayLag;
+    public DatabaseWatch(Transactions transactions, Owner.Registry registry, Settings settings) {
         this.transactions = transactions;
         this.witnesses = transactions.witnesses();
         this.registry = registry;
-        this.times = times;
+        this.settings = settings;
     }
 
     /** Compares the database with the registry and with what this process remembers, and leaves a new heartbeat in all three. */
@@ -117,7 +111,7 @@ public final class DatabaseWatch {
         if (!found.isOurs()) {
             witnesses.renewLease(started, Duration.ZERO);
         } else if (found.state() == State.UNADOPTED || showsUs(entry, found.ours())) {
-            witnesses.renewLease(started, times.lease());
+            witnesses.renewLease(started, settings.lease());
         }
         return found;
     }
@@ -176,15 +170,12 @@ public final class DatabaseWatch {
     private Finding compare(@Nullable Owner owner) {
         long beat = witnesses.nextBeat();
         Compared compared = transactions.run(sql -> {
-            RollCall others = RollCall.take(sql, witnesses.instance(), times.lease(), lastRollCall);
+            RollCall others = RollCall.take(sql, witnesses.instance(), settings.lease(), lastRollCall);
             lastRollCall = others;
-            List<String> lacking = others.lacksAWitness(diskMayLag)
-                    ? List.copyOf(others.missing().keySet())
-                    : List.of();
-            Compared intact = lacking.isEmpty() ? beatIfIntact(Identity.readIfSettled(sql), owner, beat) : null;
-            TransactionResult<Compared> result = intact == null
-                    ? compare(Identity.lock(sql), owner, beat, lacking)
-                    : TransactionResult.commit(intact);
+            RollCall.Gap gap = others.gap(settings, hasChecked, owner != null);
+            Compared intact = gap == null ? beatIfIntact(Identity.readIfSettled(sql), owner, beat) : null;
+            TransactionResult<Compared> result =
+                    intact == null ? compare(Identity.lock(sql), owner, beat, gap) : TransactionResult.commit(intact);
             others.close(sql);
             if (others.isOver()) {
                 Transactions.afterCommit(sql, () -> witnesses.allHaveChecked(others.serverStart()));
@@ -195,6 +186,7 @@ public final class DatabaseWatch {
         if (!found.isOurs()) {
             return found;
         }
+        hasChecked = true;
         witnesses.beaten(found.ours().epoch(), beat);
         if (compared.news() != null) {
             LOG.warn(compared.news());
@@ -217,7 +209,7 @@ public final class DatabaseWatch {
     }
 
     private TransactionResult<Compared> compare(
-            Identity identity, @Nullable Owner owner, long beat, List<String> lacking) {
+            Identity identity, @Nullable Owner owner, long beat, RollCall.@Nullable Gap gap) {
         var row = identity.row;
         Owner ours = identity.asOwner(witnesses.instance(), beat);
         if (owner != null && !owner.tables().equals(ours.tables())) {
@@ -230,9 +222,7 @@ public final class DatabaseWatch {
             identity.touch();
             return TransactionResult.commit(new Compared(new Finding(State.REPLACED, ours, owner), false, null));
         }
-        String sign = lacking.isEmpty()
-                ? identity.signOfLoss(witnesses, owner)
-                : "a restart of this server can lose commits, and an instance has not come back to look for its own";
+        String sign = gap == null ? identity.signOfLoss(witnesses, owner) : gap.sign();
         String loss = row.getUnadopted() ? null : sign;
         String heartbeat = owner == null ? ours.heartbeat() : owner.heartbeat();
         boolean registryChanged = row.getUnadopted() && owner != null && !heartbeat.equals(row.getOwnerHeartbeat());
@@ -241,11 +231,12 @@ public final class DatabaseWatch {
         if (loss != null) {
             news = "the database may have lost commits: " + loss;
             identity.markUnadopted(
-                    times.lease(),
-                    Stream.concat(lacking.stream(), Stream.of(ours.instance())).toList());
+                    settings.lease(),
+                    Stream.concat(gap == null ? Stream.empty() : gap.instances().stream(), Stream.of(ours.instance()))
+                            .toList());
             row.setLostTransfers(owner == null ? 0 : Math.max(0, owner.transfers() - ours.transfers()));
         } else if (registryChanged) {
-            identity.otherMayCancelFor(times.lease());
+            identity.otherMayCancelFor(settings.lease());
         } else if (!row.getUnadopted()) {
             news = ours.server().equals(row.getServer())
                     ? null
@@ -332,11 +323,11 @@ public final class DatabaseWatch {
         if (!identity.server.equals(next.server()) || identity.row.getEpoch() >= next.epoch()) {
             return TransactionResult.rollBack(false);
         }
-        Instant lostUntil = DatabaseClock.read(sql).plus(times.lease()).plus(ProviderContract.SLACK);
+        Instant lostUntil = DatabaseClock.read(sql).plus(settings.lease()).plus(ProviderContract.SLACK);
         identity.row.setUnadopted(false);
         identity.row.setEpoch(next.epoch());
         identity.row.setLostUntil(lostUntil);
-        identity.row.setDoubtUntil(lostUntil.plus(times.doubtFor()));
+        identity.row.setDoubtUntil(lostUntil.plus(settings.doubtFor()));
         identity.moveHere();
         identity.save();
         OperatorActions.record(sql, new Action(by.who(), OperatorActions.Kind.ADOPT_DATABASE, null, null, by.why()));

@@ -7,10 +7,12 @@ import dev.refundfence.store.database.Witnesses;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Record;
+import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param isOver whether all have checked this server since it started, or have had a whole lease to do so
  * @param missing those whose last heartbeat is from before that start, with its time
  * @param dead those that fell silent on this running server more than a lease ago
+ * @param lastHeard the newest heartbeat of any other instance, running or not; null if there has never been one
  * @param flushes whether the server flushes each commit to its disk
  */
 record RollCall(
@@ -29,7 +32,11 @@ record RollCall(
         boolean isOver,
         Map<String, Instant> missing,
         Map<String, Instant> dead,
+        @Nullable Instant lastHeard,
         boolean flushes) {
+
+    /** Why commits may be lost although no witness is known to be missing. {@code instances}: those whose commits they would be. */
+    record Gap(String sign, Set<String> instances) {}
 
     /** {@code last}: this process's previous one; null if none. */
     static RollCall take(DSLContext sql, String self, Duration lease, @Nullable RollCall last) {
@@ -42,6 +49,9 @@ record RollCall(
                 .from(HEARTBEATS)
                 .where(HEARTBEATS.GONE.isFalse(), HEARTBEATS.AT.gt(Instant.EPOCH), HEARTBEATS.INSTANCE.ne(self))
                 .fetchMap(HEARTBEATS.INSTANCE, HEARTBEATS.AT);
+        Instant lastHeard = sql.fetchValue(DSL.select(DSL.max(HEARTBEATS.AT))
+                .from(HEARTBEATS)
+                .where(HEARTBEATS.AT.gt(Instant.EPOCH), HEARTBEATS.INSTANCE.ne(self)));
         Map<String, Instant> missing = between(others, Instant.EPOCH, started);
         return new RollCall(
                 started.getEpochSecond(),
@@ -49,6 +59,7 @@ record RollCall(
                 missing.isEmpty() || !firstReached.isAfter(aLeaseAgo),
                 missing,
                 between(others, started, aLeaseAgo),
+                lastHeard,
                 server.get(1, Boolean.class));
     }
 
@@ -59,9 +70,33 @@ record RollCall(
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    /** Whether the server may have lost its last commits, and an instance that could tell has not come back. */
-    boolean lacksAWitness(boolean diskMayLag) {
-        return isOver && !missing.isEmpty() && (diskMayLag || !flushes);
+    /**
+     * Null unless commits may be lost together with everything that could tell.
+     *
+     * @param hasWitnesses whether this process has checked before, and so would miss commits of its own
+     * @param temporalKnows whether Temporal has a heartbeat of this database
+     */
+    @Nullable
+    Gap gap(DatabaseWatch.Settings settings, boolean hasWitnesses, boolean temporalKnows) {
+        if (isOver && !missing.isEmpty() && (settings.diskMayLag() || !flushes)) {
+            return new Gap(
+                    "a restart of this server can lose commits, and an instance has not come back to look for its own",
+                    missing.keySet());
+        }
+        if (hasWitnesses || lastHeard == null || settings.longestSilence().isZero()) {
+            return null;
+        }
+        if (lastHeard.plus(settings.longestSilence()).isBefore(firstReached)) {
+            return new Gap(
+                    "no instance has run since " + lastHeard + ", so it may have been restored together with Temporal"
+                            + " (refunds.db.longest-silence)",
+                    Set.of());
+        }
+        return !temporalKnows && lastHeard.getEpochSecond() < serverStart
+                ? new Gap(
+                        "the server has restarted while no instance ran, and Temporal has lost its record of it",
+                        Set.of())
+                : null;
     }
 
     /** Stops waiting for the silent ones. A frozen instance may hold its row's lock, and is left for a later check. */

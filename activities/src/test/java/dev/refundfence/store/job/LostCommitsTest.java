@@ -46,7 +46,7 @@ class LostCommitsTest {
     private final DatabaseWatch watch = new DatabaseWatch(
             store.transactions,
             new Owner.InMemory(),
-            new DatabaseWatch.Times(Duration.ofMinutes(10), Duration.ofDays(30)));
+            new DatabaseWatch.Settings(Duration.ofMinutes(10), Duration.ofDays(30), Duration.ZERO, false));
 
     private FencedWrites writes = store.writes;
 

@@ -50,7 +50,8 @@ class DatabaseWatchTest {
     private final DatabaseWatch watch = watch(store.transactions, Duration.ofHours(1));
 
     private DatabaseWatch watch(Transactions process, Duration lease) {
-        return new DatabaseWatch(process, registry, new DatabaseWatch.Times(lease, Duration.ofDays(30)));
+        return new DatabaseWatch(
+                process, registry, new DatabaseWatch.Settings(lease, Duration.ofDays(30), Duration.ZERO, false));
     }
 
     private DatabaseWatch anotherInstance() {
@@ -202,7 +203,10 @@ class DatabaseWatchTest {
             @Override
             public void replace(Owner.Entry read, Owner owner) {}
         };
-        return new DatabaseWatch(process, deaf, new DatabaseWatch.Times(Duration.ofHours(1), Duration.ofDays(30)));
+        return new DatabaseWatch(
+                process,
+                deaf,
+                new DatabaseWatch.Settings(Duration.ofHours(1), Duration.ofDays(30), Duration.ZERO, false));
     }
 
     @Test
@@ -285,8 +289,8 @@ class DatabaseWatchTest {
     @CsvSource({"dies with the server, UNADOPTED", "stops in order, INTACT", "died long before, INTACT"})
     void restart_that_can_lose_commits_is_a_loss_if_a_witness_does_not_come_back(
             String fate, DatabaseWatch.State found) {
-        var times = new DatabaseWatch.Times(Duration.ZERO, Duration.ofDays(30));
-        var survivor = new DatabaseWatch(new Transactions(store.pool), registry, times, true);
+        var settings = new DatabaseWatch.Settings(Duration.ZERO, Duration.ofDays(30), Duration.ZERO, true);
+        var survivor = new DatabaseWatch(new Transactions(store.pool), registry, settings);
         if (fate.equals("stops in order")) {
             watch.leave();
         } else if (fate.equals("died long before")) {

@@ -44,7 +44,7 @@ class LostTransfersTest {
                     record.replace(read, owner);
                 }
             },
-            new DatabaseWatch.Times(Duration.ofHours(1), Duration.ofDays(30)));
+            new DatabaseWatch.Settings(Duration.ofHours(1), Duration.ofDays(30), Duration.ZERO, false));
 
     @BeforeEach
     void start() {

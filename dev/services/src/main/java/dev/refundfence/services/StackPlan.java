@@ -48,7 +48,11 @@ public record StackPlan(
     /** For a developer: the usual ports, everything kept. Reads the port settings from the environment. */
     public static StackPlan kept(Path folder) {
         return new StackPlan(
-                folder, StackPort.fromEnvironment(System.getenv()), TemporalPlace.Keeping.FILE_WITH_UI, Map.of());
+                folder,
+                StackPort.fromEnvironment(System.getenv()),
+                TemporalPlace.Keeping.FILE_WITH_UI,
+                // It holds no real money, and may be down for days.
+                Map.of("REFUNDS_DB_LONGEST_SILENCE", "0s"));
     }
 
     /** For a demo or a test: free ports, the workflows in memory; the database is durable as in production. */

@@ -19,11 +19,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /** Administrative requests to a Temporal server without TLS. */
-final class TemporalProbe {
+public final class TemporalProbe {
     private final String address;
     private final String namespace;
 
-    TemporalProbe(String address, String namespace) {
+    public TemporalProbe(String address, String namespace) {
         this.address = address;
         this.namespace = namespace;
     }
@@ -62,7 +62,7 @@ final class TemporalProbe {
     }
 
     /** Lets another database use the namespace. A failure is reported, not thrown. */
-    void releaseNamespace(Progress progress) {
+    public void releaseNamespace(Progress progress) {
         WorkflowServiceStubs stubs = connect();
         try {
             stubs.blockingStub()

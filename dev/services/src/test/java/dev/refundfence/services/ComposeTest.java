@@ -86,6 +86,7 @@ class ComposeTest {
         Set<String> application = new TreeSet<>(
                 StackSettings.applicationVariables(plan, SCHEMA, peers).keySet());
         application.addAll(StackOperators.fresh().variables().keySet());
+        application.addAll(StackPlan.kept(Path.of("f")).settings().keySet());
         application.add("REFUNDS_REVIEW_ALLOW_PLAIN_HTTP");
         assertThat(variables("application")).isEqualTo(application);
         assertThat(variables("ledger"))

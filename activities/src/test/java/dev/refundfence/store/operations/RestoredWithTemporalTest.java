@@ -1,0 +1,72 @@
+package dev.refundfence.store.operations;
+
+import static dev.refundfence.store.operations.DatabaseWatch.State.INTACT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.database.Witnesses;
+import java.time.Duration;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A backup of both the database and Temporal agrees with itself. Only the silence since its last heartbeat gives it away. */
+@Tag("service")
+class RestoredWithTemporalTest {
+    private static final String BEFORE_THE_SERVER_STARTED =
+            "UPDATE heartbeats SET at = FROM_UNIXTIME(" + Witnesses.SERVER_START + " - 5)";
+
+    @AutoClose
+    private final StoreFixture store = StoreFixture.shared();
+
+    private final Owner.Registry temporal = new Owner.InMemory();
+    private final DatabaseWatch first = instance(temporal, Duration.ofHours(1));
+
+    private DatabaseWatch instance(Owner.Registry registry, Duration longestSilence) {
+        return new DatabaseWatch(
+                new Transactions(store.pool),
+                registry,
+                new DatabaseWatch.Settings(Duration.ofSeconds(20), Duration.ofDays(30), longestSilence, false));
+    }
+
+    @BeforeEach
+    void start() {
+        assertThat(first.check().state()).isEqualTo(INTACT);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"50, PT1H, INTACT", "70, PT1H, UNADOPTED", "70, PT2H, INTACT", "70, PT0S, INTACT"})
+    void long_silence_counts_as_a_loss_even_after_an_orderly_stop(
+            int minutes, Duration allowed, DatabaseWatch.State found) {
+        first.leave();
+        store.rows.execute("UPDATE heartbeats SET at = at - INTERVAL " + minutes + " MINUTE");
+
+        assertThat(instance(temporal, allowed).check().state()).isEqualTo(found);
+    }
+
+    @Test
+    void instance_that_has_outlived_the_silence_vouches_for_the_database() {
+        instance(temporal, Duration.ofHours(1)).check();
+        store.rows.execute("UPDATE heartbeats SET at = at - INTERVAL 70 MINUTE");
+
+        assertThat(first.check().state()).isEqualTo(INTACT);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true, UNADOPTED", "true, false, INTACT", "false, true, INTACT"})
+    void restarted_server_beside_an_empty_temporal_counts_as_a_loss(
+            boolean restarted, boolean emptied, DatabaseWatch.State found) {
+        first.leave();
+        if (restarted) {
+            store.rows.execute(BEFORE_THE_SERVER_STARTED);
+        }
+
+        DatabaseWatch next = instance(emptied ? new Owner.InMemory() : temporal, Duration.ofDays(3_650));
+
+        assertThat(next.check().state()).isEqualTo(found);
+    }
+}
