@@ -5,6 +5,7 @@ import java.net.http.HttpRequest;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -50,6 +51,23 @@ public record ProviderSettings(
     /** Whether {@link #baseUrl} is on this machine, as a stand-in is. */
     public boolean isLocal() {
         return baseUrl.getHost().matches("localhost|127(\\.\\d{1,3}){3}|\\[::1]");
+    }
+
+    /** Whether {@link #baseUrl} is the provider's test host. An address on this machine may be a proxy, so there the account decides. */
+    public boolean isTestAt(String testHost) {
+        return isLocal() ? account.endsWith("/test") : testHost.equalsIgnoreCase(baseUrl.getHost());
+    }
+
+    /**
+     * For a provider whose replies do not tell test from live: a fault unless the account is the setting {@code idKey} followed by
+     * {@code /test} or {@code /live}, as {@link #isTestAt} says.
+     */
+    public Optional<String> accountFault(String idKey, String testHost) {
+        String mode = isTestAt(testHost) ? "test" : "live";
+        return account.equals(get(idKey) + "/" + mode)
+                ? Optional.empty()
+                : Optional.of("account must be the " + idKey + " followed by /" + mode
+                        + "; it ends with /test only if base-url is https://" + testHost + " or on this machine");
     }
 
     /** A request to the provider. {@code path} begins with a slash, and must be encoded already. */

@@ -58,12 +58,10 @@ public final class EcPayProvider implements ProviderType {
     @Override
     public List<String> faults(ProviderSettings settings) {
         List<String> faults = new ArrayList<>();
-        String mode = isTest(settings) ? "test" : "live";
         if (!settings.get("merchant-id").matches("[0-9]{1,10}")) {
             faults.add("merchant-id must be the MerchantID from ECPay's dashboard, of up to 10 digits");
-        } else if (!settings.account().equals(settings.get("merchant-id") + "/" + mode)) {
-            faults.add("account must be the merchant-id followed by /" + mode
-                    + "; it ends with /test only if base-url is https://" + STAGING + " or on this machine");
+        } else {
+            settings.accountFault("merchant-id", STAGING).ifPresent(faults::add);
         }
         if (!settings.get("hash-key").matches("\\p{Graph}{16}")) {
             faults.add("hash-key must be the HashKey for payments from ECPay's dashboard, of 16 characters");
@@ -84,6 +82,6 @@ public final class EcPayProvider implements ProviderType {
 
     @Override
     public boolean isTest(ProviderSettings settings) {
-        return settings.isLocal() || STAGING.equalsIgnoreCase(settings.baseUrl().getHost());
+        return settings.isTestAt(STAGING);
     }
 }

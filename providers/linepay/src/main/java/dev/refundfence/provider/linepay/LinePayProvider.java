@@ -53,12 +53,10 @@ public final class LinePayProvider implements ProviderType {
     public List<String> faults(ProviderSettings settings) {
         List<String> faults = new ArrayList<>();
         String channel = settings.get(CHANNEL_ID);
-        String mode = isTest(settings) ? "test" : "live";
         if (!channel.matches("[0-9]{1,20}")) {
             faults.add("channel-id must be the Channel ID from LINE Pay's merchant centre, which has only digits");
-        } else if (!settings.account().equals(channel + "/" + mode)) {
-            faults.add("account must be the channel-id followed by /" + mode
-                    + "; it ends with /test only if base-url is https://" + SANDBOX + " or on this machine");
+        } else {
+            settings.accountFault(CHANNEL_ID, SANDBOX).ifPresent(faults::add);
         }
         if (!settings.get(CHANNEL_SECRET).matches("[!-~]{1,255}")) {
             faults.add("channel-secret must be the Channel Secret Key from LINE Pay's merchant centre, without spaces");
@@ -73,6 +71,6 @@ public final class LinePayProvider implements ProviderType {
 
     @Override
     public boolean isTest(ProviderSettings settings) {
-        return settings.baseUrl().getHost().equalsIgnoreCase(SANDBOX) || settings.isLocal();
+        return settings.isTestAt(SANDBOX);
     }
 }

@@ -284,7 +284,6 @@ class LinePayTest {
     @ParameterizedTest
     @CsvSource({
         "https://sandbox-api-pay.line.me, test, live",
-        "http://127.0.0.1:9, test, live",
         "https://api-pay.line.me, live, test",
         "https://sandbox-api-pay.line.me.example.com, live, test"
     })

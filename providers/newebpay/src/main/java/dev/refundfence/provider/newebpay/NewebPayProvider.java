@@ -59,12 +59,10 @@ public final class NewebPayProvider implements ProviderType {
     @Override
     public List<String> faults(ProviderSettings settings) {
         List<String> faults = new ArrayList<>();
-        String mode = isTest(settings) ? "test" : "live";
         if (!settings.get("merchant-id").matches("[A-Za-z0-9]{1,20}")) {
             faults.add("merchant-id must be the shop's MerchantID from NewebPay's dashboard, such as MS…");
-        } else if (!settings.account().equals(settings.get("merchant-id") + "/" + mode)) {
-            faults.add("account must be the merchant-id followed by /" + mode
-                    + "; it ends with /test only if base-url is https://" + STAGING + " or on this machine");
+        } else {
+            settings.accountFault("merchant-id", STAGING).ifPresent(faults::add);
         }
         if (!settings.get("hash-key").matches("\\p{Graph}{32}")) {
             faults.add("hash-key must be the shop's HashKey from NewebPay's dashboard, of 32 characters");
@@ -82,6 +80,6 @@ public final class NewebPayProvider implements ProviderType {
 
     @Override
     public boolean isTest(ProviderSettings settings) {
-        return settings.isLocal() || STAGING.equalsIgnoreCase(settings.baseUrl().getHost());
+        return settings.isTestAt(STAGING);
     }
 }

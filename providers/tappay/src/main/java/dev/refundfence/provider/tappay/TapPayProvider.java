@@ -59,13 +59,11 @@ public final class TapPayProvider implements ProviderType {
     public List<String> faults(ProviderSettings settings) {
         List<String> faults = new ArrayList<>();
         String merchant = settings.get(MERCHANT_ID);
-        String mode = isTest(settings) ? "test" : "live";
         // A partner key in this place would be stored with every payment. It is longer than any merchant id.
         if (!merchant.matches("[!-~]{1,50}")) {
             faults.add("merchant-id must be the Merchant ID that took the payments, from TapPay's portal");
-        } else if (!settings.account().equals(merchant + "/" + mode)) {
-            faults.add("account must be the merchant-id followed by /" + mode
-                    + "; it ends with /test only if base-url is https://" + SANDBOX + " or on this machine");
+        } else {
+            settings.accountFault(MERCHANT_ID, SANDBOX).ifPresent(faults::add);
         }
         if (!settings.get(PARTNER_KEY).matches("[A-Za-z0-9_-]{1,255}")) {
             faults.add("partner-key must be the Partner Key from TapPay's portal, partner_…");
@@ -80,6 +78,6 @@ public final class TapPayProvider implements ProviderType {
 
     @Override
     public boolean isTest(ProviderSettings settings) {
-        return settings.baseUrl().getHost().equalsIgnoreCase(SANDBOX) || settings.isLocal();
+        return settings.isTestAt(SANDBOX);
     }
 }

@@ -272,7 +272,6 @@ class TapPayTest {
     @ParameterizedTest
     @CsvSource({
         "https://sandbox.tappaysdk.com, test, live",
-        "http://127.0.0.1:9, test, live",
         "https://prod.tappaysdk.com, live, test",
         "https://sandbox.tappaysdk.com.example.com, live, test"
     })
