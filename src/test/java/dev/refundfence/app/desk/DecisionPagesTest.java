@@ -37,7 +37,7 @@ class DecisionPagesTest {
                 .doesNotContain("does not have it", "may be closed", TRANSFER, "Ask for a new refund");
         Page form = ann.open(desk.page("decide", refund));
         assertThat(form.offered()).isEmpty();
-        assertThat(form.text()).contains("Not possible now We paid it another way The payment is disputed");
+        assertThat(form.text()).contains("Not possible now Pay it another way The payment is disputed");
 
         desk.dispute(refund, Dispute.Status.WON);
         assertThat(ann.open(desk.page("decide", refund)).offered()).containsExactly("paid_another_way");

@@ -115,11 +115,11 @@ class DeskIT {
                 .contains(
                         "the customer may have this money already",
                         "€7.00 · desk-anew · refunded",
-                        "Not possible now We paid it another way");
+                        "Not possible now Pay it another way");
         decide(ann, "Both are owed", SAVE);
         bob.open(scene.page("refund", "desk-both")).press("Approve: owe €15.00");
         ann.open(scene.page("refund", "desk-both")).follow("Record a payment by another way");
-        decide(ann, "We paid it another way", SAVE);
+        decide(ann, "Pay it another way", SAVE);
         assertThat(bob.open(scene.page("refund", "desk-both"))
                         .press("Approve: close €15.00")
                         .text())
