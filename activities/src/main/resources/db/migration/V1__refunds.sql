@@ -3,7 +3,7 @@
 --
 -- Text is compared byte for byte (utf8mb4_bin), so A and a are two keys.
 -- Times are UTC and come from the database's own clock. Amounts are integer minor units, such as cents.
--- There are no foreign keys, because their shared locks deadlock concurrent refunds of one payment (docs/explanation/fencing.md).
+-- There are no foreign keys, because their shared locks deadlock concurrent refunds of one payment (docs/reference/sql.md).
 -- ./refunds verify checks what they would.
 -- The application's user may neither update nor delete the rows of a table that is called append-only here
 -- (db/grants/afterMigrate.sql).

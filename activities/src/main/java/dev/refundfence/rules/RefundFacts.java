@@ -34,16 +34,6 @@ public record RefundFacts(
         @Nullable Doubt doubt,
         List<LockOut> lockOuts) {
 
-    /** Without lock-outs. */
-    public RefundFacts(
-            NextAction action,
-            @Nullable Instant firstSentAt,
-            List<Call> calls,
-            @Nullable Instant pauseChangedAt,
-            @Nullable Doubt doubt) {
-        this(action, firstSentAt, calls, pauseChangedAt, doubt, List.of());
-    }
-
     /** Takes a copy. */
     public RefundFacts {
         calls = List.copyOf(calls);
@@ -226,16 +216,6 @@ public record RefundFacts(
             @Nullable Instant calledAt,
             @Nullable String outcome,
             @Nullable StopReason stopReason) {
-
-        /** Without a stop reason. */
-        public Call(
-                Attempt attempt,
-                NextAction kind,
-                Instant claimedAt,
-                @Nullable Instant calledAt,
-                @Nullable String outcome) {
-            this(attempt, kind, claimedAt, calledAt, outcome, null);
-        }
 
         private static final String NOT_SENT = new ProviderOutcome.NotSent("").word();
         private static final String NOT_FOUND = new ProviderOutcome.NotFound("").word();

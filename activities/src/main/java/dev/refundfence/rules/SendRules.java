@@ -88,11 +88,6 @@ public final class SendRules {
     public record Read(
             PaymentRead answer, Money registered, Set<StopReason> overruled, long bookedMinor, boolean justDeclined) {
 
-        /** For an answer without a total. */
-        public Read(PaymentRead answer, Money registered, Set<StopReason> overruled) {
-            this(answer, registered, overruled, 0, false);
-        }
-
         /** Takes a copy. */
         public Read {
             overruled = Set.copyOf(overruled);

@@ -47,7 +47,8 @@ class OrderServiceStepsTest {
                         new Registrations(
                                 new Payments(store.transactions),
                                 StoreFixture::account,
-                                (provider, payment) -> LedgerPayment.of(payment))));
+                                (provider, payment) -> LedgerPayment.of(payment),
+                                (provider, captured) -> null)));
         steps = temporal.newActivityStub(RefundActivities.class);
         payments = temporal.newActivityStub(PaymentActivity.class);
     }

@@ -18,12 +18,12 @@ final class History {
 
     /** A claim whose call began at once. {@code outcome}: null if no result was stored. */
     void called(NextAction kind, Instant at, @Nullable String outcome) {
-        calls.add(new Call(next(), kind, at, at, outcome));
+        calls.add(new Call(next(), kind, at, at, outcome, null));
     }
 
     /** A claim whose call was never begun. */
     void claimed(NextAction kind, Instant at) {
-        calls.add(new Call(next(), kind, at, null, null));
+        calls.add(new Call(next(), kind, at, null, null, null));
     }
 
     /** An observation with only the fields that the rules read. */
@@ -41,7 +41,7 @@ final class History {
                 .map(Call::calledAt)
                 .findFirst()
                 .orElse(null);
-        return new RefundFacts(calls.getLast().kind(), firstSentAt, calls, null, null);
+        return new RefundFacts(calls.getLast().kind(), firstSentAt, calls, null, null, List.of());
     }
 
     private Attempt next() {

@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 class GuardsPageTest {
 
     // Tests run in their module's folder, unless the build passes the project root.
-    private static final Path PAGE = Path.of(System.getProperty("refunds.home", ".."), "docs/reference/fencing-guards.md");
+    private static final Path PAGE =
+            Path.of(System.getProperty("refunds.home", ".."), "docs/reference/fencing-guards.md");
 
     @Test
     void the_checked_in_page_is_what_the_search_finds() throws IOException {

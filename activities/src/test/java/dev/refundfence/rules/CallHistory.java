@@ -78,7 +78,7 @@ record CallHistory(List<Call> calls) {
 
     private CallHistory and(NextAction kind, Instant claimedAt, @Nullable Instant calledAt, @Nullable String outcome) {
         List<Call> longer = new ArrayList<>(calls);
-        longer.add(new Call(new Attempt(calls.size() + 1L), kind, claimedAt, calledAt, outcome));
+        longer.add(new Call(new Attempt(calls.size() + 1L), kind, claimedAt, calledAt, outcome, null));
         return new CallHistory(List.copyOf(longer));
     }
 
@@ -93,6 +93,6 @@ record CallHistory(List<Call> calls) {
                 .map(Call::calledAt)
                 .findFirst()
                 .orElse(null);
-        return new RefundFacts(calls.getLast().kind(), firstSentAt, calls, pauseChangedAt, null);
+        return new RefundFacts(calls.getLast().kind(), firstSentAt, calls, pauseChangedAt, null, List.of());
     }
 }

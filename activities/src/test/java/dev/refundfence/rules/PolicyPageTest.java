@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 class PolicyPageTest {
 
     // Tests run in their module's folder; the build also says where the project is.
-    private static final Path PAGE = Path.of(System.getProperty("refunds.home", ".."), "docs/reference/refund-policy.md");
+    private static final Path PAGE =
+            Path.of(System.getProperty("refunds.home", ".."), "docs/reference/refund-policy.md");
 
     @Test
     void the_checked_in_page_is_what_the_rows_say() throws IOException {

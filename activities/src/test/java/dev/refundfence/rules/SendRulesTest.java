@@ -118,7 +118,8 @@ class SendRulesTest {
                         false),
                 new SendRules.Refund(REFUND, 30, false),
                 new SendRules.Payment(facts.contains("disputed"), false, null, null),
-                new SendRules.Read(answer, new Money(100, "EUR"), overruled == null ? Set.of() : Set.of(overruled)));
+                new SendRules.Read(
+                        answer, new Money(100, "EUR"), overruled == null ? Set.of() : Set.of(overruled), 0, false));
 
         assertThat(refusal == null ? null : refusal.reason()).isEqualTo(reason);
     }

@@ -121,6 +121,11 @@ final class Line implements ProviderGateway {
     }
 
     @Override
+    public boolean takes(String currency) {
+        return adapter.takes(currency);
+    }
+
+    @Override
     public String render(CallOrder order) {
         return adapter.render(order);
     }

@@ -177,7 +177,11 @@ class Product {
     /** Returns whether that caller now has the payment. */
     boolean register(Asker asker, String providerPaymentId) {
         tick();
-        var answer = new Registrations(payments, any -> Stage.ACCOUNT, (any, id) -> gateway.requirePaymentId(id))
+        var answer = new Registrations(
+                        payments,
+                        any -> Stage.ACCOUNT,
+                        (any, id) -> gateway.requirePaymentId(id),
+                        (provider, captured) -> null)
                 .register(new PaymentRequest(
                         scope(asker),
                         PAYMENT,

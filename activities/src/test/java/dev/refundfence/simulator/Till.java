@@ -2,6 +2,7 @@ package dev.refundfence.simulator;
 
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.store.StoreFixture.SHOP;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.activity.OutflowCalls;
 import dev.refundfence.activity.PaymentReader;
@@ -13,6 +14,7 @@ import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.provider.ShownRefund;
 import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.PaymentRequest;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.Rows;
 import dev.refundfence.store.StoreFixture;
@@ -26,8 +28,8 @@ import dev.refundfence.store.job.FencedWrites;
 import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.operations.ProviderControls;
-import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments;
+import dev.refundfence.store.payment.Registrations;
 import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
@@ -55,6 +57,7 @@ final class Till {
     final Transactions transactions;
 
     private final Account account;
+    private final Providers providers;
     private final Claims claims;
     private final ProviderCall call;
     private final FencedWrites writes;
@@ -69,7 +72,7 @@ final class Till {
         line = account.line(onlyRefunder);
         transactions = new Transactions(stage.emptyDatabase(() -> account.now));
         rows = new Rows(transactions);
-        var providers = new Providers(Map.of(account.name, line));
+        providers = new Providers(Map.of(account.name, line));
         var inbox = new EvidenceInbox(transactions);
         Duration lease = providers.lease(account.name, Duration.ZERO);
         claims = new Claims(transactions, new Claims.Holder("worker", lease), any -> line.account());
@@ -83,9 +86,18 @@ final class Till {
                 new PaymentReader(providers, inbox)::readBeforePaying,
                 StoreFixture.STAFF);
         payment = account.capture(captured);
-        new Payments(transactions)
-                .register(new Payment(
-                        SHOP, PAYMENT, new Payment.At(account.name, line.account(), payment), dollars(captured)));
+        assertThat(register(PAYMENT, payment, dollars(captured)))
+                .isInstanceOf(Payments.RegisterAnswer.Registered.class);
+    }
+
+    Payments.RegisterAnswer register(String id, String atProvider, Money captured) {
+        return new Registrations(
+                        new Payments(transactions),
+                        any -> line.account(),
+                        (any, given) -> line.requirePaymentId(given),
+                        providers::amountFault)
+                .register(
+                        new PaymentRequest(SHOP, id, new PaymentRequest.At(account.name, null, atProvider), captured));
     }
 
     private static Money dollars(long whole) {

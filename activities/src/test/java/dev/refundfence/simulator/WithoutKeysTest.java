@@ -5,16 +5,15 @@ import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.core.Money;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.simulator.Line.Fault;
+import dev.refundfence.store.payment.Payments.RegisterAnswer;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Objects;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,33 +21,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** One story for each rule of docs/explanation/providers-without-keys.md. The payment is NT$1,000. */
 @Tag("service")
-class WithoutKeysTest {
-
-    @AutoClose
-    private static final Stage STAGE = new Stage();
-
-    @AutoClose
-    private Account account;
-
-    private Till till;
-
-    private void at(String provider, boolean onlyRefunder, Fault... faults) {
-        account = new Account(provider);
-        till = new Till(STAGE, account, onlyRefunder, 1_000);
-        var next = new ArrayDeque<>(List.of(faults));
-        till.line.faults = () -> Objects.requireNonNullElse(next.poll(), Fault.NONE);
-    }
+class WithoutKeysTest extends OnePaymentWithoutKeys {
 
     private void byHandJustBeforeTheSend(long dollars) {
         till.line.beforeSend = () -> {
             till.line.beforeSend = () -> {};
             till.refundByHand(dollars);
         };
-    }
-
-    private void refund(String name, long dollars, Duration thenPasses) {
-        till.ask(name, dollars);
-        till.pass(thenPasses);
     }
 
     @ParameterizedTest
@@ -70,6 +49,24 @@ class WithoutKeysTest {
 
         assertThat(till.state("a")).isEqualTo(end);
         assertThat(till.line.sends).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "linepay, 150050, TWD, captured_minor: ",
+        "ecpay, 150001, TWD, captured_minor: ",
+        "tappay, 1599, TWD, captured_minor: ",
+        "newebpay, 15, TWD, captured_minor: ",
+        "ecpay, 150000, EUR, currency: "
+    })
+    void a_payment_with_cents_or_in_another_currency_is_refused_at_registration(
+            String provider, long minor, String currency, String field) {
+        at(provider, false);
+
+        assertThat(till.register("another", account.capture(1_500), new Money(minor, currency)))
+                .isInstanceOfSatisfying(
+                        RegisterAnswer.Malformed.class,
+                        refused -> assertThat(refused.fault()).startsWith(field));
     }
 
     @Test

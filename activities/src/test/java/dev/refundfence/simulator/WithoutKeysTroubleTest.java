@@ -16,42 +16,19 @@ import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Objects;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Batches, lock-outs, failovers and late reports at providers without keys. The payment is NT$1,000. */
 @Tag("service")
-class WithoutKeysTroubleTest {
-
-    @AutoClose
-    private static final Stage STAGE = new Stage();
-
-    @AutoClose
-    private Account account;
-
-    private Till till;
-
-    private void at(String provider, boolean onlyRefunder, Fault... faults) {
-        account = new Account(provider);
-        till = new Till(STAGE, account, onlyRefunder, 1_000);
-        var next = new ArrayDeque<>(List.of(faults));
-        till.line.faults = () -> Objects.requireNonNullElse(next.poll(), Fault.NONE);
-    }
+class WithoutKeysTroubleTest extends OnePaymentWithoutKeys {
 
     private void loseCommits() {
         till.rows.execute(
                 "INSERT INTO database_identity (id, server, epoch, lost_from, lost_until, old_before, doubt_until)"
                         + " SELECT 1, " + Witnesses.SERVER
                         + ", 1, '2027-01-01', '2027-01-02', '2027-01-02', '2027-02-01'");
-    }
-
-    private void refund(String name, long dollars, Duration thenPasses) {
-        till.ask(name, dollars);
-        till.pass(thenPasses);
     }
 
     @Test

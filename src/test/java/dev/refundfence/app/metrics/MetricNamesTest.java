@@ -84,7 +84,8 @@ class MetricNamesTest {
                 .map(Meter.Id::getName)
                 .collect(Collectors.toCollection(TreeSet::new));
 
-        assertThat(found(METER, read(HOME.resolve("docs/reference/metrics.md")))).isEqualTo(there);
+        assertThat(found(METER, read(HOME.resolve("docs/reference/metrics.md"))))
+                .isEqualTo(there);
     }
 
     @Test

@@ -103,7 +103,11 @@ final class IntakeFixture implements AutoCloseable {
         put(
                 beans,
                 Registrations.class,
-                () -> new Registrations(payments, IntakeFixture::account, IntakeFixture::requirePaymentId));
+                () -> new Registrations(
+                        payments,
+                        IntakeFixture::account,
+                        IntakeFixture::requirePaymentId,
+                        (provider, captured) -> null));
         put(beans, RefundIntake.class, () -> new RefundIntake(transactions, name -> LedgerContract.USUAL));
         put(beans, Cancellations.class, () -> new Cancellations(transactions));
         put(beans, Bulkhead.class, () -> new Bulkhead(Duration.ofSeconds(2)));

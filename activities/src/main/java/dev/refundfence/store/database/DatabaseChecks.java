@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks at start-up, through the application's own pool, the database settings that the fence depends on. A proxy or a
- * server default can break each of them silently (docs/explanation/fencing.md, MySQL rules).
+ * server default can break each of them silently (docs/reference/sql.md, MySQL rules).
  */
 public final class DatabaseChecks {
 

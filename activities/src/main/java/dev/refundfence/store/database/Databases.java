@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Creates connection pools with the settings that the fence depends on (docs/explanation/fencing.md, MySQL rules). */
+/** Creates connection pools with the settings that the fence depends on (docs/reference/sql.md, MySQL rules). */
 public final class Databases {
 
     /** The size of {@link #forReadRequests}. */

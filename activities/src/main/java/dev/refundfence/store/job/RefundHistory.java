@@ -125,7 +125,8 @@ public record RefundHistory(
                     ? this
                     : new Claim(
                             claimId,
-                            new RefundFacts.Call(call.attempt(), call.kind(), call.claimedAt(), call.calledAt(), reply),
+                            new RefundFacts.Call(
+                                    call.attempt(), call.kind(), call.claimedAt(), call.calledAt(), reply, null),
                             detail,
                             retryAfter);
         }

@@ -22,14 +22,6 @@ public final class Registrations {
     private final BiConsumer<String, String> requirePaymentId;
     private final BiFunction<String, Money, @Nullable String> amountFault;
 
-    /** For providers that take any amount. */
-    public Registrations(
-            Payments payments,
-            Function<String, @Nullable String> accounts,
-            BiConsumer<String, String> requirePaymentId) {
-        this(payments, accounts, requirePaymentId, (provider, captured) -> null);
-    }
-
     /**
      * The functions take a provider's name first.
      *

@@ -145,7 +145,8 @@ class BookAuditTest {
     }
 
     private static RegisterAnswer register(String id, String currency) {
-        return new Registrations(store.payments, StoreFixture::account, (provider, payment) -> {})
+        return new Registrations(
+                        store.payments, StoreFixture::account, (provider, payment) -> {}, (provider, captured) -> null)
                 .register(new PaymentRequest(
                         StoreFixture.SHOP,
                         id,
