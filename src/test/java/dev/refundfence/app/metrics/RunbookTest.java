@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class RunbookTest {
 
     private static final Pattern ALERT = Pattern.compile("- alert: (\\w+)");
-    private static final Pattern ANCHOR = Pattern.compile("runbook: docs/runbook\\.md#(\\w+)");
+    private static final Pattern ANCHOR = Pattern.compile("runbook: docs/how-to/runbook\\.md#(\\w+)");
     private static final Pattern SECTION = Pattern.compile("(?m)^### (Refund\\w+)$");
     private static final Pattern REASON = Pattern.compile("refund_review_open\\{reason=\"(\\w+)\"");
     private static final Pattern FIRST_CELL = Pattern.compile("(?m)^\\| `([a-z_]+)` \\|");
