@@ -41,7 +41,7 @@ server:
   error.include-message: never
 
 springdoc:
-  # The operator API is documented in docs/how-to/reviews.md.
+  # The operator API is documented in docs/reference/api.md.
   paths-to-match: /v1/**
   default-produces-media-type: application/json
   # SignedApiDocument describes the errors.

@@ -30,7 +30,8 @@ record LedgerProperties(
     /**
      * One client.
      *
-     * @param secrets one, or two during a rotation
+     * @param secrets Required. The secret that the client signs with, or two during a rotation. Each has at least 32
+     *     bytes.
      * @param webhook null if the client has none
      */
     record Client(
@@ -46,8 +47,9 @@ record LedgerProperties(
     /**
      * A client's webhook.
      *
-     * @param url its address
-     * @param secret what the events are signed with, {@code whsec_…}
+     * @param url Where the client's webhooks are sent. Without it, none are sent.
+     * @param secret Required with an address. It signs the webhooks: {@code whsec_} and the base64 of 24 to 64 random
+     *     bytes.
      */
     record Hook(
             @DefaultValue("") String url, @DefaultValue("") String secret) {

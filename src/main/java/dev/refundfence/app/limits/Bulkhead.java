@@ -88,6 +88,10 @@ public final class Bulkhead implements ServletRequestListener {
 
     /** The answer to a sender whose share is in use. */
     public enum Refusal implements ProblemCode {
+        /**
+         * The sender has too many requests in progress, or an operator's previous settlement file is not done. Nothing
+         * was done, so wait as {@code Retry-After} says and send it again.
+         */
         TOO_MANY_AT_ONCE;
 
         @Override

@@ -48,7 +48,16 @@ public final class ApprovalService {
         this.waker = waker;
     }
 
-    /** One refund that an operator asks for. {@code scope}: the caller that owns the payment. {@code reason}: for the approver. */
+    /**
+     * One refund that an operator asks for.
+     *
+     * @param scope The caller that owns the payment.
+     * @param operationKey The refund's key, which it shares with that caller's keys.
+     * @param paymentId The caller's id of the payment.
+     * @param amountMinor The amount to refund.
+     * @param currency The payment's currency.
+     * @param reason Optional. A text for the approver.
+     */
     public record Line(
             String scope,
             String operationKey,

@@ -7,8 +7,14 @@ import java.time.format.DateTimeParseException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The controls to change, and the reason. A resume repeats the {@code changedAt} of the pause that it lifts. With
- * {@code newDatabase}, it adopts the new database server.
+ * The controls to change, and the reason.
+ *
+ * @param sendsPaused True pauses sends, and false resumes them. Give this, the rate limit, or both.
+ * @param callsPerSecond The new rate limit, from 0.001 to 100,000.
+ * @param newDatabase Only with a resume: true adopts a database that may have lost commits (see
+ *     docs/explanation/failover.md).
+ * @param changedAt Only with a resume: the time of the pause that it lifts, as the controls show it.
+ * @param reason Why, in at most 500 characters.
  */
 public record ControlsBody(
         @Nullable Boolean sendsPaused,

@@ -3,45 +3,134 @@ package dev.refundfence.app.operator;
 import dev.refundfence.http.ProblemCode;
 import java.util.Locale;
 
-/** The problem codes specific to the operator API, listed in docs/how-to/reviews.md and docs/how-to/close-the-day.md. Codes are stable; titles may change. */
+/**
+ * The problem codes specific to the operator API, from which docs/reference/errors.md is generated. Codes are stable;
+ * titles may change.
+ */
 public enum OperatorProblem implements ProblemCode {
+    /**
+     * The request came from another machine without TLS. Use https. Behind a TLS proxy, set
+     * {@code server.forward-headers-strategy=native}.
+     */
     HTTPS_REQUIRED(403, "HTTPS required"),
+    /** A page of another site made the request. Call the API from a program, or use the desk. */
     ORIGIN_FOREIGN(403, "Foreign origin"),
+    /** There were too many attempts to log in. Wait as {@code Retry-After} says. */
     TOO_MANY_LOGINS(429, "Too many logins"),
+    /** The operator is unknown, or the password or token is wrong. Check them. */
     CREDENTIALS_INVALID(401, "Credentials invalid"),
+    /** The account lacks the role for this. Ask somebody who has it (see docs/reference/api.md). */
     ROLE_MISSING(403, "Role missing"),
+    /** You proposed this resolution yourself. Another person must approve it. */
     OWN_RESOLUTION(403, "Own resolution"),
+    /** You asked for this refund yourself. Another person must approve it. */
     OWN_REQUEST(403, "Own request"),
+    /** The field {@code evidence} is empty. Say what you checked. */
     EVIDENCE_MISSING(422, "Evidence missing"),
+    /** The field {@code evidence} has more than 500 characters. Give a reference instead. */
     EVIDENCE_TOO_LONG(422, "Evidence too long"),
+    /** The field {@code reason} is empty. Say why. */
     REASON_MISSING(422, "Reason missing"),
+    /** The field {@code reason} has more than 500 characters. Shorten it. */
     REASON_TOO_LONG(422, "Reason too long"),
+    /**
+     * The resolution {@code confirm_succeeded} has no {@code provider_refund_id}. Name the provider's refund that moved
+     * the money.
+     */
     PROVIDER_REFUND_ID_MISSING(422, "Provider refund id missing"),
+    /** The field {@code provider_refund_id} has more than 255 characters. Give the id alone. */
     PROVIDER_REFUND_ID_TOO_LONG(422, "Provider refund id too long"),
+    /** The field {@code moved_minor} is not positive, or is too large. Give what moved, in minor units. */
     MOVED_MINOR_INVALID(422, "Moved amount invalid"),
+    /**
+     * The facts or the proposal are not what you saw, or there is unread evidence. Look again, and decide on what you
+     * see then.
+     */
     REVIEW_CHANGED(409, "Review changed"),
+    /**
+     * Whoever proposed it or asked for it is no longer a {@code reviewer}. If it is right, a reviewer must do so again.
+     */
     AUTHOR_REMOVED(409, "Author removed"),
+    /** The refund is not as you saw it, its payment has had other refunds since, or it no longer waits. Look again. */
     APPROVAL_CHANGED(409, "Approval changed"),
+    /**
+     * The resolution, or the outflow or case that it names, does not fit the facts. Read {@code detail}, which says
+     * what would.
+     */
     NOT_APPLICABLE(409, "Not applicable"),
+    /** This resolution cannot be taken for many refunds at once. Decide each refund by itself. */
     NOT_IN_BULK(409, "Not in bulk"),
+    /** An outflow counts for this refund. Book that outflow, or have two operators dismiss it. */
     OUTFLOW_COUNTS(409, "Outflow counts"),
+    /**
+     * Other money may have paid the debt. Wait for its look-up, or decide {@code already_paid} or {@code both_owed}
+     * first.
+     */
     MAY_BE_PAID(409, "May be paid"),
+    /** The payment is disputed. A transfer must wait until the dispute is decided. */
     PAYMENT_DISPUTED(409, "Payment disputed"),
+    /**
+     * The provider gave no usable account of the payment before a transfer. Try again. If it never will, check there
+     * yourself and use {@code record_transfer}, or {@code confirm_outflow} if the transfer is proposed already. If it
+     * shows nothing as captured, the payment is registered with a wrong id.
+     */
     PAYMENT_UNREAD(409, "Payment could not be read"),
+    /**
+     * A send may have been executed since the last look-up, or lost with the database's commits. Use
+     * {@code look_up_again} first.
+     */
     LOOK_UP_FIRST(409, "Look up first"),
+    /**
+     * A send may still be executed, the database has just restarted, or a refund must be looked up before it is
+     * rejected. Try again later; for a send, {@code Retry-After} says when.
+     */
     TOO_EARLY(409, "Too early"),
+    /**
+     * The provider may have forgotten the key, so a send now could be a second refund. Find out at the provider what
+     * happened, and choose another resolution.
+     */
     KEY_TOO_OLD(409, "Key too old"),
+    /** The provider's refund of that id belongs to another refund or payment. Check the id. */
     PROVIDER_REFUND_ID_TAKEN(409, "Provider refund id taken"),
+    /** The refund's provider is removed or disabled. Configure it again. */
     PROVIDER_UNKNOWN(409, "Provider unknown"),
+    /**
+     * The approval would take the caller over its daily limit. Approve after 00:00 UTC, or when the limit is raised.
+     */
     DAILY_LIMIT_EXCEEDED(409, "Daily limit exceeded"),
+    /**
+     * The resume does not name the present pause. Read the provider's controls again, and repeat their
+     * {@code changed_at}.
+     */
     PAUSE_CHANGED(409, "Pause changed"),
+    /**
+     * The database may have lost commits, another copy of it is in use, or lost transfers must be recorded again. Read
+     * {@code detail}. A database that may have lost commits is adopted with {@code new_database} (see
+     * docs/explanation/failover.md).
+     */
     DATABASE_CHANGED(409, "Database changed"),
+    /**
+     * The settlement file is malformed, incomplete, or another provider's report. Download it again, and bring it
+     * unchanged (see docs/how-to/close-the-day.md).
+     */
     FILE_REFUSED(422, "File refused"),
+    /**
+     * The settlement file seems to be another account's, or cut short. If it is right, bring it again with
+     * {@code force=true}.
+     */
     FILE_DOUBTFUL(422, "File doubtful"),
+    /**
+     * The settlement file has no statement yet. Wait until its state is {@code done}, or bring it again if it is
+     * {@code interrupted}.
+     */
     FILE_NOT_DONE(409, "File not done"),
+    /** No open difference has this {@code digest}. Read the statement again. */
     DIFFERENCE_CHANGED(409, "Difference changed"),
+    /** Other settlement files are being stored. Bring this one again in a minute. */
     TOO_MANY_FILES(429, "Too many files"),
+    /** The issuer of the single sign-on does not answer. Try again. */
     ISSUER_UNAVAILABLE(503, "Issuer unavailable"),
+    /** Temporal did not answer when a workflow run was to be replaced. Try again; that is safe. */
     TEMPORAL_UNAVAILABLE(503, "Temporal unavailable");
 
     private final int status;

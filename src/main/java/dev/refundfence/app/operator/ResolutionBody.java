@@ -10,7 +10,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The body of a proposed resolution. The operator's name comes from the login, never from the body. */
+/**
+ * The body of a proposed resolution. The operator's name comes from the login, never from the body.
+ *
+ * @param resolution What is decided: one of the {@code choices} that were shown (see docs/how-to/reviews.md).
+ * @param version The version that you saw when you looked at the refund or payment.
+ * @param evidence What you checked, in at most 500 characters.
+ * @param reason Why, in at most 500 characters.
+ * @param providerRefundId Only for {@code confirm_succeeded}: the provider's refund that moved the money.
+ * @param movedMinor Only for {@code record_transfer}, and for {@code confirm_succeeded} if it is not as ordered: the
+ *     amount that moved.
+ * @param movedCurrency Only for {@code confirm_succeeded}: the currency of that amount, if it is not as ordered.
+ * @param outflow Only for {@code already_paid}, {@code confirm_outflow} and {@code dismiss_outflow}: the outflow's id.
+ * @param caseId Only for {@code accept_difference}: the case's id.
+ */
 public record ResolutionBody(
         @Nullable String resolution,
         @Nullable String version,

@@ -8,13 +8,35 @@ import org.jspecify.annotations.Nullable;
 /**
  * A refund's history for its caller, oldest first. It omits operator and worker names, operators' notes and providers'
  * raw replies.
+ *
+ * @param transitions Its changes of state.
+ * @param attempts Its claims by workers.
+ * @param observations What the provider said about it.
  */
 record HistoryAnswer(List<Transition> transitions, List<Attempt> attempts, List<Observation> observations) {
 
-    /** A change of state. */
+    /**
+     * A change of state.
+     *
+     * @param fromState The state before. The first change has none.
+     * @param toState The state after.
+     * @param attempt The refund's attempt at that time.
+     * @param cause What caused it (see docs/reference/state-machine.md).
+     * @param at When it happened.
+     */
     record Transition(@Nullable String fromState, String toState, long attempt, String cause, Instant at) {}
 
-    /** A claim and its one call. */
+    /**
+     * A worker's claim of the refund, and its one call to the provider.
+     *
+     * @param attempt The claim's number.
+     * @param kind Either {@code "send"}, or {@code "reconcile"} for a look-up.
+     * @param claimedAt When the refund was claimed.
+     * @param calledAt When the call began.
+     * @param outcome What the call came to.
+     * @param endedAt When the claim ended.
+     * @param endedAs How the claim ended.
+     */
     record Attempt(
             long attempt,
             String kind,
@@ -24,7 +46,20 @@ record HistoryAnswer(List<Transition> transitions, List<Attempt> attempts, List<
             @Nullable Instant endedAt,
             @Nullable String endedAs) {}
 
-    /** One stored piece of evidence. */
+    /**
+     * One stored piece of evidence.
+     *
+     * @param kind Where it came from: {@code "send"}, {@code "lookup"}, {@code "event"} (a webhook) or
+     *     {@code "settlement"}.
+     * @param attempt The claim whose call brought it.
+     * @param outcome What we read it as.
+     * @param providerRefundId The provider's id of the refund that it names.
+     * @param statusWord The provider's own word for the status.
+     * @param amountMinor The amount that it names.
+     * @param currency The currency of that amount.
+     * @param verified Whether it counts as proof and not only as a hint.
+     * @param receivedAt When it was stored.
+     */
     record Observation(
             String kind,
             @Nullable Long attempt,

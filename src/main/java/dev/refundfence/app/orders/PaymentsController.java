@@ -60,7 +60,16 @@ class PaymentsController {
         this.waker = waker;
     }
 
-    /** The body of a registration. */
+    /**
+     * The body of a registration.
+     *
+     * @param provider The provider's name in the settings.
+     * @param providerAccount The provider's account that took the payment. If it is given, it must be the configured
+     *     one.
+     * @param providerPaymentId The provider's id of the payment, in the form that the provider's page gives.
+     * @param capturedMinor The amount that was captured.
+     * @param currency The ISO 4217 code, in upper case.
+     */
     @Schema(example = """
             {"provider":"ledger","provider_payment_id":"wallet-7/order-1001","captured_minor":4500,"currency":"TWD"}""")
     record PaymentBody(
@@ -70,12 +79,22 @@ class PaymentsController {
             long capturedMinor,
             String currency) {}
 
-    /** The body that sets or clears a dispute, and may report one as lost: by {@code lostMinor}, or else wholly. */
+    /**
+     * The body that sets or clears a dispute, and may report one as lost.
+     *
+     * @param disputed Whether the payment is disputed from now on.
+     * @param lostDisputeId The id of a dispute that was lost. Its amount is no longer refundable.
+     * @param lostMinor The amount that this dispute took. Without it, the whole payment is lost.
+     */
     record DisputeBody(
             boolean disputed,
             @Nullable String lostDisputeId,
             @Nullable Long lostMinor) {}
 
+    /**
+     * Registers a captured payment, which must be done before its first refund. The id in the path is your own: 1 to
+     * 128 characters of {@code A-Z a-z 0-9 . _ : @ -}. It is safe to repeat.
+     */
     @PutMapping
     @Operation(operationId = "registerPayment", summary = "Register a captured payment; safe to repeat")
     @ApiResponse(responseCode = "200", description = "Already registered")
@@ -100,6 +119,10 @@ class PaymentsController {
         };
     }
 
+    /**
+     * Sets or clears a payment's dispute, or reports one as lost (see docs/explanation/disputes.md). A disputed payment
+     * cannot be refunded.
+     */
     @PostMapping("/dispute")
     @Operation(operationId = "reportDispute", summary = "Set or clear a payment's dispute, or report one as lost")
     PaymentAnswer dispute(
@@ -131,6 +154,7 @@ class PaymentsController {
         }
     }
 
+    /** Shows a payment with its balance and its newest refunds. */
     @GetMapping
     @Operation(operationId = "getPayment", summary = "Get a payment with its balance and newest refunds")
     PaymentAnswer show(@RequestAttribute(CLIENT) String client, @PathVariable String paymentId) {
@@ -177,12 +201,22 @@ class PaymentsController {
     }
 
     /**
-     * A payment as its caller sees it. Amounts are in minor units.
+     * A payment as its caller sees it.
      *
-     * @param outsideMinor what left other than by this service's refunds
-     * @param refundableMinor the amount that can still be refunded
-     * @param refunds its newest refunds, at most {@link PaymentsController#REFUNDS}; only in the response to GET
-     * @param outside likewise, the newest entries of {@code outsideMinor}
+     * @param paymentId Your id of the payment.
+     * @param provider The provider's name.
+     * @param providerAccount The provider's account that took it.
+     * @param providerPaymentId The provider's id of it.
+     * @param currency The currency of all its amounts.
+     * @param capturedMinor What was captured.
+     * @param reservedMinor The sum of its open refunds.
+     * @param refundedMinor What its succeeded refunds were booked as.
+     * @param outsideMinor What left other than by this service's refunds (see docs/explanation/outflows.md).
+     * @param excessMinor By how much the reserved, refunded and outside amounts together exceed what was captured.
+     * @param refundableMinor What can still be refunded.
+     * @param disputed Whether it is disputed.
+     * @param refunds Its newest 100 refunds. Only the reply to GET has them.
+     * @param outside The newest 100 entries of the outside amount. Only the reply to GET has them.
      */
     record PaymentAnswer(
             String paymentId,
@@ -225,9 +259,16 @@ class PaymentsController {
     }
 
     /**
-     * Money that left the payment elsewhere; the fields are those of {@link PaymentBooks.Entry}.
+     * Money that left the payment other than by this service's refunds.
      *
-     * @param amountMinor null with {@code currency} while the amount is unknown
+     * @param kind One of {@code refund}, {@code dispute}, {@code transfer} and {@code unexplained}.
+     * @param reference What identifies it, such as the provider's id of the refund or dispute.
+     * @param state One of {@code reported}, {@code confirmed} and {@code reversed}.
+     * @param amountMinor Its amount, once that is known.
+     * @param currency The currency of that amount.
+     * @param countedMinor What it takes from the payment's balance.
+     * @param source How we learned of it, such as {@code event}, {@code lookup} or {@code settlement}.
+     * @param since Since when it counts against the balance.
      */
     record OutsideAnswer(
             String kind,

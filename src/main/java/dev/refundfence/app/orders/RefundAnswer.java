@@ -15,8 +15,35 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A refund as its caller sees it. Null fields are omitted. {@code movedMinor} is the amount that actually moved, once
- * it is booked.
+ * A refund as its caller sees it.
+ *
+ * @param operationKey The key that it was asked for with.
+ * @param scope The caller's name.
+ * @param paymentId Your id of its payment.
+ * @param provider The provider's name.
+ * @param amountMinor The amount that was asked for.
+ * @param movedMinor What really moved, once it is booked. It differs if the provider refunded another amount and an
+ *     operator confirmed that.
+ * @param movedCurrency The currency of what moved, if it is not the one that was asked for.
+ * @param currency The currency that was asked for.
+ * @param reason The text of the first request.
+ * @param metadata The labels of the first request.
+ * @param state Where it stands (see docs/reference/state-machine.md).
+ * @param nextAction What an open refund does next: {@code send}, or {@code reconcile} for a look-up.
+ * @param attempt The number of its latest claim by a worker; 0 before the first.
+ * @param pendingReason Why it waits.
+ * @param reviewReason Why it went to review.
+ * @param failureCode Why it failed. With {@code paid_another_way} the customer has the money, so do not ask again.
+ * @param providerKey The idempotency key that we give the provider.
+ * @param providerRefundId The provider's id of the refund.
+ * @param bankReference The bank's reference, for cards the ARN, once the provider has reported it.
+ * @param firstSentAt When its first send began.
+ * @param nextRunAt When an open refund is due next.
+ * @param createdAt When it was accepted.
+ * @param updatedAt When it last changed.
+ * @param closedAt When it ended.
+ * @param replayed Whether this request repeated one that was already accepted.
+ * @param workflowId The id of its workflow in Temporal.
  */
 record RefundAnswer(
         String operationKey,

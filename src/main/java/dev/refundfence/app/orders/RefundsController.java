@@ -68,7 +68,15 @@ class RefundsController {
         this.waker = waker;
     }
 
-    /** The body of a refund request. The operation key is in the {@code Idempotency-Key} header. */
+    /**
+     * The body of a refund request. The operation key is in the {@code Idempotency-Key} header.
+     *
+     * @param paymentId Your id of a registered payment.
+     * @param amountMinor The amount to refund.
+     * @param currency The payment's currency.
+     * @param reason Your own text. A repeat is not compared with it; the first request's is kept.
+     * @param metadata Your own labels, each with a text as its value. The first request's are kept.
+     */
     @Schema(example = """
             {"payment_id":"pay-1001","amount_minor":1500,"currency":"TWD"}""")
     record RefundBody(
@@ -78,6 +86,10 @@ class RefundsController {
             @Nullable String reason,
             @Nullable Map<String, String> metadata) {}
 
+    /**
+     * Asks for a refund. It is safe to repeat with the same key: the reply is then the stored refund, with
+     * {@code replayed} set.
+     */
     @PostMapping
     @Operation(operationId = "requestRefund", summary = "Request a refund; safe to repeat with the same key")
     @ApiResponse(responseCode = "200", description = "Already accepted")
@@ -120,6 +132,7 @@ class RefundsController {
         };
     }
 
+    /** Shows a refund. */
     @GetMapping("/{operationKey}")
     @Operation(operationId = "getRefund", summary = "Get a refund")
     RefundAnswer show(@RequestAttribute(CLIENT) String client, @PathVariable String operationKey) {
@@ -127,6 +140,7 @@ class RefundsController {
         return RefundAnswer.of(found(refunds.findOrdered(key), operationKey), false);
     }
 
+    /** Shows a refund's changes of state, its calls to the provider, and the evidence. */
     @GetMapping("/{operationKey}/history")
     @Operation(operationId = "getRefundHistory", summary = "Get a refund's state changes, calls and evidence")
     HistoryAnswer history(@RequestAttribute(CLIENT) String client, @PathVariable String operationKey) {
@@ -143,6 +157,7 @@ class RefundsController {
         binder.setDeclarativeBinding(true);
     }
 
+    /** Lists refunds, the newest first. */
     @GetMapping
     @Operation(operationId = "listRefunds", summary = "List refunds, newest first")
     PageAnswer list(@RequestAttribute(CLIENT) String client, @ParameterObject RefundFilter filter) {
@@ -154,6 +169,10 @@ class RefundsController {
                 found.next() == null ? null : found.next().toString());
     }
 
+    /**
+     * Cancels a refund for which no send was ever begun, not even an unsuccessful one, and none can have been lost in a
+     * failover. Only operators can end a refund in review.
+     */
     @PostMapping("/{operationKey}/cancel")
     @Operation(operationId = "cancelRefund", summary = "Cancel a refund that was never sent")
     RefundAnswer cancel(@RequestAttribute(CLIENT) String client, @PathVariable String operationKey) {
@@ -204,10 +223,25 @@ class RefundsController {
         return new ProblemException(RequestProblem.NOT_FOUND, "this client has no refund " + operationKey);
     }
 
-    /** A page of refunds, newest first. {@code nextCursor} is left out on the last one. */
+    /**
+     * A page of refunds.
+     *
+     * @param items The refunds, the newest first.
+     * @param nextCursor The {@code cursor} of the next page. The last page has none.
+     */
     record PageAnswer(List<RefundAnswer> items, @Nullable String nextCursor) {}
 
-    /** The raw query parameters of the refund list. */
+    /**
+     * The raw query parameters of the refund list.
+     *
+     * @param state Only refunds in this state.
+     * @param paymentId Only refunds of this payment.
+     * @param provider Only refunds at this provider.
+     * @param providerRefundId Only the refund that has this id at its provider.
+     * @param bankReference Only refunds with this bank reference.
+     * @param limit The size of the page, from 1 to 500. The default is 100.
+     * @param cursor The {@code next_cursor} of the page before.
+     */
     record RefundFilter(
             @Nullable String state,
             @BindParam("payment_id") @Nullable String paymentId,

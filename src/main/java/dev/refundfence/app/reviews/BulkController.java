@@ -45,10 +45,19 @@ class BulkController {
         this.service = service.forBulk();
     }
 
-    /** Approvals list their proposals. A filter could match one that the approver has not seen. */
+    /**
+     * Approvals list their proposals. A filter could match one that the approver has not seen.
+     *
+     * @param proposals From 1 to 500 proposals.
+     */
     record ApprovalsBody(List<Approval> proposals) {}
 
-    /** {@code effect}: as it was shown with the proposal. */
+    /**
+     * One proposal, as the approver saw it.
+     *
+     * @param id The proposal's id.
+     * @param effect The proposal's effect, exactly as it was shown.
+     */
     record Approval(long id, String effect) {}
 
     /**
@@ -63,6 +72,12 @@ class BulkController {
             @Nullable String code,
             @Nullable String detail) {}
 
+    /**
+     * Proposes one resolution for many refunds. A refusal of one does not stop the others.
+     *
+     * @return 200 with {@code {items}}, each {@link Result}. The status is {@code awaiting_approval}, {@code applied},
+     *     or {@code refused} with a code and a detail.
+     */
     @PostMapping("/reviews/resolutions")
     String resolve(HttpServletRequest request, Principal operator) {
         BulkResolutionBody body = RequestReader.readBody(request, BulkResolutionBody.class);
@@ -78,6 +93,13 @@ class BulkController {
         return OperatorJson.write(Map.of("items", results));
     }
 
+    /**
+     * Shows proposals, so that they can be approved together.
+     *
+     * @param ids Required. The proposals' ids, such as {@code 12,13,14}. The list of reviews has them as
+     *     {@code awaiting_approval}.
+     * @return 200 with {@code {items}}, each {@link ProposalSummary}.
+     */
     @GetMapping("/resolutions")
     String show(@RequestParam(defaultValue = "") String ids) {
         if (!ids.matches("[0-9,]+")) {
@@ -89,6 +111,12 @@ class BulkController {
         return OperatorJson.write(Map.of("items", find(wanted)));
     }
 
+    /**
+     * Approves many proposals. A refusal of one does not stop the others.
+     *
+     * @return 200 with {@code {items}}, each {@link Result}. The status is {@code applied}, or {@code refused} with a
+     *     code and a detail.
+     */
     @PostMapping("/resolutions/approve")
     String approve(HttpServletRequest request, Principal operator) {
         List<Approval> approvals = checked(
@@ -142,7 +170,13 @@ class BulkController {
         return items;
     }
 
-    /** A refund, and the version of it that the operator saw. */
+    /**
+     * A refund, and the version of it that the operator saw.
+     *
+     * @param scope The caller's name.
+     * @param operationKey The refund's key.
+     * @param version The version that you saw.
+     */
     record Target(String scope, String operationKey, String version) {
 
         Subject subject() {
@@ -153,7 +187,15 @@ class BulkController {
         }
     }
 
-    /** One decision about the listed refunds. There is no filter, because it could match one that the operator has not seen. */
+    /**
+     * One decision about the listed refunds. There is no filter, because it could match one that the operator has not
+     * seen.
+     *
+     * @param resolution One of {@code look_up_again}, {@code send_again} and {@code confirm_nothing_moved}.
+     * @param evidence What you checked, in at most 500 characters.
+     * @param reason Why, in at most 500 characters.
+     * @param refunds From 1 to 500 refunds.
+     */
     record BulkResolutionBody(
             @Nullable String resolution,
             @Nullable String evidence,

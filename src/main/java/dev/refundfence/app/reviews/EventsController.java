@@ -37,6 +37,14 @@ class EventsController {
     /** {@code passedOver} counts the events that are unknown or not dead. */
     record Redriven(int redriven, int passedOver) {}
 
+    /**
+     * Lists the events that are not delivered (see docs/how-to/events.md).
+     *
+     * @param state Either {@code dead}, the longest dead first, or {@code waiting}, the next one due first.
+     * @param limit The size of the page, from 1 to 500.
+     * @param cursor The {@code next_cursor} of the page before.
+     * @return 200 with {@code {items, next_cursor}}. Each item is {@link UndeliveredEvent}.
+     */
     @GetMapping
     String list(
             @RequestParam(defaultValue = "dead") String state,
@@ -51,6 +59,11 @@ class EventsController {
         return OperatorJson.write(OperatorPage.of(items, pageSize, last -> OperatorPage.cursor(place(last))));
     }
 
+    /**
+     * Sends dead events again.
+     *
+     * @return 200 with {@link Redriven}. Ids that are unknown or not dead are passed over.
+     */
     @PostMapping("/redrive")
     String redrive(HttpServletRequest request, Principal operator) {
         RedriveBody body = RequestReader.readBody(request, RedriveBody.class);
@@ -65,7 +78,12 @@ class EventsController {
         return new PageCursor(Objects.requireNonNull(time, "an undelivered event is dead or due"), event.id());
     }
 
-    /** The dead events to send again, and the reason. */
+    /**
+     * The dead events to send again, and the reason.
+     *
+     * @param eventIds The ids of 1 to 500 events.
+     * @param reason Why, in at most 500 characters.
+     */
     record RedriveBody(
             @Nullable List<@Nullable String> eventIds,
             @Nullable String reason) {

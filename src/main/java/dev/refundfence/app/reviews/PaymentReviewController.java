@@ -74,6 +74,11 @@ class PaymentReviewController {
         }
     }
 
+    /**
+     * Shows a payment with its balance, and the resolutions about the payment itself.
+     *
+     * @return 200 with {@link PaymentAnswer} and the fields to decide on. The payment is {@link Balance}.
+     */
     @GetMapping
     String show(@PathVariable String scope, @PathVariable String paymentId) {
         // First, so that the version is never newer than what is shown with it.
@@ -84,6 +89,11 @@ class PaymentReviewController {
                 OperatorJson.merge(new PaymentAnswer(Balance.of(details.stored()), details.resolutions()), standing));
     }
 
+    /**
+     * Proposes a resolution about a payment's money.
+     *
+     * @return 201 with {@link ReviewService.Outcome}. The status is {@code applied} or {@code awaiting_approval}.
+     */
     @PostMapping("/resolutions")
     ResponseEntity<String> resolve(
             @PathVariable String scope,

@@ -45,11 +45,23 @@ class ProvidersController {
             @Nullable String changedBy,
             @Nullable Instant changedAt) {}
 
+    /**
+     * Shows whether sends to a provider are paused, and its rate limit.
+     *
+     * @return 200 with {@link ControlsResponse}. The last two say who paused or resumed sends last, or else who set the
+     *     first rate limit, and when.
+     */
     @GetMapping
     String show(@PathVariable String provider) {
         return toJson(service.known(provider));
     }
 
+    /**
+     * Pauses or resumes sends to a provider, or sets its rate limit (see docs/how-to/operate.md). A reviewer may only
+     * pause.
+     *
+     * @return 200 with {@link ControlsResponse}, after the change.
+     */
     @PutMapping
     String change(@PathVariable String provider, HttpServletRequest request, Authentication operator) {
         ControlsBody body = RequestReader.readBody(request, ControlsBody.class);

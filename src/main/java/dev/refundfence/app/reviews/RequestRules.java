@@ -30,8 +30,9 @@ public final class RequestRules {
         boolean isForwarded = request.getHeader("X-Forwarded-For") != null || request.getHeader("Forwarded") != null;
         return request.isSecure() || (from != null && from.isLoopbackAddress() && !isForwarded)
                 ? null
-                : OperatorProblem.HTTPS_REQUIRED.with("passwords are taken only over https or from this machine;"
-                        + " behind a TLS proxy set server.forward-headers-strategy=native (docs/explanation/security.md)");
+                : OperatorProblem.HTTPS_REQUIRED.with(
+                        "passwords are taken only over https or from this machine;"
+                                + " behind a TLS proxy set server.forward-headers-strategy=native (docs/explanation/security.md)");
     }
 
     /** The request must not come from a page of another origin. */

@@ -54,6 +54,15 @@ class ReviewController {
         this.service = service;
     }
 
+    /**
+     * Lists what waits for a person, the longest waiting first.
+     *
+     * @param reason Only reviews with this reason.
+     * @param provider Only reviews at this provider.
+     * @param limit The size of the page, from 1 to 500.
+     * @param cursor The {@code next_cursor} of the page before.
+     * @return 200 with {@code {items, next_cursor}}. Each item is {@link OpenReview} and its {@code version}.
+     */
     @GetMapping("/reviews")
     String list(
             @RequestParam @Nullable String reason,
@@ -79,6 +88,11 @@ class ReviewController {
         return service.standing(subject).version();
     }
 
+    /**
+     * Shows everything about a refund. A provider's payload is cut after 4,000 characters.
+     *
+     * @return 200 with {@link RefundDetails} and the fields to decide on.
+     */
     @GetMapping("/refunds/{scope}/{operationKey}")
     String show(@PathVariable String scope, @PathVariable String operationKey) {
         RefundKey key = key(scope, operationKey);
@@ -88,6 +102,13 @@ class ReviewController {
         return OperatorJson.write(OperatorJson.merge(details, standing));
     }
 
+    /**
+     * Lists the orphans: what providers have reported that belongs to no payment of ours.
+     *
+     * @param limit The size of the page, from 1 to 500.
+     * @param cursor The {@code next_cursor} of the page before.
+     * @return 200 with {@code {items, next_cursor}}. Each item is {@link Orphan}.
+     */
     @GetMapping("/orphans")
     String orphans(@RequestParam(defaultValue = "50") String limit, @RequestParam(defaultValue = "0") String cursor) {
         int pageSize = OperatorPage.limit(limit);
@@ -95,9 +116,19 @@ class ReviewController {
         return OperatorJson.write(OperatorPage.of(items, pageSize, last -> "" + last.id()));
     }
 
-    /** The orphans to dismiss, and the reason. */
+    /**
+     * The orphans to dismiss, and the reason.
+     *
+     * @param ids The ids of 1 to 500 orphans.
+     * @param reason Why, in at most 500 characters.
+     */
     record DismissBody(List<@Nullable Long> ids, @Nullable String reason) {}
 
+    /**
+     * Takes orphans off the list.
+     *
+     * @return 200 with their number as {@code dismissed}.
+     */
     @PostMapping("/orphans/dismiss")
     String dismiss(HttpServletRequest request, Principal operator) {
         DismissBody body = RequestReader.readBody(request, DismissBody.class);
@@ -110,6 +141,11 @@ class ReviewController {
         return OperatorJson.write(Map.of("dismissed", dismissed));
     }
 
+    /**
+     * Proposes a resolution for a refund. One that needs no second operator is applied at once.
+     *
+     * @return 201 with {@link ReviewService.Outcome}. The status is {@code applied} or {@code awaiting_approval}.
+     */
     @PostMapping("/reviews/{scope}/{operationKey}/resolutions")
     ResponseEntity<String> resolve(
             @PathVariable String scope,
@@ -122,9 +158,18 @@ class ReviewController {
         return ResponseEntity.status(HttpStatus.CREATED).body(OperatorJson.write(outcome));
     }
 
-    /** {@code effect}: as it was shown with the proposal. */
+    /**
+     * What the approver saw.
+     *
+     * @param effect The proposal's effect, exactly as it was shown.
+     */
     record ApprovalBody(String effect) {}
 
+    /**
+     * Approves another person's proposal, which applies it.
+     *
+     * @return 200 with {@link ReviewService.Outcome}.
+     */
     @PostMapping("/resolutions/{id}/approve")
     String approve(@PathVariable String id, HttpServletRequest request, Principal operator) {
         String effect = RequestReader.readBody(request, ApprovalBody.class).effect();
@@ -132,8 +177,18 @@ class ReviewController {
         return OperatorJson.write(outcome);
     }
 
+    /**
+     * The rejection of a proposal.
+     *
+     * @param reason Why, in at most 500 characters.
+     */
     record RejectionBody(@Nullable String reason) {}
 
+    /**
+     * Turns a proposal down, or withdraws your own.
+     *
+     * @return 200 with {@link ReviewService.Outcome}.
+     */
     @PostMapping("/resolutions/{id}/reject")
     String reject(@PathVariable String id, HttpServletRequest request, Principal operator) {
         String reason = RequestReader.readBody(request, RejectionBody.class).reason();

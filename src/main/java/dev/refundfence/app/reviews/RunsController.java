@@ -43,11 +43,21 @@ class RunsController {
         this.actions = actions;
     }
 
+    /**
+     * The request for a new run.
+     *
+     * @param reason Why, in at most 500 characters.
+     */
     record UnwedgeBody(@Nullable String reason) {}
 
     /** {@code ended}: whether there was a run. */
     record Unwedged(String operationKey, boolean ended) {}
 
+    /**
+     * Terminates a refund's workflow run, if it has one, and starts a new one. That is safe at any time.
+     *
+     * @return 200 with {@link Unwedged}. The latter says whether there was a run.
+     */
     @PostMapping(
             path = "/operator/v1/refunds/{scope}/{operationKey}/unwedge",
             produces = MediaType.APPLICATION_JSON_VALUE)

@@ -31,9 +31,24 @@ class SettlementController {
         this.settlements = settlements;
     }
 
-    /** {@code digest}: of the difference that the operator saw. */
+    /**
+     * The explanation of one difference.
+     *
+     * @param providerRefundId The provider's id that the difference is listed under.
+     * @param digest The digest that was shown with the difference.
+     * @param reason Why, in at most 500 characters.
+     */
     record ExplanationBody(String providerRefundId, String digest, String reason) {}
 
+    /**
+     * Takes a provider's settlement file and compares it with the books. The body is the file as it was downloaded,
+     * with {@code Content-Type: text/csv}.
+     *
+     * @param name The file's name, for display.
+     * @param force Whether to take a file that is doubted. Its statement records that.
+     * @param refunds The number of refunds in the provider's summary. A file with another number is refused.
+     * @return 200 if the file's state is {@code done}, else 202, with {@link SettlementFile}.
+     */
     @PostMapping("/{provider}")
     ResponseEntity<String> bring(
             @PathVariable String provider,
@@ -58,21 +73,44 @@ class SettlementController {
         return String.valueOf(request.getContentType()).matches("(?i)text/csv *(;.*)?");
     }
 
+    /**
+     * Lists the last hundred settlement files.
+     *
+     * @return 200 with {@code {items}}, each as in the next request.
+     */
     @GetMapping
     String list() {
         return OperatorJson.write(Map.of("items", settlements.newest()));
     }
 
+    /**
+     * Shows a settlement file.
+     *
+     * @return 200 with {@link SettlementFile}. The state is {@code storing}, {@code comparing}, {@code done} or
+     *     {@code interrupted}. Bring an interrupted file again.
+     */
     @GetMapping("/{id}")
     String file(@PathVariable String id) {
         return OperatorJson.write(settlements.file(OperatorPage.number("id", id)));
     }
 
+    /**
+     * Shows how a settlement file differs from the books, as {@code ./refunds reconcile --json} does. It lists up to
+     * 2,000 open differences of each name and as many others; {@code counts} has the full numbers.
+     *
+     * @param since The day from which to compare, such as {@code 2026-12-24} (UTC).
+     * @return 200 with {@link Statement}.
+     */
     @GetMapping("/{id}/statement")
     String statement(@PathVariable String id, @RequestParam(required = false) @Nullable String since) {
         return OperatorJson.write(settlements.statement(OperatorPage.number("id", id), since));
     }
 
+    /**
+     * Records why an open difference needs nothing more.
+     *
+     * @return 200 with {@code {"status": "explained"}}.
+     */
     @PostMapping("/{id}/explanations")
     String explain(@PathVariable String id, HttpServletRequest request, Principal operator) {
         ExplanationBody body = RequestReader.readBody(request, ExplanationBody.class);

@@ -10,7 +10,20 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A {@link Standing} as the operator API shows it. Amounts are in minor units. */
+/**
+ * A {@link Standing} as the operator API shows it. Amounts are in minor units.
+ *
+ * @param version A digest of these facts, and of the refund's state, attempt and evidence. A proposal repeats it.
+ * @param choices The resolutions that apply, the safest first, each as {@link Choice}. Only one that would be refused
+ *     now has a code and a detail.
+ * @param outflows The outflows that pay the refund, or all of the payment (see docs/explanation/outflows.md), each as
+ *     {@link Entry}.
+ * @param suspects Other outflows that may be for the same debt.
+ * @param laterRefunds The keys of other refunds that may be for the same debt.
+ * @param disputed Whether the payment is disputed.
+ * @param cases The cases of the refund, or all of the payment, each as {@link Case}.
+ * @param proposal The id of the proposal that can be approved now.
+ */
 record StandingAnswer(
         String version,
         List<Choice> choices,

@@ -19,18 +19,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * Overrides for a provider's contract. A null value keeps the adapter's default.
  *
- * @param keyLife how long the provider remembers our key; zero disables resends
+ * @param keyLife How long the provider remembers our key. With {@code 0s}, nothing is ever sent again.
  * @param visibilityDelay how long until a refund appears in look-ups
  * @param notFoundTimes how many empty look-ups are needed before a refund counts as absent
- * @param notFoundSpan the minimum time that those look-ups must span
+ * @param notFoundSpan The least time that those empty look-ups must span.
  * @param maxRequestsPerLookup how many requests one look-up may make
- * @param polling delays between look-ups of a pending refund; the last repeats
+ * @param polling The delays between look-ups of a pending refund, such as {@code 1s,5s,1m}. The last one repeats.
  * @param pendingFor how long a refund may be pending before it goes to review
  * @param unknownFor how long an outcome may be unknown before the refund goes to review
  * @param maxInFlight the longest time after which an accepted request may still execute
  * @param webhookIsProof whether an authentic webhook is proof without a look-up
- * @param onlyRefunder whether nobody else refunds on this account, not even in the dashboard
- * @param noSends the provider's daily batch, such as {@code 20:05-20:35 Asia/Taipei}, or {@code none}
+ * @param onlyRefunder Whether nobody else refunds on this account, not even in the dashboard. It is off by default, and
+ *     only for a provider without keys (see docs/explanation/providers-without-keys.md).
+ * @param noSends The time of the provider's daily batch, in which nothing is sent, such as {@code 20:05-20:35
+ *     Asia/Taipei}, or {@code none}.
  */
 record ContractSettings(
         @Nullable Duration keyLife,

@@ -16,18 +16,27 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.context.properties.bind.Name;
 
 /**
- * The settings under {@code refunds.providers.<name>}. Immutable. The methods other than {@link #faults} need settings without faults.
+ * The settings under {@code refunds.providers.<name>}. Immutable. The methods other than {@link #faults} need settings
+ * without faults.
  *
- * @param type the name of its {@link ProviderType}; defaults to the provider's name
- * @param enabled whether this process calls it
- * @param baseUrl its API address; null for the type's
- * @param account the merchant account, mode and region that the payments were taken with
- * @param webhookSecrets the secrets that sign its webhooks; two during a rotation; if empty, its webhooks are refused
- * @param connectTimeout the connect time-out; null for the contract's
- * @param readTimeout the time-out for one complete reply; null for the contract's
- * @param callsPerSecond the rate limit for sends and look-ups together; null for the contract's
- * @param settlementFormat the report that {@code ./refunds reconcile} takes besides the plain form; null for the type's own
- * @param settlementDelay how long after its booking a refund may be in no settlement file before it is missing
+ * @param type One of the types in the next table, or one that you have added. The default is the provider's name.
+ * @param enabled Whether it is called. A disabled provider needs no other setting.
+ * @param baseUrl The address of its API. The default is {@code http://127.0.0.1:8090} for the ledger, the test address
+ *     for Adyen, and the live address for the others.
+ * @param account The merchant account, mode and region that the payments were taken with. Every built-in type but the
+ *     ledger requires it, in the form that its page gives.
+ * @param webhookSecrets The secret that signs its webhooks, or two during a rotation: {@code whsec_…} at Stripe and the
+ *     ledger, and the webhook's id at PayPal. Adyen requires it. Without one, {@code POST /webhooks/<name>} is refused.
+ * @param connectTimeout How long connecting may take. The default is its contract's.
+ * @param readTimeout How long a call may take, from the first byte of the request to the last byte of the reply. The
+ *     default is its contract's.
+ * @param callsPerSecond The rate limit for sends and look-ups together, across all workers. The default is its
+ *     contract's.
+ * @param settlementFormat The report that {@code ./refunds reconcile} takes besides the plain form: {@code stripe},
+ *     {@code adyen}, {@code paypal}, or one that you have added. The default is the one named like its type, if there
+ *     is one.
+ * @param settlementDelay How long after its booking a refund may be in no settlement file before it counts as missing.
+ *     Make it longer than the time between payouts.
  * @param contract overrides for the provider's contract
  * @param values all of the provider's settings as text, for those that only its type knows; the empty name binds them
  */

@@ -24,14 +24,15 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * The settings under {@code refunds.*}. Immutable; {@link #faults} validates them.
  *
- * @param lease how long a claim holds a refund before another may take it over; longer where a provider's time-outs need that
- * @param sweepEvery how often the sweep looks for overdue refunds
- * @param sweepAfter how long a refund may be due before the sweep wakes its workflow
+ * @param lease How long a claim holds a refund before another worker may take it over. It is longer for a provider
+ *     whose time-outs need that: its longest look-up, or its read and its send, plus 5s.
+ * @param sweepEvery The pause after each pass of the sweep, which looks for overdue refunds.
+ * @param sweepAfter How long a refund may be due before the sweep wakes its workflow.
  * @param db the database
  * @param clients the callers that may request refunds, over HTTP or through Temporal, by scope
- * @param signatureWindow how far a signature's time may differ from ours, in either direction
- * @param allowUnsignedOrders whether orders through Temporal need no signature; only for a namespace that all its users
- *     can be trusted with
+ * @param signatureWindow How far a signature's time may differ from ours, in either direction.
+ * @param allowUnsignedOrders Whether orders through Temporal need no signature. Set it only if you trust every user of
+ *     the namespace (see docs/explanation/security.md).
  * @param providers the providers by name
  * @param desk the pages under {@code /desk}
  * @param operators the accounts that have a password
@@ -78,15 +79,19 @@ public record RefundsProperties(
     /**
      * The database connection.
      *
-     * @param url JDBC URL, including the schema; {@code REFUNDS_DB_URL}
-     * @param user the application user, which cannot change append-only tables
-     * @param password that user's password
-     * @param migrationPassword must be empty: only {@code ./refunds migrate} may have it
+     * @param url Required. The JDBC address, {@code jdbc:mysql://host:3306/schema}, for MariaDB too. It names one host,
+     *     which always leads to the primary.
+     * @param user Required. The application's database user, who cannot change the append-only tables.
+     * @param password That user's password.
+     * @param migrationPassword Must be empty in the process that serves. Only {@code ./refunds migrate} may have it.
      * @param requestTimeout how long an HTTP request waits for the database before it gets a 503, and behind its
      *     sender's other requests before it gets a 429
-     * @param checkEvery how often each instance checks that the database has lost nothing and is still its namespace's
-     * @param doubtFor the longest time for which a caller may repeat a request that a failover has lost
-     * @param diskMayLag whether the server may come back under its name on a copy of its disk that is a few seconds old
+     * @param checkEvery How often each instance checks that the database has lost nothing and is still its namespace's
+     *     (see docs/explanation/failover.md). Give all instances the same value.
+     * @param doubtFor For how long after you adopt a new database a caller may still repeat a request that the failover
+     *     has lost.
+     * @param diskMayLag Set it if the server can come back under its name on a copy of its disk that is a few seconds
+     *     old, as with asynchronous disk replication.
      */
     public record Db(
             @Nullable String url,
@@ -156,11 +161,13 @@ public record RefundsProperties(
     /**
      * One caller of the intake.
      *
-     * @param secrets its signing secrets, at least 32 bytes each; two during a rotation
-     * @param requestsPerSecond its request limit on each instance; bursts may be twice as large
-     * @param limits the minor units that it may refund per day (UTC), by currency; if empty there is no limit,
-     *     otherwise unlisted currencies are refused
-     * @param bearerKeyHashes the SHA-256 of each key that it may send in place of a signature, in lower-case hex
+     * @param secrets Required. The secret that the caller signs with (see docs/reference/signed-requests.md), or two
+     *     during a rotation. Each has at least 32 bytes: {@code openssl rand -hex 32}.
+     * @param requestsPerSecond How many requests the caller may send to each instance. Bursts may be twice as large.
+     * @param limits How many minor units the caller may refund in a day (UTC). Without any there is no limit. Once one
+     *     is set, currencies without one are refused.
+     * @param bearerKeyHashes The SHA-256 of each bearer key that the caller may send in place of a signature, in
+     *     lower-case hex.
      * @param events its receiver of events
      */
     public record Client(
@@ -196,10 +203,10 @@ public record RefundsProperties(
     /**
      * The desk's pages.
      *
-     * @param idleTimeout how long a session lasts without use
-     * @param temporalUi the address of Temporal's UI, for links to workflows; empty for no links
-     * @param dashboards the address of a payment in a provider's dashboard, by provider; {@code {payment}} stands for
-     *     the provider's id of the payment
+     * @param idleTimeout How long a session at the desk lasts without use.
+     * @param temporalUi The address of Temporal's UI. With it, each refund links to its workflow.
+     * @param dashboards The address of a payment in the provider's dashboard, with {@code {payment}} for the provider's
+     *     id of it. The default is that of the provider's type, if it has one.
      */
     public record Desk(
             @DefaultValue("60m") @DurationMin(minutes = 5, message = "must be at least 5m")
@@ -215,10 +222,14 @@ public record RefundsProperties(
     /**
      * One operator account.
      *
-     * @param name what is typed at the login
-     * @param password {@code {bcrypt}} and the hash, or {@code {noop}} and a generated secret of at least 32 characters
-     * @param roles {@code viewer} reads, {@code reviewer} proposes, {@code approver} approves the proposals of others
-     * @param person whose account it is, if that is not its name; accounts of one person are never four eyes
+     * @param name Required. What is typed at the login: 1 to 57 characters of {@code A-Z a-z 0-9 . _ @ + ' -}. Case
+     *     does not matter.
+     * @param password Required. Either {@code {bcrypt}} and a hash of strength 10 or more ({@code htpasswd -nbB -C
+     *     12}), or {@code {noop}} and a random secret of at least 32 characters.
+     * @param roles Required. A {@code viewer} reads, a {@code reviewer} proposes, and an {@code approver} approves the
+     *     proposals of others (see docs/how-to/reviews.md).
+     * @param person Whose account it is; by default its name. Actions are recorded under this, and two accounts of one
+     *     person are never four eyes. With single sign-on, each reviewer and approver needs it.
      */
     public record Operator(
             @DefaultValue("") @Pattern(regexp = NAME, message = NAME_RULE)
@@ -261,9 +272,10 @@ public record RefundsProperties(
     /**
      * The rules for reviews.
      *
-     * @param fourEyesAbove the amount in minor units above which a second operator must approve, by currency; an
-     *     unlisted currency always needs approval
-     * @param allowPlainHttp whether to accept passwords from other machines without TLS; only for an encrypted network
+     * @param fourEyesAbove The largest amount, in minor units, that one operator may resolve alone. A currency that is
+     *     not listed always needs a second operator.
+     * @param allowPlainHttp Whether passwords are accepted from other machines without TLS. Set it only on a network
+     *     that is already encrypted.
      */
     public record Review(
             @DefaultValue Map<String, Long> fourEyesAbove,
@@ -272,7 +284,8 @@ public record RefundsProperties(
     /**
      * Which of callers' refunds an operator must approve before they are sent.
      *
-     * @param above the minor units of one payment that may be refunded without an approval, by currency; once any is set, an unlisted currency has none
+     * @param above How many minor units of one payment are refunded without an operator's approval. Without any, no
+     *     caller's refund needs one. Once one is set, the other currencies have zero.
      */
     public record Approval(@DefaultValue Map<String, Long> above) {
 
@@ -291,8 +304,10 @@ public record RefundsProperties(
     /**
      * The receiver of events. If both values are empty, no events are sent.
      *
-     * @param url the receiver's address, http or https
-     * @param secret signs the events; {@code whsec_} followed by base64
+     * @param url Where the caller's events are sent (see docs/how-to/events.md): an http or https address without user
+     *     info or fragment. Without it, none are sent.
+     * @param secret Required with an address. It signs the events: {@code whsec_} and the base64 of 24 to 64 random
+     *     bytes.
      */
     public record Hook(
             @DefaultValue("") String url, @DefaultValue("") String secret) {

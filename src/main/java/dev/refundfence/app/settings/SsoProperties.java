@@ -15,15 +15,21 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Single sign-on by OpenID Connect (docs/how-to/single-sign-on.md). Immutable.
  *
- * @param issuer the issuer's address, exactly as its tokens name it; empty for no single sign-on
- * @param clientId the desk's id at the issuer
- * @param clientSecret its secret
- * @param scopes what the desk asks for; they must bring both claims and a refresh token
- * @param personClaim the claim that is the same in all accounts of one person, and that nobody can choose for themselves
- * @param groupsClaim the claim that lists an account's groups
- * @param roles the groups that have each role
- * @param audience what an access token for the operator API must name as its audience; empty to accept none
- * @param maxAge for how long a token's roles are believed
+ * @param issuer The issuer's address, exactly as its tokens name it. It must be https, except on this machine. Without
+ *     it, single sign-on is off.
+ * @param clientId Required with an issuer. The desk's id there.
+ * @param clientSecret Required with an issuer. The desk's secret there, of at least 16 characters. Changing it ends the
+ *     sessions that began at the issuer.
+ * @param scopes What the desk asks for. They must bring both claims and a refresh token.
+ * @param personClaim Required with an issuer. The claim that is the same in all accounts of one person, and that nobody
+ *     can choose for themselves. Its value has 1 to 57 characters of {@code A-Z a-z 0-9 . _ @ + ' -}.
+ * @param groupsClaim The claim that lists an account's groups. It must not be nested in another.
+ * @param roles The groups that have the role {@code viewer}, {@code reviewer} or {@code approver}. With an issuer, at
+ *     least one is required.
+ * @param audience The audience that an access token for the operator API must name. It must differ from the desk's id.
+ *     Without it, no token is accepted.
+ * @param maxAge For how long roles are believed: at the desk from the issuer's answer, and at the API from the token's
+ *     {@code iat}.
  */
 public record SsoProperties(
         @DefaultValue("")

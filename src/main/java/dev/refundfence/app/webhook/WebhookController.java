@@ -53,6 +53,9 @@ class WebhookController {
 
     /** What only a webhook can be answered. */
     private enum WebhookProblem implements ProblemCode {
+        /**
+         * The webhook's signature cannot be checked just now. The provider should repeat it later; our log says why.
+         */
         SIGNATURE_UNVERIFIABLE;
 
         @Override
@@ -86,6 +89,12 @@ class WebhookController {
         this.bulkhead = bulkhead;
     }
 
+    /**
+     * Takes a webhook of up to 256 KiB from the provider of that name, and stores what it reports. It is authenticated
+     * in the provider's own way. A provider without {@code webhook-secrets} gets a 404.
+     *
+     * @return 204, or 200 with the text that the provider expects.
+     */
     @PostMapping("/webhooks/{provider}")
     ResponseEntity<String> take(@PathVariable String provider, HttpServletRequest request) {
         Endpoint endpoint = endpoints.get(provider);

@@ -7,14 +7,16 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * The settings under {@code refund-fence.*} (docs/how-to/spring-boot.md). Those of the connection are not read if the shop has a {@code RefundClient} bean.
+ * The settings under {@code refund-fence.*} (docs/how-to/spring-boot.md). Those of the connection are not read if the
+ * shop has a {@code RefundClient} bean.
  *
- * @param url the refund service, such as {@code https://refunds.example}
- * @param scope this caller's name there
- * @param secret this caller's signing secret
- * @param timeout for one call, retries included
+ * @param url The address of the refund service, such as {@code https://refunds.example}.
+ * @param scope Required. This caller's name there.
+ * @param secret Required. This caller's signing secret.
+ * @param timeout How long one call may take, retries included.
  * @param temporal used in place of {@code url} if its target is set
- * @param eventsSecret the secret of the service's events; null if none are received
+ * @param eventsSecret The secret of the service's events. With it and Spring MVC, {@code POST /refund-fence/events}
+ *     receives them. Exempt that path from your login and CSRF check.
  */
 @ConfigurationProperties("refund-fence")
 record RefundFenceProperties(
@@ -26,7 +28,13 @@ record RefundFenceProperties(
         @Nullable String eventsSecret,
         @DefaultValue OutboxSettings outbox) {
 
-    /** The Temporal server as {@code host:port}, without TLS, and the refund workers' namespace. */
+    /**
+     * The way through Temporal.
+     *
+     * @param target The Temporal server as {@code host:port}, without TLS. If it is set, orders go through Temporal and
+     *     not over HTTP.
+     * @param namespace The namespace of the refund workers.
+     */
     record Temporal(
             @Nullable String target,
             @DefaultValue("default") String namespace) {}
@@ -34,10 +42,13 @@ record RefundFenceProperties(
     /**
      * The outbox and its relay.
      *
-     * @param threads how many rows this instance works on at once; with none, only another instance or {@link OutboxRelay#drain} does
-     * @param lease how long a claimed row is hidden from other relays; longer than three calls
+     * @param threads How many rows this instance works on at once. Set 0 in a process that shares the table but has no
+     *     listeners: then only another instance or {@code OutboxRelay.drain} works on them. All that share the table
+     *     need the same scope.
+     * @param lease How long other instances leave a claimed row alone, and so the delay after a crash. Keep it longer
+     *     than three calls.
      * @param watchFor up to which age a closed refund is read again
-     * @param createTable whether a missing table is created at start-up
+     * @param createTable Whether the table {@code refund_outbox} is created at start-up if it is missing.
      */
     record OutboxSettings(
             @DefaultValue("4") int threads,
