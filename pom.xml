@@ -84,6 +84,7 @@
     <playwright.version>1.64.0</playwright.version>
     <axe.version>4.11.3</axe.version>
     <archunit.version>1.5.0</archunit.version>
+    <javaparser.version>3.27.1</javaparser.version>
     <jacoco.version>0.8.16</jacoco.version>
     <jspecify.version>1.0.1</jspecify.version>
     <errorprone.version>2.52.0</errorprone.version>
@@ -150,6 +151,7 @@
       <dependency><groupId>com.bucket4j</groupId><artifactId>bucket4j_jdk17-core</artifactId><version>8.21.0</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-csv</artifactId><version>1.14.1</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>${archunit.version}</version></dependency>
+      <dependency><groupId>com.github.javaparser</groupId><artifactId>javaparser-core</artifactId><version>${javaparser.version}</version></dependency>
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>${jspecify.version}</version></dependency>
       <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId><version>${errorprone.version}</version></dependency>
     </dependencies>

@@ -141,6 +141,8 @@
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-testkit</artifactId><scope>test</scope></dependency>
     <!-- Tests the dependencies between packages. -->
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
+    <!-- Reads the Javadoc that the reference pages are generated from. -->
+    <dependency><groupId>com.github.javaparser</groupId><artifactId>javaparser-core</artifactId><scope>test</scope></dependency>
     <!-- Only so that Maven builds the ledger and its faults first: the tests run them as a process of its own. -->
     <dependency>
       <groupId>dev.refundfence</groupId><artifactId>ledger-faults</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
