@@ -31,9 +31,11 @@ import picocli.CommandLine.Option;
         name = "demo",
         mixinStandardHelpOptions = true,
         description = {
-            "Brings up everything it needs, pays the refunds of examples/refunds.csv through a ledger that cuts every tenth reply after the",
-            "money moved, kills the application half way and starts it again, and ends with a table of what was asked, what moved at the",
-            "ledger and what the books say. Exit status 1 if they differ or anything stays open."
+            "Runs a batch of refunds through lost replies and a crash, and compares the books.",
+            "Brings up everything it needs, pays the refunds of examples/refunds.csv through a ledger that cuts every",
+            "tenth reply after the money moved, kills the application half way and starts it again, and ends with a table",
+            "of what was asked, what moved at the ledger and what the books say.",
+            "Exit status 1 if they differ or anything stays open."
         })
 final class Demo implements Callable<Integer> {
 
