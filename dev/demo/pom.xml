@@ -21,6 +21,11 @@
     <dependency><groupId>dev.refundfence</groupId><artifactId>stand-ins</artifactId></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>workflows</artifactId></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>signature</artifactId></dependency>
+    <!-- The late worker is made of the application's own parts. -->
+    <dependency><groupId>dev.refundfence</groupId><artifactId>activities</artifactId></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-api</artifactId></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-ledger</artifactId></dependency>
+    <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId></dependency>
   </dependencies>

@@ -205,7 +205,7 @@ public final class DatabaseStart {
                 case 1130 -> "Create the user for this machine's address: CREATE USER '<user>'@'<address>'.";
                 case 1129 -> "Let an administrator run: mysqladmin flush-hosts.";
                 case 1049 ->
-                    "Correct the schema's name in REFUNDS_DB_URL, or create it (docs/explanation/security.md, The database).";
+                    "Correct the schema's name in REFUNDS_DB_URL, or create it (docs/how-to/deploy.md, The database).";
                 case 1054, 1146 -> "Run ./refunds migrate of this version.";
                 case 1040, 1203, 1226 -> "Raise max_connections or the user's own limit: each instance takes 43.";
                 case 1205 -> LOCKED;

@@ -51,7 +51,7 @@ class OrdersDocumentTest {
         Files.writeString(home.resolve("src/target/openapi.json"), served);
 
         assertThat(home.resolve("docs/reference/openapi.json"))
-                .as("if you changed the API: cp src/target/openapi.json docs")
+                .as("if you changed the API: cp src/target/openapi.json docs/reference")
                 .hasContent(served);
     }
 

@@ -31,16 +31,25 @@ import picocli.CommandLine.Option;
         name = "demo",
         mixinStandardHelpOptions = true,
         description = {
-            "Runs a batch of refunds through lost replies and a crash, and compares the books.",
-            "Brings up everything it needs, pays the refunds of examples/refunds.csv through a ledger that cuts every",
-            "tenth reply after the money moved, kills the application half way and starts it again, and ends with a table",
-            "of what was asked, what moved at the ledger and what the books say.",
-            "Exit status 1 if they differ or anything stays open."
+            "Runs a batch of refunds through lost replies and a crash, and compares the sums.",
+            "Starts everything it needs, pays the refunds of examples/refunds.csv through a provider that fails on purpose,",
+            "and kills the application half way. It compares what was asked for, what the provider paid and what we booked.",
+            "With the ledger, one worker then stalls, wakes too late and is refused.",
+            "Exit status 1 if the records differ or anything stays open."
         })
 final class Demo implements Callable<Integer> {
 
     private static final String LEDGER = "ledger";
     private static final String LEDGER_CLIENT = "refunds";
+
+    private static final String NEXT = """
+
+            What to try next
+              ./refunds demo --keep              decide two stuck refunds in a browser, and see them in Temporal's UI
+              ./refunds demo --provider stripe   the same faults at a stand-in for another provider
+              docs/tutorial/first-refund.md      your first refund, from a service of your own
+              docs/explanation/fencing.md        why the late worker could not pay twice, with the SQL
+            """;
 
     @Option(
             names = "--refunds",
@@ -67,7 +76,7 @@ final class Demo implements Callable<Integer> {
             throw new IllegalArgumentException("--refunds must be at least 1, but is " + refunds);
         }
         refuseOthers(System.getenv());
-        return run(System.out) ? ExitStatus.DONE : ExitStatus.WRONG;
+        return run(System.out, keep) ? ExitStatus.DONE : ExitStatus.WRONG;
     }
 
     /**
@@ -81,8 +90,8 @@ final class Demo implements Callable<Integer> {
         }
     }
 
-    /** Runs it; returns whether the records agree and nothing is left open. */
-    boolean run(PrintStream out) throws SQLException, IOException {
+    /** Runs it; returns whether the records agree and nothing is left open. {@code forPeople} adds two refunds for the desk. */
+    boolean run(PrintStream out, boolean forPeople) throws SQLException, IOException {
         long started = System.nanoTime();
         Path folder = LocalStack.home().resolve(".cache/demo/" + System.currentTimeMillis());
         boolean clean;
@@ -91,15 +100,17 @@ final class Demo implements Callable<Integer> {
                         Progress.to(out),
                         shop == null ? plan(folder) : shop.addTo(plan(folder)),
                         DatabaseStart::migrate)) {
-            clean = demonstrate(stack, shop, out);
+            clean = demonstrate(stack, shop, forPeople, out);
             out.printf(
                     Locale.ROOT,
-                    "took %d s%n",
+                    "%nThe demo took %d s.%n",
                     Duration.ofNanos(System.nanoTime() - started).toSeconds());
             if (keep) {
                 // So that commands find this stack.
                 StackState.ofThisProcess(stack.addresses()).save(folder);
                 stayUp(stack, out);
+            } else if (clean) {
+                out.print(NEXT);
             }
         }
         tidyUp(folder, clean, out);
@@ -127,7 +138,7 @@ final class Demo implements Callable<Integer> {
                 .with("REFUNDS_SWEEP_AFTER", "5s");
     }
 
-    private boolean demonstrate(Stack stack, @Nullable StandInShop shop, PrintStream out) throws SQLException {
+    private boolean demonstrate(Stack stack, @Nullable StandInShop shop, boolean forPeople, PrintStream out) throws SQLException {
         List<RefundOrder> orders =
                 ShopFiles.refunds(
                                 LocalStack.home().resolve("examples/refunds.csv"),
@@ -152,6 +163,11 @@ final class Demo implements Callable<Integer> {
         Demonstration demonstration = new Demonstration(stack, ledger, !noKill, out);
         boolean clean = demonstration.run(orders, payments);
         if (clean) {
+            try (OurRecords records = new OurRecords(stack.applicationSchema())) {
+                clean = new LateWorker(stack, ledger, records, out).run();
+            }
+        }
+        if (clean && forPeople) {
             demonstration.leaveTwoForPeople();
         }
         return clean;

@@ -52,22 +52,22 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
         List<PaidOrder> payments = paid.stream()
                 .filter(payment -> wanted.contains(payment.paymentId()))
                 .toList();
-        out.printf(Locale.ROOT, "the shop takes %d payments%n", payments.size());
+        out.printf(Locale.ROOT, "%nA shop registers %d payments.%n", payments.size());
         CompletableFuture<Void> taken = CompletableFuture.runAsync(() -> payments.forEach(provider::take));
         register(payments);
         taken.join();
         out.printf(
                 Locale.ROOT,
-                "the shop asks for %d refunds%s%n",
+                "It asks for %d refunds, at a provider that fails on purpose.%s%n",
                 orders.size(),
-                kill ? "; half way the application is killed and started again" : "");
+                kill ? " Half way, the application is killed." : "");
         List<Scenario> scenarios = plan.apply(payments);
         provider.inject(scenarios);
 
         Submission.Result submitted = submit(orders, kill ? this::killAndRestart : () -> {});
-        try (OurBooks books = new OurBooks(stack.applicationSchema())) {
+        try (OurRecords records = new OurRecords(stack.applicationSchema())) {
             long returns = scenarios.stream().filter(Scenario::isReturn).count();
-            awaitEnd(books, submitted.accepted(), returns);
+            awaitEnd(records, submitted.accepted(), returns);
             List<Long> injectionCounts = provider.injectionCounts();
             // Clearing the faults makes hidden refunds visible, so that they are counted.
             provider.inject(List.of());
@@ -78,10 +78,10 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
                     submitted.asked(),
                     provider.movedByPayment(payments),
                     provider.returnedByPayment(payments),
-                    books.bookedByPayment(),
-                    books.states());
+                    records.bookedByPayment(),
+                    records.states());
+            printFaults(scenarios, injectionCounts.iterator(), records);
             submitted.printRefused(out);
-            printFaults(scenarios, injectionCounts.iterator(), books);
             report.print(out);
             return report.isClean();
         }
@@ -152,17 +152,17 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
     }
 
     /** Waits until all these refunds are closed, and this many are known to be returned. */
-    private void awaitEnd(OurBooks books, List<RefundOrder> accepted, long returned) throws SQLException {
+    private void awaitEnd(OurRecords records, List<RefundOrder> accepted, long returned) throws SQLException {
         Reviewer reviewer = new Reviewer(stack);
         long deadline = System.nanoTime() + TIME_LIMIT.toNanos();
         long stuckAt = System.nanoTime() + STUCK.toNanos();
         try (Bar bar = new Bar("closing", accepted.size())) {
             while (System.nanoTime() < deadline) {
-                Map<String, Long> states = books.states();
+                Map<String, Long> states = records.states();
                 bar.reach(accepted.size() - Report.undecided(states));
                 // A refund whose reply was lost and that was returned before its look-up is never booked: it ends as
                 // failed.
-                if (Report.undecided(states) == 0 && books.failedOrReturned() >= returned) {
+                if (Report.undecided(states) == 0 && records.failedOrReturned() >= returned) {
                     return;
                 }
                 if (provider.takesKeys()) {
@@ -190,9 +190,9 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
         }
     }
 
-    private void printFaults(List<Scenario> scenarios, Iterator<Long> injectionCounts, OurBooks books)
+    private void printFaults(List<Scenario> scenarios, Iterator<Long> injectionCounts, OurRecords records)
             throws SQLException {
-        out.printf("%nwhat went wrong, and what became of it%n");
+        out.printf("%nWhat went wrong, how often, and what became of it%n");
         for (Scenario scenario : scenarios) {
             long times = scenario.faults().stream()
                     .mapToLong(fault -> injectionCounts.next())
@@ -204,12 +204,12 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
             printRow(
                     1,
                     "kill of the application",
-                    books.callsWithoutResult() + " calls that it had begun were never heard of, and looked up");
+                    records.callsWithoutResult() + " calls that it had begun were never heard of, and looked up");
         }
-        Map<String, Long> calls = books.calls();
+        Map<String, Long> calls = records.calls();
         out.printf(
                 Locale.ROOT,
-                "calls: %d sends, %d look-ups%n",
+                "The provider was called for %d sends and %d look-ups.%n",
                 calls.getOrDefault("send", 0L),
                 calls.getOrDefault("reconcile", 0L));
     }

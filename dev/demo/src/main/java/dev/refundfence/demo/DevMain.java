@@ -1,5 +1,7 @@
 package dev.refundfence.demo;
 
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import dev.refundfence.app.cli.ExitStatus;
 import dev.refundfence.app.cli.Main;
 import dev.refundfence.services.ServiceMissingException;
@@ -9,9 +11,13 @@ import picocli.CommandLine.IExecutionExceptionHandler;
 
 /** The production command line plus the commands that start services on a developer's machine. */
 public final class DevMain {
+    // MySQL's driver makes it print a notice about tracing. A logger keeps its level only while it is referenced.
+    private static final Logger TRACING = Logger.getLogger("io.opentelemetry");
+
     private DevMain() {}
 
     public static void main(String[] arguments) {
+        TRACING.setLevel(Level.WARNING);
         Main.execute(DevMain::commandLine, arguments);
     }
 

@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * @param asked accepted orders by payment
  * @param moved refunds at the provider by payment, without returned ones
  * @param returned returned refunds at the provider, by payment
- * @param booked refunds in our books by payment, without returned ones
+ * @param booked refunds in our records by payment, without returned ones
  * @param states refunds by state
  */
 record Report(
@@ -25,6 +25,7 @@ record Report(
         Map<String, Sum> booked,
         Map<String, Long> states) {
 
+    private static final String ROW = "  %-3s %20s %22s %16s %20s%n";
     private static final int MOST_NAMED = 10;
     private static final String REVIEW = "manual_review";
     private static final List<String> OPEN = List.of("ready", "running");
@@ -69,13 +70,16 @@ record Report(
     }
 
     void print(PrintStream out) {
-        out.printf(
-                "%n%-10s %20s %22s %18s %20s%n",
-                "currency", "asked", "moved at the provider", "came back", "booked by us");
+        out.printf("%nThree independent records must agree. Each sum has its number of refunds in brackets.%n");
+        out.printf(ROW, "", "asked for", "paid by the provider", "came back", "booked by us");
         byCurrency()
                 .forEach((currency, row) -> out.printf(
-                        "%-10s %20s %22s %18s %20s%n",
-                        currency, show(row[0]), show(row[1]), show(row[2]), show(row[3])));
+                        ROW,
+                        currency,
+                        row[0].show(currency),
+                        row[1].show(currency),
+                        row[2].show(currency),
+                        row[3].show(currency)));
         out.printf(
                 Locale.ROOT,
                 "%nopen: %d   in review: %d   differences: %d   duplicates: %d%n",
@@ -87,13 +91,18 @@ record Report(
                 .filter(payment -> !agree(payment))
                 .sorted()
                 .limit(MOST_NAMED)
-                .forEach(payment -> out.printf(
-                        "  %s: asked %s, moved %s, came back %s, booked %s%n",
-                        payment,
-                        show(of(asked, payment)),
-                        show(of(moved, payment)),
-                        show(of(returned, payment)),
-                        show(of(booked, payment))));
+                .forEach(payment -> printDifference(out, payment, Objects.requireNonNull(payments.get(payment))));
+    }
+
+    private void printDifference(PrintStream out, String payment, String currency) {
+        out.printf(
+                "  %s, in %s: asked for %s, paid %s, came back %s, booked %s%n",
+                payment,
+                currency,
+                of(asked, payment).show(currency),
+                of(moved, payment).show(currency),
+                of(returned, payment).show(currency),
+                of(booked, payment).show(currency));
     }
 
     private Map<String, Sum[]> byCurrency() {
@@ -116,9 +125,5 @@ record Report(
 
     private static Sum of(Map<String, Sum> sums, String payment) {
         return sums.getOrDefault(payment, Sum.NOTHING);
-    }
-
-    private static String show(Sum sum) {
-        return sum.count() + " = " + String.format(Locale.ROOT, "%,d", sum.minor());
     }
 }

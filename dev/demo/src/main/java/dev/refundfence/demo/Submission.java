@@ -49,11 +49,11 @@ final class Submission implements AutoCloseable {
         void printIfRefused(PrintStream out) {
             switch (answer) {
                 case Acceptance.Refused(String code, String message) ->
-                    out.printf("refused %s: %s (%s)%n", order.operationKey(), code, message);
+                    out.printf("  %s: %s%n      %s%n", order.operationKey(), code, message);
                 case Acceptance.Deferred(String code, String message) ->
-                    out.printf("refused %s: %s (%s)%n", order.operationKey(), code, message);
+                    out.printf("  %s: %s%n      %s%n", order.operationKey(), code, message);
                 case Acceptance.Conflict conflict ->
-                    out.printf("conflict %s: %s%n", order.operationKey(), conflict.message());
+                    out.printf("  %s: %s%n", order.operationKey(), conflict.message());
                 case Acceptance.Accepted accepted -> {}
                 case Acceptance.AlreadyAccepted before -> {}
             }
@@ -77,6 +77,9 @@ final class Submission implements AutoCloseable {
         }
 
         void printRefused(PrintStream out) {
+            if (accepted().size() < all.size()) {
+                out.printf("%nRequests that were refused at once%n");
+            }
             all.forEach(answered -> answered.printIfRefused(out));
         }
     }

@@ -1,5 +1,9 @@
 package dev.refundfence.demo;
 
+import dev.refundfence.core.Money;
+import java.math.BigDecimal;
+import java.util.Locale;
+
 /** A number of refunds and their total, in minor units of one currency. */
 record Sum(long count, long minor) {
 
@@ -11,5 +15,12 @@ record Sum(long count, long minor) {
 
     Sum and(long amountMinor) {
         return new Sum(count + 1, minor + amountMinor);
+    }
+
+    /** Such as {@code 1,179.61 (9)}. Taiwan dollars are written without cents, unless there are any. */
+    String show(String currency) {
+        BigDecimal amount = BigDecimal.valueOf(minor, Money.decimals(currency));
+        int decimals = currency.equals("TWD") && minor % 100 == 0 ? 0 : amount.scale();
+        return count == 0 ? "-" : String.format(Locale.ROOT, "%,." + decimals + "f (%d)", amount, count);
     }
 }

@@ -21,13 +21,16 @@ class DemoIT {
     @Test
     void the_books_agree_although_replies_are_cut_and_the_application_is_killed() throws Exception {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
-        boolean clean = new Demo().run(new PrintStream(said, true, StandardCharsets.UTF_8));
+        boolean clean = new Demo().run(new PrintStream(said, true, StandardCharsets.UTF_8), true);
 
         System.out.println(said.toString(StandardCharsets.UTF_8));
         assertThat(clean).as(said.toString(StandardCharsets.UTF_8)).isTrue();
         assertThat(said.toString(StandardCharsets.UTF_8))
                 .contains("differences: 0   duplicates: 0", "2 more refunds are left waiting for a person")
-                // Books that agree prove nothing where nothing went wrong.
+                .contains("attempt 2: look-up, succeeded", "kept as evidence", "as attempt 1: REFUSED")
+                .containsPattern("EUR +1,179.61 \\(9\\)")
+                .doesNotContain(System.getProperty("refunds.home"))
+                // Records that agree prove nothing where nothing went wrong.
                 .containsPattern("[1-9]\\d* +replies cut after the money moved")
                 .containsPattern("[1-9]\\d* +answers that came too late")
                 .containsPattern("[1-9]\\d* +\"502\" for what was carried out")

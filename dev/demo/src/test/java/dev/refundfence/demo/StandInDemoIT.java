@@ -48,7 +48,7 @@ class StandInDemoIT {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         Demo demo = CommandLine.populateCommand(new Demo(), "--provider", provider);
 
-        boolean clean = demo.run(new PrintStream(said, true, StandardCharsets.UTF_8));
+        boolean clean = demo.run(new PrintStream(said, true, StandardCharsets.UTF_8), false);
 
         String text = said.toString(StandardCharsets.UTF_8);
         System.out.println(text);
@@ -75,7 +75,7 @@ class StandInDemoIT {
         var said = new ByteArrayOutputStream();
 
         boolean clean = CommandLine.populateCommand(new Demo(), "--provider", provider)
-                .run(new PrintStream(said, true, StandardCharsets.UTF_8));
+                .run(new PrintStream(said, true, StandardCharsets.UTF_8), false);
 
         String text = said.toString(StandardCharsets.UTF_8);
         System.out.println(text);
@@ -94,7 +94,7 @@ class StandInDemoIT {
         try (var shop = new StandInShop(provider);
                 Stack stack =
                         Stack.start(Progress.to(System.out), shop.addTo(Demo.plan(folder)), DatabaseStart::migrate);
-                var books = new OurBooks(stack.applicationSchema())) {
+                var records = new OurRecords(stack.applicationSchema())) {
             if (!shop.hasLookUp()) {
                 shop.sendWebhooksTo(stack);
             }
@@ -112,11 +112,11 @@ class StandInDemoIT {
                     .run(orders, payments, any -> List.of(lost));
 
             String text = said.toString(StandardCharsets.UTF_8);
-            System.out.println(text + "needed a person: " + books.everInReview());
+            System.out.println(text + "needed a person: " + records.everInReview());
             assertThat(clean).as(text).isTrue();
             assertThat(text).containsPattern("[1-9]\\d* +replies lost at");
             assertThat(shop.movedByPayment(payments).values()).containsOnly(new Sum(1, 3_000));
-            assertThat(books.everInReview()).isZero();
+            assertThat(records.everInReview()).isZero();
         }
     }
 }

@@ -61,7 +61,7 @@ public enum CondaForge {
                 if (installer.isEmpty()) {
                     return Optional.empty();
                 }
-                progress.say("installing " + packageName + " from conda-forge into " + prefix + " (once)");
+                progress.say("installing " + packageName + " from conda-forge (once)");
                 try {
                     install(installer.get(), prefix, pins);
                 } catch (ServiceMissingException failed) {

@@ -19,7 +19,7 @@ final class EmbeddedDatabase {
 
     static DatabaseServer start(Progress progress, DatabasePlace root) {
         DatabasePlace place = root.within("mariadb");
-        return MysqlProcess.start(progress, place, "the embedded one,", () -> {
+        return MysqlProcess.start(progress, place, "embedded", () -> {
             DBConfiguration configuration = configuration(place);
             install(progress, configuration, place);
             List<String> command = List.of(

@@ -14,9 +14,9 @@ final class InstalledDatabase {
 
     private InstalledDatabase() {}
 
-    static DatabaseServer start(Progress progress, DatabasePlace root, Path mysqld) {
+    static DatabaseServer start(Progress progress, DatabasePlace root, Path mysqld, String source) {
         DatabasePlace place = root.within("mysql");
-        return MysqlProcess.start(progress, place, "" + mysqld, () -> {
+        return MysqlProcess.start(progress, place, source, () -> {
             refuseMariaDb(mysqld, place);
             initialise(progress, mysqld, place);
             // --no-defaults only counts as the first argument of all.
@@ -41,7 +41,7 @@ final class InstalledDatabase {
         if (Files.exists(done)) {
             return;
         }
-        progress.say("database: making a new data folder with " + mysqld);
+        progress.say("database: making a new data folder");
         // mysqld refuses a data folder that an interrupted initialisation left behind.
         Folders.delete(MysqlProcess.data(place));
         List<String> arguments = new ArrayList<>(List.of("" + mysqld, "--no-defaults", "--initialize-insecure"));

@@ -116,13 +116,13 @@ public final class Instance {
             if (now - reported > Duration.ofSeconds(10).toNanos()) {
                 reported = now;
                 progress.say(recipe.name() + ": still starting after "
-                        + Duration.ofNanos(now - launched).toSeconds() + " s (" + recipe.log() + ")");
+                        + Duration.ofNanos(now - launched).toSeconds() + " s");
             }
             Processes.pause();
         }
         progress.started(
                 launched,
-                recipe.name() + ": ready at " + url() + " (process " + starting.pid() + ", log " + recipe.log() + ")");
+                recipe.name() + ": ready at " + url() + " (process " + starting.pid() + ")");
     }
 
     private String lastLines() {

@@ -51,7 +51,7 @@ final class MysqlProcess {
         FolderLock lock = FolderLock.take(place.folder());
         try {
             DatabaseServer server = new MysqlProcess(prepare.get(), place).launch(lock);
-            progress.started(began, "database: " + server + ", " + source + " run over " + place.folder());
+            progress.started(began, "database: " + server + ", " + source);
             return server;
         } catch (RuntimeException e) {
             lock.close();

@@ -15,7 +15,7 @@ final class TemporalSearch {
             return given.get();
         }
         Optional<TemporalServer> onPath = Processes.onPath("temporal")
-                .flatMap(program -> run(progress, place, program, program + " on the PATH"));
+                .flatMap(program -> run(progress, place, program, "from the PATH"));
         if (onPath.isPresent()) {
             return onPath.get();
         }

@@ -1,5 +1,8 @@
 package dev.refundfence.demo;
 
+import java.sql.PreparedStatement;
+import java.util.ArrayList;
+import java.util.List;
 import dev.refundfence.services.SchemaAccess;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -10,11 +13,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** Reads the application's tables in plain SQL, so that the result does not depend on the code being demonstrated. */
-final class OurBooks implements AutoCloseable {
+final class OurRecords implements AutoCloseable {
 
     private final Connection connection;
 
-    OurBooks(SchemaAccess access) throws SQLException {
+    OurRecords(SchemaAccess access) throws SQLException {
         connection = DriverManager.getConnection(access.url(), access.user(), access.password());
     }
 
@@ -47,6 +50,34 @@ final class OurBooks implements AutoCloseable {
     /** Calls that were begun, by kind. */
     Map<String, Long> calls() throws SQLException {
         return counts("SELECT kind, COUNT(*) FROM refund_attempts WHERE called_at IS NOT NULL GROUP BY kind");
+    }
+
+    /** That refund's calls and their results, as in {@code attempt 2: look-up, succeeded}. */
+    List<String> calls(String operationKey) throws SQLException {
+        return texts(
+                "SELECT CONCAT('attempt ', a.attempt, ': ', IF(a.kind = 'send', 'send', 'look-up'), ', ', a.outcome)"
+                        + " FROM refund_attempts a JOIN refund_jobs j ON j.id = a.job_id"
+                        + " WHERE j.operation_key = ? AND a.outcome IS NOT NULL ORDER BY a.attempt",
+                operationKey);
+    }
+
+    /** The state of that refund. */
+    String state(String operationKey) throws SQLException {
+        return texts("SELECT state FROM refund_jobs WHERE operation_key = ?", operationKey)
+                .getFirst();
+    }
+
+    private List<String> texts(String query, String parameter) throws SQLException {
+        List<String> texts = new ArrayList<>();
+        try (PreparedStatement statement = connection.prepareStatement(query)) {
+            statement.setString(1, parameter);
+            try (ResultSet rows = statement.executeQuery()) {
+                while (rows.next()) {
+                    texts.add(rows.getString(1));
+                }
+            }
+        }
+        return texts;
     }
 
     private long count(String rows) throws SQLException {

@@ -1,0 +1,117 @@
+package dev.refundfence.demo;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.refundfence.client.HttpRefundClient;
+import dev.refundfence.client.NewPayment;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Scope;
+import dev.refundfence.demo.ShopFiles.PaidOrder;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ProviderSettings;
+import dev.refundfence.provider.ledger.LedgerProvider;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.rules.BeginAnswer;
+import dev.refundfence.rules.CallResult;
+import dev.refundfence.services.SchemaAccess;
+import dev.refundfence.services.Stack;
+import dev.refundfence.services.StackClient;
+import dev.refundfence.store.database.DatabaseLogin;
+import dev.refundfence.store.database.Databases;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.intake.RefundIntake;
+import dev.refundfence.store.job.Claims;
+import dev.refundfence.store.job.FencedCalls;
+import dev.refundfence.store.job.FencedWrites;
+import java.io.PrintStream;
+import java.net.URI;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * The story of docs/explanation/fencing.md. This thread is worker A: it runs the application's own four transactions, and stalls after
+ * the second. The running application is worker B.
+ *
+ * <p>A runs outside Temporal on purpose. Temporal usually drops a stalled worker's task before that worker reaches the fence.
+ */
+record LateWorker(Stack stack, LedgerShop ledger, OurRecords records, PrintStream out) {
+
+    private static final String NAME = "maria-1";
+    private static final Money AMOUNT = new Money(3_000, "EUR");
+    private static final PaidOrder PAID =
+            new PaidOrder(NAME, "ledger", "maria/" + NAME, AMOUNT.minor(), AMOUNT.currency());
+    private static final Duration LEASE = Duration.ofSeconds(12);
+    private static final Duration TIME_LIMIT = Duration.ofMinutes(2);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+
+    /** Returns whether the late reply was kept, the late write refused, and the refund paid once. */
+    boolean run() throws SQLException {
+        out.printf("%nOne worker stalls, and wakes too late%n");
+        ledger.take(PAID);
+        ledger.setFaults(PAID.debit(), List.of(Map.of("do", "webhook_never")));
+        StackClient shop = stack.client();
+        new HttpRefundClient(URI.create(stack.applicationUrl()), shop.scope(), shop.secret())
+                .register(new NewPayment(NAME, PAID.provider(), PAID.providerPaymentId(), AMOUNT));
+        SchemaAccess schema = stack.applicationSchema();
+        try (HikariDataSource pool =
+                Databases.pool(new DatabaseLogin(schema.url(), schema.user(), schema.password()), "late-worker", 1)) {
+            return stallAndWake(new Transactions(pool), new RefundKey(new Scope(shop.scope()), new OperationKey(NAME)));
+        }
+    }
+
+    private boolean stallAndWake(Transactions database, RefundKey key) throws SQLException {
+        ProviderGateway provider = provider();
+        var calls = new FencedCalls(database, any -> provider.contract(), any -> provider.account(), LEASE);
+        new RefundIntake(database, any -> provider.contract())
+                .accept(new RefundRequest(key, NAME, AMOUNT, RefundRequest.Extras.NONE));
+        Fence fence = Objects.requireNonNull(new Claims(database, new Claims.Holder("A", LEASE), any -> provider.account())
+                .claim(key, UUID.randomUUID(), any -> true)
+                .fence());
+        BeginAnswer answer = calls.begin(fence, NextAction.SEND, provider::render);
+        if (!(answer instanceof BeginAnswer.Begun begun)) {
+            throw new IllegalStateException("worker A may not send: " + answer);
+        }
+        ProviderGateway.ProviderResult heard = provider.send(begun.order(), begun.sending());
+        out.printf("  Worker A claims a refund of %s as attempt %s, and sends it. The ledger pays.%n", AMOUNT, fence.attempt());
+        out.printf("  A stalls before it records the reply. Its claim keeps others away for %s seconds...%n", "" + LEASE.toSeconds());
+
+        long deadline = System.nanoTime() + TIME_LIMIT.toNanos();
+        while (!records.state(NAME).equals("succeeded") && System.nanoTime() < deadline) {
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+        }
+        out.printf("  Worker B takes over, and asks the ledger before it sends anything (%s).%n", String.join("; ", records.calls(NAME)));
+
+        FencedCalls.Stored stored = calls.store(new CallResult(key, fence, NextAction.SEND, heard.outcome(), heard.reply()));
+        boolean kept = stored == FencedCalls.Stored.LATE;
+        out.printf("  A wakes, and stores its reply: %s.%n", kept ? "kept as evidence" : stored);
+        WriteAnswer written = new FencedWrites(database, "A", any -> provider.contract()).write(fence);
+        boolean refused = written.result() == WriteAnswer.Result.SUPERSEDED;
+        out.printf(
+                "  A writes its result as attempt %s: %s.%n",
+                fence.attempt(), refused ? "REFUSED, because no row has that attempt any more" : written.result());
+        Sum paid = ledger.movedByPayment(List.of(PAID)).getOrDefault(NAME, Sum.NOTHING);
+        out.printf(
+                "  The refund is %s. Refunds at the ledger: %s, of %s in all.%n",
+                records.state(NAME), "" + paid.count(), new Money(paid.minor(), AMOUNT.currency()));
+        return kept && refused && paid.equals(new Sum(1, AMOUNT.minor()));
+    }
+
+    private ProviderGateway provider() {
+        var type = new LedgerProvider();
+        return type.open(new ProviderSettings(
+                URI.create(stack.ledger().url()),
+                ProviderSettings.NO_ACCOUNT,
+                type.contract(),
+                List.of(),
+                Map.of("secret", stack.ledgerSecret())));
+    }
+}
