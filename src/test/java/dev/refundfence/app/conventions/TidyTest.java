@@ -19,14 +19,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Conventions that the compiler cannot check: lengths, words and links. */
+/** Conventions that the compiler cannot check: lengths and words. */
 class TidyTest {
 
     private static final Path HOME = Path.of(System.getProperty("refunds.home"));
     private static final int MAX_FILE_LINES = 400;
     private static final int MAX_METHOD_LINES = 60;
     private static final int MAX_PARAMETERS = 6;
-    private static final int MAX_GLOSSARY_ENTRIES = 25;
 
     // A record's factory mirrors its constructor, and a parameterized test mirrors its table.
     private static final Pattern AS_MANY_AS_IT_NEEDS =
@@ -35,15 +34,13 @@ class TidyTest {
             Pattern.compile(".*(Manager|Util|Utils|Helper|Handler|Data|Info)\\.java$");
     private static final Pattern NAMES_PAGES = Pattern.compile(".*\\.(java|sql|yml|xml)$");
     private static final Pattern PAGE = Pattern.compile("\\bdocs/[a-z/-]+\\.md\\b");
-    private static final Pattern JAVA = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
-    private static final Pattern LINK = Pattern.compile("\\[[^]]*]\\(([^)#]+)(#[^)]*)?\\)");
 
     // Private terms that were replaced by the field's standard ones. Stored values keep them, in code font.
     private static final Pattern RETIRED_WORD = Pattern.compile(
             "\\b(bounc(e|es|ed|ing)|receipts?|doors?|tellers?|weigh(s|ed|ing)?|mischiefs?|mend(s|ed|ing)?)\\b",
             Pattern.CASE_INSENSITIVE);
     private static final Pattern CODE_FONT = Pattern.compile("(?s:```.*?```)|`[^`]*`|\\{@code[^}]*}");
-    private static final Pattern GENERATED_PART =
+    static final Pattern GENERATED_PART =
             Pattern.compile("\\A# [^\n]*\n\n(Generated|Written by) .*|<!-- generated .*?: end -->", Pattern.DOTALL);
     private static final Set<String> HISTORY_PAGES = Set.of("decisions.md", "CHANGELOG.md");
 
@@ -107,20 +104,6 @@ class TidyTest {
     }
 
     @Test
-    void every_link_of_the_documentation_leads_to_a_file() throws IOException {
-        List<String> dead = new ArrayList<>();
-        for (Path page : files(file -> file.toString().endsWith(".md"))) {
-            Matcher link = LINK.matcher(Files.readString(page));
-            while (link.find()) {
-                if (!link.group(1).contains("://") && !Files.exists(page.resolveSibling(link.group(1)))) {
-                    dead.add(HOME.relativize(page) + " -> " + link.group(1));
-                }
-            }
-        }
-        assertThat(dead).isEmpty();
-    }
-
-    @Test
     void every_page_that_a_comment_names_is_there() throws IOException {
         List<String> dead = new ArrayList<>();
         for (Path file : files(any -> NAMES_PAGES.matcher(any.toString()).matches())) {
@@ -132,20 +115,6 @@ class TidyTest {
             }
         }
         assertThat(dead).isEmpty();
-    }
-
-    @Test
-    void the_readme_has_at_most_200_lines() throws IOException {
-        assertThat(Files.readAllLines(HOME.resolve("README.md"))).hasSizeBetween(1, 200);
-    }
-
-    @Test
-    void java_in_the_readme_is_printed_from_sources_that_the_tests_run() throws IOException {
-        Matcher block = JAVA.matcher(Files.readString(HOME.resolve("README.md")));
-        String example =
-                Files.readString(HOME.resolve("examples/order-service/src/main/java/com/example/shop/Returns.java"));
-        List<String> blocks = block.results().map(found -> found.group(1)).toList();
-        assertThat(blocks).isNotEmpty().allSatisfy(code -> assertThat(example).contains(code));
     }
 
     @Test
@@ -161,13 +130,6 @@ class TidyTest {
         assertThat(modules)
                 .hasSizeGreaterThan(10)
                 .allSatisfy((name, in) -> assertThat(in).hasSize(1));
-    }
-
-    @Test
-    void the_glossary_has_at_most_25_entries() throws IOException {
-        assertThat(Files.readAllLines(HOME.resolve("docs/reference/glossary.md")))
-                .filteredOn(line -> line.startsWith("| **"))
-                .hasSizeBetween(1, MAX_GLOSSARY_ENTRIES);
     }
 
     @Test
@@ -257,7 +219,7 @@ class TidyTest {
         return files(which.and(file -> file.toString().endsWith(".java")));
     }
 
-    private static List<Path> files(Predicate<Path> which) {
+    static List<Path> files(Predicate<Path> which) {
         return filesIn(HOME).filter(which).sorted().toList();
     }
 

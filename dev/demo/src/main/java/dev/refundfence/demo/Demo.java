@@ -138,7 +138,8 @@ final class Demo implements Callable<Integer> {
                 .with("REFUNDS_SWEEP_AFTER", "5s");
     }
 
-    private boolean demonstrate(Stack stack, @Nullable StandInShop shop, boolean forPeople, PrintStream out) throws SQLException {
+    private boolean demonstrate(Stack stack, @Nullable StandInShop shop, boolean forPeople, PrintStream out)
+            throws SQLException {
         List<RefundOrder> orders =
                 ShopFiles.refunds(
                                 LocalStack.home().resolve("examples/refunds.csv"),

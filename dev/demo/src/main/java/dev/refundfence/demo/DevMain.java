@@ -1,11 +1,11 @@
 package dev.refundfence.demo;
 
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import dev.refundfence.app.cli.ExitStatus;
 import dev.refundfence.app.cli.Main;
 import dev.refundfence.services.ServiceMissingException;
 import java.util.List;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 

@@ -73,24 +73,32 @@ record LateWorker(Stack stack, LedgerShop ledger, OurRecords records, PrintStrea
         var calls = new FencedCalls(database, any -> provider.contract(), any -> provider.account(), LEASE);
         new RefundIntake(database, any -> provider.contract())
                 .accept(new RefundRequest(key, NAME, AMOUNT, RefundRequest.Extras.NONE));
-        Fence fence = Objects.requireNonNull(new Claims(database, new Claims.Holder("A", LEASE), any -> provider.account())
-                .claim(key, UUID.randomUUID(), any -> true)
-                .fence());
+        Fence fence =
+                Objects.requireNonNull(new Claims(database, new Claims.Holder("A", LEASE), any -> provider.account())
+                        .claim(key, UUID.randomUUID(), any -> true)
+                        .fence());
         BeginAnswer answer = calls.begin(fence, NextAction.SEND, provider::render);
         if (!(answer instanceof BeginAnswer.Begun begun)) {
             throw new IllegalStateException("worker A may not send: " + answer);
         }
         ProviderGateway.ProviderResult heard = provider.send(begun.order(), begun.sending());
-        out.printf("  Worker A claims a refund of %s as attempt %s, and sends it. The ledger pays.%n", AMOUNT, fence.attempt());
-        out.printf("  A stalls before it records the reply. Its claim keeps others away for %s seconds...%n", "" + LEASE.toSeconds());
+        out.printf(
+                "  Worker A claims a refund of %s as attempt %s, and sends it. The ledger pays.%n",
+                AMOUNT, fence.attempt());
+        out.printf(
+                "  A stalls before it records the reply. Its claim keeps others away for %s seconds...%n",
+                "" + LEASE.toSeconds());
 
         long deadline = System.nanoTime() + TIME_LIMIT.toNanos();
         while (!records.state(NAME).equals("succeeded") && System.nanoTime() < deadline) {
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
-        out.printf("  Worker B takes over, and asks the ledger before it sends anything (%s).%n", String.join("; ", records.calls(NAME)));
+        out.printf(
+                "  Worker B takes over, and asks the ledger before it sends anything (%s).%n",
+                String.join("; ", records.calls(NAME)));
 
-        FencedCalls.Stored stored = calls.store(new CallResult(key, fence, NextAction.SEND, heard.outcome(), heard.reply()));
+        FencedCalls.Stored stored =
+                calls.store(new CallResult(key, fence, NextAction.SEND, heard.outcome(), heard.reply()));
         boolean kept = stored == FencedCalls.Stored.LATE;
         out.printf("  A wakes, and stores its reply: %s.%n", kept ? "kept as evidence" : stored);
         WriteAnswer written = new FencedWrites(database, "A", any -> provider.contract()).write(fence);

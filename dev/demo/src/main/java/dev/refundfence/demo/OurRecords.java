@@ -1,15 +1,15 @@
 package dev.refundfence.demo;
 
-import java.sql.PreparedStatement;
-import java.util.ArrayList;
-import java.util.List;
 import dev.refundfence.services.SchemaAccess;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Reads the application's tables in plain SQL, so that the result does not depend on the code being demonstrated. */

@@ -52,8 +52,7 @@ final class Submission implements AutoCloseable {
                     out.printf("  %s: %s%n      %s%n", order.operationKey(), code, message);
                 case Acceptance.Deferred(String code, String message) ->
                     out.printf("  %s: %s%n      %s%n", order.operationKey(), code, message);
-                case Acceptance.Conflict conflict ->
-                    out.printf("  %s: %s%n", order.operationKey(), conflict.message());
+                case Acceptance.Conflict conflict -> out.printf("  %s: %s%n", order.operationKey(), conflict.message());
                 case Acceptance.Accepted accepted -> {}
                 case Acceptance.AlreadyAccepted before -> {}
             }

@@ -29,13 +29,15 @@ final class DatabaseSearch {
         sources.put("a Docker engine", ContainerDatabase::start);
         sources.put(
                 "a mysqld on the PATH",
-                (say, where) -> Processes.onPath("mysqld").map(mysqld -> InstalledDatabase.start(say, where, mysqld, "from the PATH")));
+                (say, where) -> Processes.onPath("mysqld")
+                        .map(mysqld -> InstalledDatabase.start(say, where, mysqld, "from the PATH")));
         // A stack that has data in MariaDB must not switch to an empty MySQL.
         if (!EmbeddedDatabase.hasDataIn(place)) {
             sources.put(
                     "conda-forge (by micromamba, mamba or conda)",
-                    (say, where) ->
-                            CondaForge.MYSQL.program(say).map(mysqld -> InstalledDatabase.start(say, where, mysqld, "from conda-forge")));
+                    (say, where) -> CondaForge.MYSQL
+                            .program(say)
+                            .map(mysqld -> InstalledDatabase.start(say, where, mysqld, "from conda-forge")));
         }
         if (System.getenv("NO_EMBEDDED_SERVERS") == null) {
             sources.put("the embedded MariaDB", (say, where) -> Optional.of(EmbeddedDatabase.start(say, where)));

@@ -120,9 +120,7 @@ public final class Instance {
             }
             Processes.pause();
         }
-        progress.started(
-                launched,
-                recipe.name() + ": ready at " + url() + " (process " + starting.pid() + ")");
+        progress.started(launched, recipe.name() + ": ready at " + url() + " (process " + starting.pid() + ")");
     }
 
     private String lastLines() {

@@ -14,8 +14,8 @@ final class TemporalSearch {
         if (given.isPresent()) {
             return given.get();
         }
-        Optional<TemporalServer> onPath = Processes.onPath("temporal")
-                .flatMap(program -> run(progress, place, program, "from the PATH"));
+        Optional<TemporalServer> onPath =
+                Processes.onPath("temporal").flatMap(program -> run(progress, place, program, "from the PATH"));
         if (onPath.isPresent()) {
             return onPath.get();
         }
