@@ -284,7 +284,7 @@
     </profile>
 
     <profile>
-      <!-- The launcher leaves it out for a commit that CI has checked: see docs/how-to/test.md. -->
+      <!-- The launcher leaves it out for a commit that CI has checked. -->
       <id>checkers</id>
       <activation><property><name>!quick</name></property></activation>
       <build>

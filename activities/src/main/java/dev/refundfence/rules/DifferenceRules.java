@@ -30,7 +30,7 @@ public final class DifferenceRules {
         return books.sum(DifferenceRules::isInTotal);
     }
 
-    /** The listed refunds that the books lack, with their amounts. */
+    /** The listed refunds that our records lack, with their amounts. */
     public static Map<String, Long> unknown(RefundedTotal total, PaymentBooks books) {
         Set<String> known = books.outflows().stream()
                 .filter(DifferenceRules::isInTotal)
@@ -82,7 +82,7 @@ public final class DifferenceRules {
         if (total.minor() != booked.minor()) {
             return new Refused(
                     StopReason.TOTAL_DIFFERS,
-                    "the provider shows " + new Money(total.minor(), booked.currency()) + " as refunded, and our books "
+                    "the provider shows " + new Money(total.minor(), booked.currency()) + " as refunded, and our records "
                             + booked);
         }
         return justDeclined

@@ -78,7 +78,7 @@ public record OutflowStatus(
         }
     }
 
-    /** Whether a hint says something else than the books. A hint of a failure is kept for a success that may arrive after it. */
+    /** Whether a hint says something else than our records. A hint of a failure is kept for a success that may arrive after it. */
     public boolean isInDoubt() {
         return doubt != null && !(state == State.REVERSED && doubt.says() == Status.FAILED);
     }

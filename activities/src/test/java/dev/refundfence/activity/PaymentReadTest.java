@@ -36,7 +36,7 @@ class PaymentReadTest {
     private static final AtomicInteger NUMBER = new AtomicInteger();
     private static StoreFixture store;
 
-    /** For each read, the refunded total in our books. */
+    /** For each read, the refunded total in our records. */
     private final List<Long> reads = new ArrayList<>();
 
     private final List<Dispute> disputes = new ArrayList<>();

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The failure scenarios of docs/explanation/fencing.md, with the real activities on a real database. Each ends by checking the provider's
- * count of payouts, our books and the observations.
+ * count of payouts, our records and the observations.
  */
 @Tag("service")
 class SeedScenarioTest {

@@ -21,7 +21,7 @@ record DifferenceModel(Set<Rule> rules, Declaration declaration, int captured) i
     enum Rule {
         /** One refund of a payment is in flight at a time. */
         TURN,
-        /** The total before a send must equal our books. */
+        /** The total before a send must equal our records. */
         BASELINE_EQUALS_BOOKS,
         /** A send that may have arrived is never repeated. */
         NO_RESEND,

@@ -73,7 +73,7 @@ enum Guard {
             Violation.BOOKED_WRONG,
             one(REPLAYS),
             "`complete` writes the refund, its outflow and the payment's balance in one transaction.",
-            "The refund has succeeded but is missing from the books."),
+            "The refund has succeeded but is missing from our records."),
     RESERVATION_HELD(
             Violation.UNRESERVED,
             one(REPLAYS, Fault.DELAY),
@@ -143,7 +143,7 @@ enum Guard {
             Violation.CLOSED_WRONG,
             one(EXECUTES_FAILED_AGAIN, Fault.REFUSE),
             "A refusal closes the refund only if no other send can have been executed.",
-            "One send is refused, another is executed, and the books say failed."),
+            "One send is refused, another is executed, and our records say failed."),
     EVERY_SEND_WAS_REFUSED(
             Violation.MONEY_TWICE,
             one(EXECUTES_FAILED_AGAIN, Fault.LOST_REPLY, Fault.REFUSE, Fault.FORGET),
@@ -158,7 +158,7 @@ enum Guard {
             Violation.CLOSED_WRONG,
             one(EXECUTES_FAILED_AGAIN, Fault.PENDING, Fault.WEBHOOK),
             "If the provider executes failed refunds again and another send is open, `Failed` waits for max_in_flight.",
-            "The refund fails, a request in flight executes it again, and the books say failed."),
+            "The refund fails, a request in flight executes it again, and our records say failed."),
     FAILED_LOOKS_AGAIN(
             Violation.CLOSED_WRONG,
             one(EXECUTES_FAILED_AGAIN, Fault.PENDING, Fault.WEBHOOK),
@@ -183,7 +183,7 @@ enum Guard {
             Violation.CLOSED_WRONG,
             one(REPLAYS, Fault.DELAY, Fault.OPERATOR),
             "An operator's release, and its proposal, are refused until max_in_flight has passed since the last send began. An unanswered send must also be looked up after that.",
-            "An operator finds nothing at the provider, the request then arrives, and the books say failed."),
+            "An operator finds nothing at the provider, the request then arrives, and our records say failed."),
     CANCEL_LOOKS_FOR_SENDS(
             Violation.CLOSED_WRONG,
             one(REPLAYS, Fault.DELAY, Fault.CANCEL),

@@ -9,7 +9,7 @@ enum Violation {
     NONE("", ""),
     MONEY_TWICE("I1", "the provider moved the money twice"),
     OVER_CAPTURED("I1", "more was refunded or reserved than was captured"),
-    BOOKED_WRONG("I4", "the books show one movement of money, and the provider's records do not"),
+    BOOKED_WRONG("I4", "our records show one movement of money, and the provider's records do not"),
     CLOSED_WRONG("I4", "the refund is closed as not paid, but the provider moved the money"),
     CONTRADICTED("I4", "a closed refund contradicts a stored proof, and no case is open"),
     REOPENED("I3", "a closed refund was opened again"),

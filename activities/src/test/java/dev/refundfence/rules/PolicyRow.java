@@ -212,7 +212,7 @@ enum PolicyRow {
             """),
     NOT_SENT_TOTAL_DIFFERS(
             "NotSent",
-            "the total differs from our books for `unknown-for`, or is unsettled for `pending-for`",
+            "the total differs from our records for `unknown-for`, or is unsettled for `pending-for`",
             "review total_differs",
             """
             differs   | stopped 0 total_differs        | total_differs        | total | 7200   | review total_differs

@@ -236,10 +236,10 @@ final class Judge {
             return;
         }
         long gone = truth.gone(any -> true);
-        String sums = "the books say " + euros(books.gone()) + ", the truth is " + euros(gone);
+        String sums = "our records say " + euros(books.gone()) + ", the truth is " + euros(gone);
         if (books.gone() != gone) {
             broken(
-                    rule + "the books "
+                    rule + "our records "
                             + (books.gone() < gone ? "lack money that left" : "count money that did not leave"),
                     sums);
         }

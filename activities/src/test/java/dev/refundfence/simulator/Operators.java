@@ -188,7 +188,7 @@ final class Operators {
         return answer;
     }
 
-    /** Two operators who know the truth confirm or dismiss one outflow that the books have wrong or in doubt. */
+    /** Two operators who know the truth confirm or dismiss one outflow that our records have wrong or in doubt. */
     boolean overrule(Move move) {
         Page page = truth.hasFault() ? desk.open(null) : null;
         Command command = page == null || page.standing() == null ? null : move.pick(corrections(page));

@@ -25,11 +25,11 @@ record ClientLogin(String url, String scope, String secret) {
                 .flatMap(LocalStack::client)
                 .filter(client -> secret == null && (scope == null || scope.equals(client.name())))
                 .map(client -> new ClientLogin(url, client.name(), client.secret()))
-                .orElseThrow(() -> new IllegalArgumentException("which order service asks? Set "
+                .orElseThrow(() -> new IllegalArgumentException("which caller asks? Set "
                         + (scope == null ? "REFUNDS_CLIENT to its name" : "")
                         + (scope == null && secret == null ? " and " : "")
                         + (secret == null ? "REFUNDS_SECRET to what it signs with" : "")
-                        + ", or start a stack with ./refunds up, which has a client"));
+                        + ", or start a stack with ./refunds up, which has a caller"));
     }
 
     static Connection connect() {

@@ -29,7 +29,7 @@ import tools.jackson.databind.JsonNode;
         name = "reconcile",
         mixinStandardHelpOptions = true,
         description = {
-            "Compares a provider's settlement file with the books, and prints the totals and every difference.",
+            "Compares a provider's settlement file with our records, and prints the totals and every difference.",
             "Safe to repeat: the same file changes nothing and gives the current statement."
         },
         footer = {

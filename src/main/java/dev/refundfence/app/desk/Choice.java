@@ -11,7 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A resolution in plain words: what it will do to the money and the books, and whether a second person must approve. */
+/** A resolution in plain words: what it will do to the money and our records, and whether a second person must approve. */
 record Choice(String word, String title, String money, String books, boolean needsApproval) {
 
     /** {@code amount}: as it is shown. */

@@ -215,7 +215,7 @@ record Story(
                                         Objects.requireNonNull(report.currency())));
     }
 
-    /** The newest line of a settlement file that has another amount than the books; null if there is none. */
+    /** The newest line of a settlement file that has another amount than our records; null if there is none. */
     public @Nullable Observation differingLine() {
         Long minor = Objects.requireNonNullElse(refund().movedMinor(), refund().amountMinor());
         String currency = Objects.requireNonNullElse(refund().movedCurrency(), refund().currency());

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /** Adds to the OpenAPI document what only the refund API has: the states, the bearer key and the events. */
 final class CallersDocument {
 
-    // What an event's data lacks (docs/how-to/events.md).
+    // What an event's data lacks.
     private static final List<String> NOT_IN_EVENTS =
             List.of("reason", "metadata", "bank_reference", "replayed", "workflow_id");
 

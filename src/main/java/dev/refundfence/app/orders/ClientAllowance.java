@@ -45,7 +45,7 @@ final class ClientAllowance implements ClientLimits {
         if (!spent.isConsumed()) {
             throw new ProblemException(
                     OrderProblem.RATE_LIMITED,
-                    "this client sends too many requests; wait for as long as Retry-After says, then send the same request again",
+                    "this caller sends too many requests; wait for as long as Retry-After says, then send the same request again",
                     Duration.ofNanos(spent.getNanosToWaitForRefill()));
         }
         bulkhead.admit(Bulkhead.Principal.caller(client), request);

@@ -197,7 +197,7 @@ class PaymentsController {
     }
 
     private static ProblemException notFound(String paymentId) {
-        return new ProblemException(RequestProblem.NOT_FOUND, "this client has no payment " + paymentId);
+        return new ProblemException(RequestProblem.NOT_FOUND, "this caller has no payment " + paymentId);
     }
 
     /**

@@ -220,7 +220,7 @@ class RefundsController {
     }
 
     private static ProblemException notFound(String operationKey) {
-        return new ProblemException(RequestProblem.NOT_FOUND, "this client has no refund " + operationKey);
+        return new ProblemException(RequestProblem.NOT_FOUND, "this caller has no refund " + operationKey);
     }
 
     /**

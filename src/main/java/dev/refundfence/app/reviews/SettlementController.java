@@ -41,7 +41,7 @@ class SettlementController {
     record ExplanationBody(String providerRefundId, String digest, String reason) {}
 
     /**
-     * Takes a provider's settlement file and compares it with the books. The body is the file as it was downloaded,
+     * Takes a provider's settlement file and compares it with our records. The body is the file as it was downloaded,
      * with {@code Content-Type: text/csv}.
      *
      * @param name The file's name, for display.
@@ -95,7 +95,7 @@ class SettlementController {
     }
 
     /**
-     * Shows how a settlement file differs from the books, as {@code ./refunds reconcile --json} does. It lists up to
+     * Shows how a settlement file differs from our records, as {@code ./refunds reconcile --json} does. It lists up to
      * 2,000 open differences of each name and as many others; {@code counts} has the full numbers.
      *
      * @param since The day from which to compare, such as {@code 2026-12-24} (UTC).

@@ -237,7 +237,7 @@ public final class Settlements {
         if (check.doubt() == null
                 && check.sample().size() >= ENOUGH_TO_DOUBT
                 && !files.knowsAny(account.provider(), account.account(), check.sample())) {
-            return "it seems to be of another account: the books have none of its first "
+            return "it seems to be of another account: our records have none of its first "
                     + check.sample().size() + " refunds, and none of their payments";
         }
         return check.doubt();

@@ -1,5 +1,6 @@
 package dev.refundfence.app.settlement;
 
+import dev.refundfence.core.Sha256;
 import dev.refundfence.csv.CsvFile;
 import dev.refundfence.csv.TextFiles;
 import dev.refundfence.http.ProblemException;
@@ -38,7 +39,7 @@ final class Upload implements Closeable {
 
     /** Copies the stream to its end, and returns its SHA-256 in hexadecimal digits. */
     String receive(InputStream bytes) throws IOException {
-        MessageDigest digest = sha256();
+        MessageDigest digest = Sha256.newDigest();
         OutputStream into = Channels.newOutputStream(copy);
         byte[] chunk = new byte[CHUNK];
         for (int length = read(bytes, chunk); length >= 0; length = read(bytes, chunk)) {
@@ -69,14 +70,6 @@ final class Upload implements Closeable {
             throw new ProblemException(
                     RequestProblem.REQUEST_INVALID,
                     "the file broke off before its end, and nothing was stored; bring it again");
-        }
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every Java platform has SHA-256", impossible);
         }
     }
 }

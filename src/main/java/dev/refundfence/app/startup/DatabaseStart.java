@@ -82,7 +82,7 @@ public final class DatabaseStart {
     }
 
     /**
-     * Reads the books without a running application.
+     * Reads our records without a running application.
      *
      * @throws StartRefusedException if the database cannot be read
      */

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/** What a statement says about chargebacks, and what they do to the books. Nothing is looked up here. */
+/** What a statement says about chargebacks, and what they do to our records. Nothing is looked up here. */
 @Tag("service")
 class ChargebackStatementTest {
 

@@ -52,7 +52,7 @@ class DeskClosingIT {
                     .contains("2 differences are open.", "EUR €86.00 3 refunds", "Another amount 1 open", "closing2")
                     .contains(
                             "€51.00 €15.00 Refunded",
-                            "In the file, not in the books 1 open",
+                            "In the file, not in our records 1 open",
                             "re_9Zk4 of payment pi_unknown · line 4");
             ann.type("What you found out", "ticket 4711").press("Explain the ticked ones");
             assertThat(ann.text()).contains("Tick the differences");
@@ -100,7 +100,7 @@ class DeskClosingIT {
                 .page
                 .getByLabel("Settlement file")
                 .setInputFiles(Files.writeString(folder.resolve("payout.csv"), report));
-        desk.press("Compare with the books");
+        desk.press("Compare with our records");
         while (desk.text().contains("This goes on if you leave the page")) {
             desk.follow("Look again");
         }

@@ -165,7 +165,7 @@ class DeskDayIT {
                 .update();
         decide(
                 bob.open("/desk/payment?scope=web-shop&id=pay-return-20500")
-                        .unfold("Correct the books")
+                        .unfold("Correct our records")
                         .choose("A transfer was made")
                         .type("Amount paid, in EUR", "1"),
                 "A transfer was made",

@@ -80,7 +80,7 @@ final class Invariants {
         all.addAll(report(out, "I8", "the ledger was not called faster than agreed", tooFast()));
         all.addAll(report(out, "I11", "the application cannot change its records", changeable()));
         // Must be last, because it ends with a rollback.
-        all.addAll(report(out, "I4", "our books agree with themselves", differences()));
+        all.addAll(report(out, "I4", "our records agree with themselves", differences()));
         return all;
     }
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * End-to-end refunds against a faulty ledger. Each ends either in review with a reason, or with three amounts that agree: the requested
- * one, the one that moved at the ledger, and the one in our books.
+ * one, the one that moved at the ledger, and the one in our records.
  */
 @Tag("service")
 @Tag("shared-stack")

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Stories that once paid one debt twice or lost money from the books, although no key was paid twice. Each is judged by the
+ * Stories that once paid one debt twice or lost money from our records, although no key was paid twice. Each is judged by the
  * stand-in's own count, and prints one line. {@link PaymentReadIT} has those of payments that were registered wrongly.
  */
 @Tag("service")

@@ -35,7 +35,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.web.client.RestClient;
 
-/** A test caller with payments at the ledger, and read access to our books and the ledger's. */
+/** A test caller with payments at the ledger, and read access to our records and the ledger's. */
 final class Shop implements AutoCloseable {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
@@ -214,7 +214,7 @@ final class Shop implements AutoCloseable {
                 .single();
     }
 
-    /** The inconsistencies in our books. */
+    /** The inconsistencies in our records. */
     List<BookDifference> differences() {
         return new BookAudit(new Transactions(pool)).differences();
     }

@@ -59,7 +59,7 @@ public final class SeededDay {
         random = new Random(seed);
     }
 
-    /** Seeds the books and writes the report. The kinds of fault take turns, at random places; the first refund is left out. */
+    /** Seeds our records and writes the report. The kinds of fault take turns, at random places; the first refund is left out. */
     public void write(SchemaAccess schema, Path file, int refunds, int faults) throws IOException, SQLException {
         Map<Integer, Fault> places = new HashMap<>(Map.of(0, Fault.LEFT_OUT));
         while (places.size() < faults) {

@@ -18,7 +18,7 @@ final class Chargebacks {
 
     private Chargebacks() {}
 
-    /** Returns whether the books have changed. */
+    /** Returns whether our records have changed. */
     static boolean store(DSLContext sql, Origin origin, ReportedRefund chargeback) {
         LockedOutflow outflow =
                 LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.DISPUTE, chargeback.providerRefundId());

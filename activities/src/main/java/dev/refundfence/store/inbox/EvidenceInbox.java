@@ -200,7 +200,7 @@ public final class EvidenceInbox {
                         line.amount().toString()));
     }
 
-    /** Stores, as hints, the refunds of a provider's list that the books lack. Idempotent, also after a {@link CommitUnknownException}. */
+    /** Stores, as hints, the refunds of a provider's list that our records lack. Idempotent, also after a {@link CommitUnknownException}. */
     public void storeListed(String provider, String account, ProviderContract contract, List<ProviderEvent> listed) {
         if (listed.isEmpty()) {
             return;

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** Compares a provider's list of refunds with our books. */
+/** Compares a provider's list of refunds with our records. */
 final class ListedRefunds {
 
     private ListedRefunds() {}

@@ -237,7 +237,7 @@ public final class OutflowLookUps {
     }
 
     /**
-     * Makes a read due if the look-up has seen a total that differs from the books, or news about a refund that was made outside. Such a refund may
+     * Makes a read due if the look-up has seen a total that differs from our records, or news about a refund that was made outside. Such a refund may
      * replace another that has come back, and if only one of the two is reported, the provider's total hides the other.
      */
     private static void lookForHiddenMoney(
@@ -280,7 +280,7 @@ public final class OutflowLookUps {
                 outflow -> outflow.outflow().status().shown(shown, false, contract, outflow.now()));
     }
 
-    /** Ends a look-up at a provider without keys. A total that covers the books proves each refund in them, and a lower one doubts each. */
+    /** Ends a look-up at a provider without keys. A total that covers our records proves each refund in them, and a lower one doubts each. */
     public void writeTotal(Claim claim, RefundedTotal total, ProviderContract contract) {
         Payment of = Objects.requireNonNull(claim.payment());
         PaymentsRecord payment = transactions.read(sql -> sql.fetchSingle(PAYMENTS, Balances.is(of.at())));
@@ -293,7 +293,7 @@ public final class OutflowLookUps {
                     || (isSettled && outflow.isConfirmed() && total.minor() >= booked)) {
                 return status.shown(ReportedRefund.Status.SUCCEEDED, true, contract, locked.now());
             }
-            // A file's line is no further money if the books account for the whole total.
+            // A file's line is no further money if our records account for the whole total.
             if (isSettled && !outflow.isConfirmed() && total.minor() == booked) {
                 return status.notFound(outflow.source().isRefutable(), contract, locked.now());
             }

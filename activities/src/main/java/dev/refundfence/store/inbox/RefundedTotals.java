@@ -39,11 +39,11 @@ public final class RefundedTotals {
     }
 
     /**
-     * Records what the total has beyond the books as refunded outside. While one of our refunds has the turn, the rise is for that refund's
+     * Records what the total has beyond our records as refunded outside. While one of our refunds has the turn, the rise is for that refund's
      * look-up to judge. While a refund is pending, it may yet fall again. Idempotent.
      *
      * @param captured the payment's amount as the provider has shown it
-     * @return whether the total now equals the books, and nothing is on its way
+     * @return whether the total now equals our records, and nothing is on its way
      */
     public boolean count(PaymentQuery query, Money captured, RefundedTotal total) {
         return transactions.run(sql -> {

@@ -282,7 +282,7 @@ public final class FencedWrites {
                 failureIsFinal);
     }
 
-    /** A provider's code as it is stored. The books and callers read {@code paid_another_way} as our own word. */
+    /** A provider's code as it is stored. Our records and callers read {@code paid_another_way} as our own word. */
     static String failureCode(String code) {
         return Bounded.text(
                 code.equals(Cause.PAID_ANOTHER_WAY.word()) ? "provider_" + code : code, FAILURE_CODE_LENGTH);

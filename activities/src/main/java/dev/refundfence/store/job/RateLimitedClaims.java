@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Enforces each provider's rate limit on claims, across all instances. While the limit has room, the fast lane claims
- * at once. Otherwise the refund waits at the provider's gate, which has priority (docs/how-to/operate.md).
+ * at once. Otherwise the refund waits at the provider's gate (docs/how-to/operate.md), which has priority.
  *
  * <p>Each call moves {@code provider_rate_limits.paid_until} forward by the interval between two calls. The time by which
  * it lies in the future is called the debt. Thread-safe.

@@ -62,7 +62,7 @@ final class SendFacts {
         } else if (UnansweredSends.mayArrive(refund.sql, refund.row, contract, claimedAt)) {
             unseen = SendRules.Unseen.UNANSWERED_SEND;
         }
-        // The books are read last, whatever the history says, because a look-up may have placed the refund meanwhile.
+        // Our records are read last, whatever the history says, because a look-up may have placed the refund meanwhile.
         return new SendRules.Payment(
                 history.disputed(), history.exceeded(), unseen, Balances.books(refund.sql, refund.payment()));
     }

@@ -140,7 +140,7 @@ final class Turns {
     private static ProviderOutcome withoutSend(LockedRefund refund, RefundedTotal total, PaymentBooks books) {
         if (refund.history().mayHaveLostSend(refund.row)) {
             if (total.pending() || total.minor() != DifferenceRules.booked(books)) {
-                return new ProviderOutcome.Unknown("the payment's total is not that of our books");
+                return new ProviderOutcome.Unknown("the payment's total is not that of our records");
             }
             if (!books.suspects(books.refund(refund.row.getId())).ofSend().isEmpty()) {
                 return DifferenceRules.UNCLEAR;

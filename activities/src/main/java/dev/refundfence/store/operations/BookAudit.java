@@ -45,7 +45,7 @@ public final class BookAudit {
     }
 
     /**
-     * An inconsistency in the books.
+     * An inconsistency in our records.
      *
      * @param what a balance column, {@code outflows}, {@code number of cases} or {@code number of payments}
      * @param where the payment or refund, with its scope
@@ -72,7 +72,7 @@ public final class BookAudit {
         return found;
     }
 
-    /** How many cases are open. They are differences between the books and what callers or people know, not within the books. */
+    /** How many cases are open. They are differences between our records and what callers or people know, not within our records. */
     public int openCases() {
         return transactions.read(sql -> sql.fetchCount(CASES, CASES.ACCEPTED.isFalse()));
     }
@@ -154,7 +154,7 @@ public final class BookAudit {
                         REFUND_JOBS.PAYMENT_ID.eq(OUTFLOWS.PAYMENT_ID))
                 .where(OUTFLOWS.JOB_ID.isNotNull())
                 .and(REFUND_JOBS.ID.isNull().or(OUTFLOWS.BOOKED_AT.isNotNull().and(REFUND_JOBS.MOVED_MINOR.isNull())))
-                .fetch(row -> new BookDifference("outflows", "job " + row.value1(), 0, row.value2()));
+                .fetch(row -> new BookDifference("outflows", "refund row " + row.value1(), 0, row.value2()));
     }
 
     private static List<BookDifference> refundsWithoutPayment(DSLContext sql) {

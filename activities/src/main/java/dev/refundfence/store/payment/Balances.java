@@ -262,7 +262,7 @@ public final class Balances {
                 books(sql, payment.getScope(), List.of(payment)).get(payment.getPaymentId()));
     }
 
-    /** Reads the books of several payments of one caller, by payment id. */
+    /** Reads our records of several payments of one caller, by payment id. */
     public static Map<String, PaymentBooks> books(DSLContext sql, String scope, List<PaymentsRecord> payments) {
         List<String> ids = payments.stream().map(PaymentsRecord::getPaymentId).toList();
         // Outflows first: without the lock, each must still find the refund that it pays.

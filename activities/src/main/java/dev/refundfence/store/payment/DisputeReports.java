@@ -2,6 +2,7 @@ package dev.refundfence.store.payment;
 
 import static dev.refundfence.schema.Tables.DISPUTE_REPORTS;
 
+import dev.refundfence.core.Money;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.Dispute.Status;
 import dev.refundfence.schema.tables.records.DisputeReportsRecord;
@@ -35,6 +36,16 @@ public final class DisputeReports {
 
     static Payment.At at(PaymentsRecord payment) {
         return new Payment.At(payment.getProvider(), payment.getProviderAccount(), payment.getProviderPaymentId());
+    }
+
+    /** The columns that a later report of the same status renews. */
+    static DisputeReportsRecord renewable(Dispute dispute, @Nullable Instant reportedAt) {
+        Money amount = dispute.amount();
+        var report = new DisputeReportsRecord();
+        report.setAmountMinor(amount == null ? null : amount.minor());
+        report.setCurrency(amount == null ? null : amount.currency());
+        report.setReportedAt(reportedAt);
+        return report;
     }
 
     static Condition sameStatus(Payment.At payment, Dispute dispute) {

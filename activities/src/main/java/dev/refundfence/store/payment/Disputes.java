@@ -162,11 +162,7 @@ public final class Disputes {
         List<DisputeReportsRecord> earlier =
                 sql.fetch(DISPUTE_REPORTS, ofPayment(at), DISPUTE_REPORTS.DISPUTE_ID.eq(dispute.id()));
         Instant reportedAt = shown ? after(earlier, DatabaseClock.read(sql)) : dispute.reportedAt();
-        Money amount = dispute.amount();
-        var report = new DisputeReportsRecord();
-        report.setAmountMinor(amount == null ? null : amount.minor());
-        report.setCurrency(amount == null ? null : amount.currency());
-        report.setReportedAt(reportedAt);
+        DisputeReportsRecord report = DisputeReports.renewable(dispute, reportedAt);
         if (!shown) {
             report.setEventAt(reportedAt);
         }

@@ -280,7 +280,7 @@ public final class LockedOutflow {
         row.setCurrency(amount == null ? null : amount.currency());
     }
 
-    /** Sets the status after a hint. Unless that agreed with the books, a look-up is due. */
+    /** Sets the status after a hint. Unless that agreed with our records, a look-up is due. */
     public void hint(OutflowStatus status) {
         hinted |= status.isInDoubt();
         set(status);
@@ -317,7 +317,7 @@ public final class LockedOutflow {
                         && (ids.isEmpty() || Outflows.mayLackAnId(outflow().source(), ids)));
     }
 
-    /** Writes the row and its outgoing event. Call it once. Returns whether anything changed that the books rest on. */
+    /** Writes the row and its outgoing event. Call it once. Returns whether anything changed that our records rest on. */
     public boolean save() {
         Outflow was = Outflows.of(before);
         // It may begin to count for its payment long after we first heard of it.

@@ -25,11 +25,7 @@ public final class UnplacedDisputes {
 
     /** Keeps the newest report of each status. Idempotent. */
     public static void keep(Transactions transactions, String provider, String account, Dispute dispute) {
-        Money amount = dispute.amount();
-        var report = new DisputeReportsRecord();
-        report.setAmountMinor(amount == null ? null : amount.minor());
-        report.setCurrency(amount == null ? null : amount.currency());
-        report.setReportedAt(dispute.reportedAt());
+        DisputeReportsRecord report = DisputeReports.renewable(dispute, dispute.reportedAt());
         transactions.write(sql -> {
             Transactions.witness(sql);
             return sql.insertInto(DISPUTE_REPORTS)

@@ -61,7 +61,7 @@ record ReadRules(Situation situation, ProviderContract contract) {
                 && !situation.history().isAccountGone();
     }
 
-    /** The answer to {@link #query}, and a database time before it was asked. What it lists is in the books already. */
+    /** The answer to {@link #query}, and a database time before it was asked. What it lists is in our records already. */
     record Read(PaymentRead answer, Instant askedAt) {}
 
     /** What the provider has against the resolution. {@code read} is null if there is no {@link #query}. */
@@ -90,7 +90,7 @@ record ReadRules(Situation situation, ProviderContract contract) {
                             && shown.total().minor() < DifferenceRules.booked(situation.books())
                     ? new Refused(
                             Obstacle.MAY_BE_PAID,
-                            "the provider shows less as refunded than our books, so that money may have come back: dismiss what has")
+                            "the provider shows less as refunded than our records, so that money may have come back: dismiss what has")
                     : null;
         }
         if (read instanceof PaymentRead.Shown shown && shown.captured().minor() == 0) {

@@ -144,7 +144,7 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
         };
     }
 
-    /** Only money in the books can stand in for a refund that is not paid, because only its return would open the case again. */
+    /** Only money in our records can stand in for a refund that is not paid, because only its return would open the case again. */
     private @Nullable Refused obstacleToAccepting(@Nullable CasesRecord named) {
         if (named == null || !situation.isShort(named)) {
             return null;
@@ -162,7 +162,7 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
                 ? null
                 : new Refused(
                         Obstacle.NOT_APPLICABLE,
-                        "the books have no confirmed money for "
+                        "our records have no confirmed money for "
                                 + new Money(missing, situation.payment().getCurrency())
                                 + " of this refund; if the customer has it, wait until the provider reports it, or use confirm_outflow"
                                 + " or record_transfer; if not, correct the refund with confirm_succeeded or confirm_nothing_moved");

@@ -27,7 +27,7 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The review desk's queries. Results may be outdated at once, so a resolution is bound to the version that was seen. Thread-safe.
+ * The desk and the operator API's queries. Results may be outdated at once, so a resolution is bound to the version that was seen. Thread-safe.
  */
 public final class Reviews {
 

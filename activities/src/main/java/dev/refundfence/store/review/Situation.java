@@ -237,7 +237,7 @@ record Situation(
         return Sha256.hex(facts.toString()).substring(0, VERSION_LENGTH);
     }
 
-    /** An event that agrees with the books changes no outflow, but it may be newer than what an operator saw at the provider. */
+    /** An event that agrees with our records changes no outflow, but it may be newer than what an operator saw at the provider. */
     private int eventsAboutOutflows() {
         return sql.selectCount()
                 .from(OUTFLOWS)

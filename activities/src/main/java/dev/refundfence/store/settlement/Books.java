@@ -24,13 +24,13 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds what the books of one account say about a batch of lines, in the caller's transaction. The statements name their
+ * Finds what our records of one account say about a batch of lines, in the caller's transaction. The statements name their
  * index, because several begin with provider and account, and the server only estimates for a long list of values.
  */
 record Books(DSLContext sql, String provider, String account) {
 
     /**
-     * A refund in the books.
+     * A refund in our records.
      *
      * @param operationKey null for a refund that was made outside
      * @param providerRefundId null while it is unknown

@@ -15,11 +15,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The chargebacks and reversals of one dispute in a file, and the rules that name their difference from the books. Pure.
+ * The chargebacks and reversals of one dispute in a file, and the rules that name their difference from our records. Pure.
  *
  * @param here its lines in this file, in their order; not empty
  * @param everywhere its lines in all files of the account, this one included
- * @param outflow null if the books have never heard of it
+ * @param outflow null if our records have never heard of it
  * @param inBooks null unless that outflow is of a registered payment
  */
 record ComparedDispute(

@@ -8,11 +8,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One refund of a file, and the rules that name its difference from the books. Pure.
+ * One refund of a file, and the rules that name its difference from our records. Pure.
  *
  * @param here its lines in this file, in their order; not empty
  * @param everywhere its lines in all files of the account, this one included
- * @param books null if the books do not have it
+ * @param books null if our records do not have it
  * @param counting the outflow with its id; null unless that lowers a payment's balance
  */
 record ComparedRefund(
@@ -28,7 +28,7 @@ record ComparedRefund(
             return DifferenceKind.TWICE;
         }
         if (books == null) {
-            // A return whose payout is in no file still moved money that the books do not know.
+            // A return whose payout is in no file still moved money that our records do not know.
             boolean isOnlyReturn = has(everywhere, Status.RETURNED) && !has(everywhere, Status.SUCCEEDED);
             return isOnlyReturn ? DifferenceKind.NOT_IN_BOOKS : withoutBooking();
         }
@@ -44,13 +44,13 @@ record ComparedRefund(
         };
     }
 
-    /** Whether there is a difference that is not settled. A return is settled unless the books still count the refund. */
+    /** Whether there is a difference that is not settled. A return is settled unless our records still count the refund. */
     boolean isOpen() {
         DifferenceKind difference = difference();
         return difference == DifferenceKind.CAME_BACK ? counting != null : difference != null;
     }
 
-    /** Whether the books have a booking under this very id. */
+    /** Whether our records have a booking under this very id. */
     boolean isBooked() {
         return books != null
                 && books.bookedAt() != null
@@ -63,7 +63,7 @@ record ComparedRefund(
     }
 
     /**
-     * The lines to store as evidence, payouts first. A payout that the books lack is always among them, whatever another
+     * The lines to store as evidence, payouts first. A payout that our records lack is always among them, whatever another
      * line says: anybody with the role can write a line, so only a look-up may show that the money came back.
      */
     List<SettlementLine> evidence() {
@@ -120,7 +120,7 @@ record ComparedRefund(
         return here.stream().anyMatch(this::hasOtherAmount) ? DifferenceKind.OTHER_AMOUNT : otherwise;
     }
 
-    /** Than the books have; without books, than another line in its currency has. */
+    /** Than our records have; without books, than another line in its currency has. */
     private boolean hasOtherAmount(SettlementLine line) {
         if (books != null) {
             return line.differsFrom(books.amount());

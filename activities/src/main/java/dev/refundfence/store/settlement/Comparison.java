@@ -24,7 +24,7 @@ import org.jooq.DSLContext;
 import org.jooq.Record;
 import org.jspecify.annotations.Nullable;
 
-/** Puts each refund and dispute of a stored file next to its lines in the account's other files, and next to the books. */
+/** Puts each refund and dispute of a stored file next to its lines in the account's other files, and next to our records. */
 record Comparison(Transactions transactions, SettlementFile file) {
 
     // Nearly every line is the only payout of a refund that is booked with its amount. The server adds those up as

@@ -2,25 +2,25 @@ package dev.refundfence.store.settlement;
 
 import java.util.Locale;
 
-/** The ways in which a settlement file and the books can differ about one refund or dispute, the most urgent first. */
+/** The ways in which a settlement file and our records can differ about one refund or dispute, the most urgent first. */
 public enum DifferenceKind {
     TWICE("Twice", "The provider shows one refund, or its return, twice. Ask the provider about the second."),
     OTHER_AMOUNT(
             "Another amount",
-            "The file and the books have different amounts. See in the provider's dashboard which one was paid."),
+            "The file and our records have different amounts. See in the provider's dashboard which one was paid."),
     CAME_BACK(
             "Came back",
             "The refund failed or was returned, so the customer may still be owed the money."
-                    + " It is open while our books still count the refund."),
+                    + " It is open while our records still count the refund."),
     CHARGEBACK(
             "Chargeback",
             "The file shows a chargeback, or its reversal, that the provider has not confirmed to us. If it stays, see the"
                     + " dispute in the provider's dashboard, and confirm or dismiss it on the payment's page."),
     NOT_IN_BOOKS(
-            "In the file, not in the books",
-            "The provider shows a refund that we do not know, or that did not succeed in our books. Search the provider's dashboard for its id to see who made it."),
+            "In the file, not in our records",
+            "The provider shows a refund that we do not know, or that did not succeed in our records. Search the provider's dashboard for its id to see who made it."),
     MISSING(
-            "In the books, not in the file",
+            "In our records, not in the file",
             "No file has it, and the provider's delay has passed. Bring any file that you skipped, then ask the provider."),
     NOT_BOOKED_YET(
             "In the file, not booked yet",

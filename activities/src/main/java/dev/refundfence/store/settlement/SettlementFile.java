@@ -22,7 +22,7 @@ public record SettlementFile(
     /** Storing stopped. None of its lines counts; bringing the file again goes on from there. */
     public static final String INTERRUPTED = "interrupted";
 
-    /** All its lines count. Those that differ from the books are being stored as evidence. */
+    /** All its lines count. Those that differ from our records are being stored as evidence. */
     public static final String COMPARING = "comparing";
 
     /** It has a statement. */

@@ -115,7 +115,7 @@ public final class SettlementFiles {
                 .and(SETTLEMENT_FILES.PROGRESS_AT.lt(DatabaseClock.in(STOPPED_AFTER.negated()))));
     }
 
-    /** Whether the books of this account have one of the lines' refunds or payments. At most {@link #BATCH} lines. */
+    /** Whether our records of this account have one of the lines' refunds or payments. At most {@link #BATCH} lines. */
     public boolean knowsAny(String provider, String account, List<SettlementLine> lines) {
         return transactions.read(sql -> {
             Books books = new Books(sql, provider, account);
@@ -172,7 +172,7 @@ public final class SettlementFiles {
     }
 
     /**
-     * Stores the lines of a stored file that differ from the books as evidence. A line that agrees causes no write and no
+     * Stores the lines of a stored file that differ from our records as evidence. A line that agrees causes no write and no
      * look-up. {@code wake} gets each refund that is due earlier now.
      */
     public void compare(SettlementFile file, Consumer<RefundKey> wake) {

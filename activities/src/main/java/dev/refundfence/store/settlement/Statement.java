@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A settlement file compared with the books as they are at {@code madeAt}. Times are by the database's clock.
+ * A settlement file compared with our records as they are at {@code madeAt}. Times are by the database's clock.
  *
  * @param since refunds that were booked from this time on are expected in a file
  * @param until and up to this time
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param refundsBeforeSince refunds of the file that were left out, because they are older than the {@code since} asked for
  * @param bookedAfterLastRow our refunds that were booked within the delay after {@code until} and are in no file; many of
  *     them suggest that the file is cut off
- * @param amountsNotCompared refunds that the file has only in another currency than the books
+ * @param amountsNotCompared refunds that the file has only in another currency than our records
  */
 public record Statement(
         SettlementFile file,
@@ -43,7 +43,7 @@ public record Statement(
     }
 
     /**
-     * One currency. The books' side has the booked refunds that the file names, and those of its period that no file names.
+     * One currency. Our side has the booked refunds that the file names, and those of its period that no file names.
      * {@code carriedOver} are refunds from before that period that no file names; they are in no other sum.
      */
     public record Total(
@@ -66,13 +66,13 @@ public record Statement(
      * A difference about one refund, or about one dispute, whose id is then the {@code providerRefundId}.
      *
      * @param name a {@link DifferenceKind#word}
-     * @param open false if it is explained, not due yet, or a return that the books have too
+     * @param open false if it is explained, not due yet, or a return that our records have too
      * @param digest changes with the facts of the difference, so that an explanation covers no later ones
      * @param isReturn whether what is absent from the files is the refund's return
      * @param line the refund's row in the file; null if the file does not have it
      * @param inFile the amount; null with {@code line}
      * @param providerPaymentId the payment that the file names; null if it names none
-     * @param inBooks null if the books do not have it
+     * @param inBooks null if our records do not have it
      * @param explanation null unless a person has explained it
      */
     public record Difference(
@@ -104,7 +104,7 @@ public record Statement(
         }
     }
 
-    /** A refund in the books. {@code operationKey} is null for one that was made outside. */
+    /** A refund in our records. {@code operationKey} is null for one that was made outside. */
     public record InBooks(String scope, @Nullable String operationKey, String paymentId, String state, Money amount) {}
 
     /** What an operator wrote about a difference. */

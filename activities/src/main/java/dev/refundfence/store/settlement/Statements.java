@@ -50,10 +50,10 @@ public final class Statements {
     }
 
     /**
-     * Compares the file with the books as they are now.
+     * Compares the file with our records as they are now.
      *
      * @param delay how long after its booking a refund may be in no file
-     * @param since leaves out what is older, in the file and in the books; null for the file's own period, extended back
+     * @param since leaves out what is older, in the file and in our records; null for the file's own period, extended back
      *     over the account's earlier files
      */
     public Statement of(SettlementFile file, Duration delay, @Nullable Instant since) {

@@ -1,4 +1,4 @@
-/** Stores providers' settlement files and compares them with the books. */
+/** Stores providers' settlement files and compares them with our records. */
 @NullMarked
 package dev.refundfence.store.settlement;
 

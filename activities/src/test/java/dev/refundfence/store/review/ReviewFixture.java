@@ -139,7 +139,7 @@ public record ReviewFixture(StoreFixture store) {
         return new Reviews(store.transactions).open(new Reviews.Page(null, null, null, Reviews.LONGEST_PAGE));
     }
 
-    /** The reasons of all that is listed, after a check that the books add up. */
+    /** The reasons of all that is listed, after a check that our records add up. */
     public List<String> reasons() {
         assertThat(new BookAudit(store.transactions).differences()).isEmpty();
         return listed().stream().map(OpenReview::reason).toList();

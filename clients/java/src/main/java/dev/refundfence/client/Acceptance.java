@@ -15,7 +15,7 @@ public sealed interface Acceptance {
      * Not accepted yet, for example because the payment is not registered or today's limit is reached. Ask again later with the
      * same key, and never with a new one.
      *
-     * @param code a stable word, such as {@code payment_unknown} (docs/how-to/http-api.md)
+     * @param code a stable word, such as {@code payment_unknown} (docs/reference/errors.md)
      * @param message names the field and the fix
      */
     record Deferred(String code, String message) implements Acceptance {}
@@ -23,7 +23,7 @@ public sealed interface Acceptance {
     /**
      * It cannot be accepted as it is. It has failed only if its status says so; otherwise nothing was stored, so correct it under the same key.
      *
-     * @param code a stable word, such as {@code exceeds_refundable} (docs/how-to/http-api.md)
+     * @param code a stable word, such as {@code exceeds_refundable} (docs/reference/errors.md)
      * @param message names the field and the fix
      */
     record Refused(String code, String message) implements Acceptance {}

@@ -12,7 +12,7 @@ public sealed interface Registration {
     /**
      * Nothing was stored. After {@code payment_conflict} the id may name another payment, so request no refund under it.
      *
-     * @param code a stable word, such as {@code provider_unknown} (docs/how-to/http-api.md)
+     * @param code a stable word, such as {@code provider_unknown} (docs/reference/errors.md)
      * @param message names the field and the fix
      */
     record Refused(String code, String message) implements Registration {}

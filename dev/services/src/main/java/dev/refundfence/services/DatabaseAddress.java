@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  */
 record DatabaseAddress(String server, Map<String, String> settings, String user, String password) {
     /**
-     * The settings that correctness depends on (docs/reference/sql.md): without the timeouts a dead server holds a worker for ever; a
+     * The settings that correctness depends on: without the timeouts a dead server holds a worker for ever; a
      * session in another time zone shifts the leases; counting changed instead of matched rows makes a repeated write look fenced out.
      */
     private static final Map<String, String> REQUIRED = settings("connectTimeout=3000&socketTimeout=15000"

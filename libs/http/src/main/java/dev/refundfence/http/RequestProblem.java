@@ -21,14 +21,14 @@ public enum RequestProblem implements ProblemCode {
      */
     SIGNATURE_MISSING(401, "Signature missing"),
     /**
-     * The secret, the client or the digest is wrong, or the signature is malformed or made for another request. Read
-     * {@code detail}, which names the broken rule but does not tell a wrong secret from an unknown client.
+     * The secret, the caller or the digest is wrong, or the signature is malformed or made for another request. Read
+     * {@code detail}, which names the broken rule but does not tell a wrong secret from an unknown caller.
      */
     SIGNATURE_INVALID(401, "Signature invalid"),
     /** The signature's {@code created} is too far from the server's time. Check your clock, and sign again. */
     SIGNATURE_EXPIRED(401, "Signature expired"),
     /**
-     * This client has used this nonce on this path before, and the first copy may have been executed. Look it up, or
+     * This caller has used this nonce on this path before, and the first copy may have been executed. Look it up, or
      * sign the same request again with the same key.
      */
     REPLAYED_REQUEST(401, "Request replayed"),

@@ -20,10 +20,10 @@ public final class ClientSecrets {
     public static List<SigningSecret> read(String clients, String scope, List<String> texts, List<String> faults) {
         String key = clients + "." + scope;
         if (!Scope.isValid(scope)) {
-            faults.add(key + ": a client is named by 1 to 64 characters of a-z 0-9 -");
+            faults.add(key + ": a caller is named by 1 to 64 characters of a-z 0-9 -");
         }
         if (texts.isEmpty() || texts.size() > SignatureVerifier.MAX_SECRETS) {
-            faults.add(key + ".secrets must be one, or two while the client changes from one to the other");
+            faults.add(key + ".secrets must be one, or two while the caller changes from one to the other");
         }
         List<SigningSecret> secrets = new ArrayList<>();
         for (String text : texts) {

@@ -100,7 +100,7 @@ public sealed interface PaymentRead {
                 all += minor;
                 unfailed += refund.status() == ReportedRefund.Status.FAILED ? 0 : minor;
             }
-            // A list that lacks a refund of our books lags, and may lack others too.
+            // A list that lacks a refund of our records lags, and may lack others too.
             return unfailed < totalMinor || all < Objects.requireNonNullElse(query.knownRefundedMinor(), 0L)
                     ? UNEXPLAINED
                     : EXPLAINED;

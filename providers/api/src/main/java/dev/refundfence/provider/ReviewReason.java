@@ -16,7 +16,7 @@ public enum ReviewReason {
     AMBIGUOUS_LOOKUP,
     /** A provider without keys shows a total from which it cannot be told whether our send was paid. */
     DIFFERENCE_UNCLEAR,
-    /** Such a provider's total before the send has differed from our books, or has not settled, for too long. */
+    /** Such a provider's total before the send has differed from our records, or has not settled, for too long. */
     TOTAL_DIFFERS,
     /** The payment was not captured within three days, or never will be. */
     NOT_CAPTURED,

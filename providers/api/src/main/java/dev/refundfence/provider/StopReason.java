@@ -60,7 +60,7 @@ public enum StopReason {
     CAPTURED_MORE(Effect.REVIEW, ReviewReason.CAPTURED_MORE),
     /** Our request would not refund this kind of payment properly. The note says why. */
     PAYMENT_UNSUPPORTED(Effect.REVIEW, ReviewReason.PAYMENT_UNSUPPORTED),
-    /** The provider has refunded more of the payment than our books and its own list explain. */
+    /** The provider has refunded more of the payment than our records and its own list explain. */
     REFUNDS_UNEXPLAINED(Effect.WAIT, ReviewReason.REFUNDED_OUTSIDE),
     /** Another refund of the payment is in flight, and only one at a time can be told by a difference. */
     TURN_TAKEN(Effect.WAIT_FOR_PROVIDER),
@@ -74,7 +74,7 @@ public enum StopReason {
     CAPTURE_ENDED(Effect.REVIEW, ReviewReason.NOT_CAPTURED),
     /** Somebody's refund of the payment is still on its way, so that its total may yet change. */
     OTHER_REFUND_PENDING(Effect.WAIT_FOR_PROVIDER, ReviewReason.TOTAL_DIFFERS),
-    /** The payment's refunded total is not that of our books: the read is stale, or a refund has come back. */
+    /** The payment's refunded total is not that of our records: the read is stale, or a refund has come back. */
     TOTAL_DIFFERS(Effect.WAIT, ReviewReason.TOTAL_DIFFERS),
     /** The provider has declined the last send, and a new read of the payment shows no cause. */
     REFUSAL_UNEXPLAINED(Effect.REVIEW, ReviewReason.REFUSED_FOR_NOW),

@@ -159,7 +159,6 @@ final class StripeBody {
                 amount.asLong(),
                 string("currency"),
                 idIn("payment_intent"),
-                idIn("charge"),
                 ourKey.isEmpty() ? null : ourKey,
                 madeAt(),
                 reason(),
@@ -337,7 +336,6 @@ final class StripeBody {
      * @param wireAmount in Stripe's smallest unit
      * @param currency in lower case
      * @param paymentIntent the payment intent; empty if the charge has none
-     * @param charge the charge; empty if there is none
      * @param providerKey our key in its metadata; null if it has none, as when it was created in the Dashboard
      * @param madeAt when it was created, by Stripe's clock; null if missing
      * @param reason why it is pending or failed; its status if Stripe gives no reason
@@ -349,7 +347,6 @@ final class StripeBody {
             long wireAmount,
             String currency,
             String paymentIntent,
-            String charge,
             @Nullable String providerKey,
             @Nullable Instant madeAt,
             String reason,
