@@ -2,6 +2,7 @@ package dev.refundfence.app.conventions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -25,9 +26,9 @@ class ShippedLibrariesIT {
         List<String> shipped = new ArrayList<>();
         try (ZipFile jar = new ZipFile(HOME.resolve(file).toFile())) {
             for (ZipEntry entry : Collections.list(jar.entries())) {
-                if (entry.getName().endsWith(".jar") && !entry.getName().endsWith("-SNAPSHOT.jar")) {
-                    byte[] sum = MessageDigest.getInstance("SHA-256")
-                            .digest(jar.getInputStream(entry).readAllBytes());
+                byte[] content = jar.getInputStream(entry).readAllBytes();
+                if (entry.getName().endsWith(".jar") && !isOurs(content)) {
+                    byte[] sum = MessageDigest.getInstance("SHA-256").digest(content);
                     shipped.add(HexFormat.of().formatHex(sum) + "  "
                             + Path.of(entry.getName()).getFileName());
                 }
@@ -38,6 +39,11 @@ class ShippedLibrariesIT {
         assertThat(shipped)
                 .as("if you changed their versions: .ci/pin jars >.mvn/shipped.sha256")
                 .isEmpty();
+    }
+
+    /** A jar holds the names of its entries uncompressed. */
+    private static boolean isOurs(byte[] jar) {
+        return new String(jar, StandardCharsets.ISO_8859_1).contains("META-INF/maven/dev.refundfence/");
     }
 
     @ParameterizedTest
