@@ -61,6 +61,10 @@
     <maven.compiler.testRelease>21</maven.compiler.testRelease>
     <!-- For the modules that an order service depends on. -->
     <client.release>17</client.release>
+    <!-- False in the modules that others depend on: a release stages them, and ReleasedJavaApiTest guards their API. -->
+    <internal>true</internal>
+    <!-- The modules that are in neither production jar, and so not in the bill of materials. -->
+    <not.shipped>test-runner,provider-testkit,stand-ins,refund-fence-testkit,refund-fence-spring-boot-starter,benchmark,services,ledger-faults,demo</not.shipped>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-30T00:00:00Z</project.build.outputTimestamp>
     <!-- Boot 4.1.2 names two versions that are not published everywhere; these are. -->
@@ -379,8 +383,70 @@
                   <outputDirectory>${project.build.directory}</outputDirectory>
                   <outputName>bom</outputName>
                   <outputReactorProjects>false</outputReactorProjects>
-                  <excludeArtifactId>test-runner,provider-testkit,stand-ins,refund-fence-testkit,refund-fence-spring-boot-starter,benchmark,services,ledger-faults,demo</excludeArtifactId>
+                  <excludeArtifactId>${not.shipped}</excludeArtifactId>
                 </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
+    <profile>
+      <!-- Used by ./refunds release, which also names the staging folder: see docs/how-to/release.md. -->
+      <id>release</id>
+      <properties>
+        <!-- A copy in the local repository would hide a gap in the staging folder. -->
+        <maven.install.skip>true</maven.install.skip>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <!-- The bill of materials. It is a goal of its own after the build, because in a phase it would run before our jars exist. -->
+              <groupId>org.cyclonedx</groupId>
+              <artifactId>cyclonedx-maven-plugin</artifactId>
+              <configuration>
+                <skipNotDeployed>false</skipNotDeployed>
+                <projectType>application</projectType>
+                <outputFormat>json</outputFormat>
+                <outputReactorProjects>false</outputReactorProjects>
+                <excludeArtifactId>${not.shipped}</excludeArtifactId>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+        <plugins>
+          <plugin>
+            <!-- The sources, which an IDE shows to whoever depends on a module. -->
+            <artifactId>maven-source-plugin</artifactId>
+            <configuration><skipSource>${internal}</skipSource></configuration>
+            <executions><execution><goals><goal>jar-no-fork</goal></goals></execution></executions>
+          </plugin>
+          <plugin>
+            <!-- The Javadoc. A broken link or tag fails the release; a missing comment does not. -->
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <configuration>
+              <skip>${internal}</skip>
+              <doclint>all,-missing</doclint>
+              <quiet>true</quiet>
+              <!-- No site hosts the Javadoc of the other modules. -->
+              <detectOfflineLinks>false</detectOfflineLinks>
+            </configuration>
+            <executions><execution><goals><goal>jar</goal></goals></execution></executions>
+          </plugin>
+          <plugin>
+            <!-- Writes the staging folder in the layout of a Maven repository. -->
+            <artifactId>maven-deploy-plugin</artifactId>
+            <version>3.2.0</version>
+            <configuration><skip>${internal}</skip></configuration>
+            <executions>
+              <execution>
+                <!-- This pom too, because it is the parent of every staged module. -->
+                <id>parent</id>
+                <inherited>false</inherited>
+                <goals><goal>deploy</goal></goals>
+                <configuration><skip>false</skip></configuration>
               </execution>
             </executions>
           </plugin>

@@ -146,6 +146,11 @@
       <groupId>dev.refundfence</groupId><artifactId>ledger-faults</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
+    <!-- Likewise the starter, whose classes ReleasedJavaApiTest lists. -->
+    <dependency>
+      <groupId>dev.refundfence</groupId><artifactId>refund-fence-spring-boot-starter</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
   </dependencies>
 
   <build>

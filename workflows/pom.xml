@@ -12,6 +12,7 @@
 
   <properties>
     <maven.compiler.release>${client.release}</maven.compiler.release>
+    <internal>false</internal>
   </properties>
 
   <dependencies>

@@ -13,6 +13,7 @@
 
   <properties>
     <maven.compiler.release>${client.release}</maven.compiler.release>
+    <internal>false</internal>
   </properties>
 
   <dependencies>

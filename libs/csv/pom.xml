@@ -11,6 +11,10 @@
   <artifactId>csv</artifactId>
   <description>Reads CSV files as people save them, within limits, and writes CSV that is safe to open.</description>
 
+  <properties>
+    <internal>false</internal>
+  </properties>
+
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <!-- The parser and the printer. -->

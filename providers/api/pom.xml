@@ -11,6 +11,10 @@
   <artifactId>provider-api</artifactId>
   <description>What a provider implements, and the HTTP client and report reading that providers share.</description>
 
+  <properties>
+    <internal>false</internal>
+  </properties>
+
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>core</artifactId></dependency>

@@ -11,6 +11,10 @@
   <artifactId>provider-testkit</artifactId>
   <description>The tests that every provider must pass, chosen by its contract.</description>
 
+  <properties>
+    <internal>false</internal>
+  </properties>
+
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>core</artifactId></dependency>

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Processes one refund: claim, send or look up, then complete, reschedule, fail or open a review. {@link #processUntilClosed} is
- * the main loop; {@link dev.refundfence.rules.RefundPolicy} makes the decisions and applies the time limits.
+ * the main loop; {@code RefundPolicy} makes the decisions and applies the time limits.
  *
  * <p>The steps are local activities in one workflow task. If the worker dies, Temporal runs them all again, and the fence
  * prevents a second send. The database row is the source of truth, so terminating, resetting, duplicating or losing a run causes

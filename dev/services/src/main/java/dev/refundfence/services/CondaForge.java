@@ -32,6 +32,13 @@ public enum CondaForge {
         this.program = program;
     }
 
+    /** Prints the path of the program whose constant is named, for {@code .ci/release}. */
+    public static void main(String[] arguments) {
+        System.out.println(valueOf(arguments[0])
+                .find(Progress.to(System.err))
+                .orElseThrow(() -> new ServiceMissingException(NO_INSTALLER)));
+    }
+
     /** The program on the PATH, or else as {@link #program(Progress)} gives it. */
     public Optional<Path> find(Progress progress) {
         return Processes.onPath(program).or(() -> program(progress));

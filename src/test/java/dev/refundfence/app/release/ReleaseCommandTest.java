@@ -1,0 +1,76 @@
+package dev.refundfence.app.release;
+
+import static dev.refundfence.app.release.Records.HOME;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.refundfence.services.Processes;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What {@code ./refunds release} refuses before it builds, in a repository of a few files. */
+class ReleaseCommandTest {
+    private static final String COMMIT =
+            "git add -A && git -c user.name=a -c user.email=a@example.com -c commit.gpgsign=false commit -qm a && ";
+
+    @TempDir
+    private Path project;
+
+    @BeforeEach
+    void create() throws Exception {
+        assumeTrue(Processes.onPath("git").isPresent(), "needs git");
+        Files.copy(
+                HOME.resolve(".ci/release"),
+                Files.createDirectory(project.resolve(".ci")).resolve("release"));
+        Files.writeString(project.resolve("pom.xml"), """
+                <artifactId>refund-fence</artifactId>
+                <version>1.2.3</version>
+                <artifactId>library</artifactId>
+                <version>1.2.3</version>
+                """);
+        assertThat(shell("echo '## 1.2.30' >CHANGELOG.md && git init -q && " + COMMIT + "true"))
+                .endsWith("exit 0");
+    }
+
+    @Test
+    void each_thing_that_is_missing_is_named() throws Exception {
+        assertThat(shell("sh .ci/release"))
+                .contains("CHANGELOG.md has no section")
+                .endsWith("exit 1");
+        assertThat(shell("echo '## 1.2.3' >CHANGELOG.md && sh .ci/release"))
+                .contains("not committed")
+                .endsWith("exit 1");
+        assertThat(shell(COMMIT + "sh .ci/release")).contains("is not recorded").endsWith("exit 1");
+        assertThat(shell("""
+                mkdir -p bin src/test/resources/released/1.2.3 workflows/src/test/resources/histories/1.2.3
+                echo 'exit 1' | tee bin/docker >bin/podman && chmod +x bin/*
+                """ + COMMIT + "PATH=$PWD/bin:$PATH sh .ci/release"))
+                .contains("--no-image")
+                .endsWith("exit 3");
+    }
+
+    @Test
+    void a_tagged_version_is_not_recorded_again() throws Exception {
+        assertThat(shell("git update-ref refs/tags/v1.2.3 HEAD && sh .ci/release --record"))
+                .contains("is tagged")
+                .endsWith("exit 1");
+    }
+
+    @Test
+    void the_next_version_replaces_only_our_own_number() throws Exception {
+        assertThat(shell("sh .ci/release --begin 1.3.0")).endsWith("exit 0");
+        assertThat(project.resolve("pom.xml")).content().containsSubsequence("1.3.0", "library", "1.2.3");
+    }
+
+    private String shell(String command) throws Exception {
+        Process shell = new ProcessBuilder("sh", "-c", command)
+                .directory(project.toFile())
+                .redirectErrorStream(true)
+                .start();
+        return new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8) + "exit " + shell.waitFor();
+    }
+}
