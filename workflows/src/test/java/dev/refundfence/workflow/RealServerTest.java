@@ -1,13 +1,21 @@
 package dev.refundfence.workflow;
 
 import static dev.refundfence.workflow.ActivityResults.due;
+import static dev.refundfence.workflow.ActivityResults.succeeded;
 import static dev.refundfence.workflow.ActivityResults.unclaimed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.refund.ClaimAnswer.Result;
+import dev.refundfence.workflow.contract.AwaitWorkflow.AwaitOrder;
+import dev.refundfence.workflow.contract.PaymentOrder;
+import dev.refundfence.workflow.contract.PaymentWorkflow.RegisterResult;
+import dev.refundfence.workflow.contract.StatusWorkflow.StatusOrder;
+import dev.refundfence.workflow.contract.TaskQueues;
 import io.temporal.api.history.v1.HistoryEvent;
+import io.temporal.client.WorkflowOptions;
+import io.temporal.client.WorkflowStub;
+import io.temporal.common.WorkflowExecutionHistory;
 import java.io.IOException;
-import java.nio.file.Files;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Every recorded path on a real Temporal server. {@code -Dhistories.record=FOLDER} writes the histories there. */
+/** Every recorded path on a real Temporal server. {@code ./refunds release --record} keeps the histories. */
 @Tag("service")
 @Timeout(60)
 class RealServerTest {
@@ -31,12 +39,38 @@ class RealServerTest {
         path.walk(script, fixture);
 
         assertThat(fixture.result().state()).isEqualTo(path.state);
-        String folder = System.getProperty("histories.record", "");
-        if (!folder.isEmpty()) {
-            Files.writeString(
-                    java.nio.file.Path.of(folder, path.file()),
-                    fixture.history().toJson(true) + "\n");
-        }
+        Histories.recordIfAsked(path.file(), fixture.history());
+    }
+
+    @Test
+    void a_payment_is_registered() throws IOException {
+        script.on("register", RegisterResult.of(RegisterResult.REGISTERED));
+        WorkflowStub run = start(
+                "PaymentWorkflow", new PaymentOrder("shop", "pay-1001", "ledger", null, "debit-1", 5000, "EUR", null));
+
+        assertThat(run.getResult(RegisterResult.class).answer()).isEqualTo(RegisterResult.REGISTERED);
+        Histories.recordIfAsked("payment.json", history(run));
+    }
+
+    @Test
+    void a_status_is_read() throws IOException {
+        script.stored(due());
+        WorkflowStub run = start("StatusWorkflow", question());
+
+        assertThat(run.getResult(String.class)).isNotEmpty();
+        Histories.recordIfAsked("status.json", history(run));
+    }
+
+    @Test
+    void an_open_refund_is_awaited_until_it_is_closed() throws IOException {
+        script.stored(due());
+        WorkflowStub run = start("AwaitWorkflow", new AwaitOrder(question(), 30_000));
+        script.awaitStep("summary");
+        script.stored(succeeded(1));
+
+        assertThat(run.getResult(String.class)).contains("succeeded");
+        assertThat(history(run).getEvents()).anyMatch(HistoryEvent::hasTimerFiredEventAttributes);
+        Histories.recordIfAsked("await.json", history(run));
     }
 
     @Test
@@ -48,5 +82,29 @@ class RealServerTest {
                 .map(event -> event.getActivityTaskScheduledEventAttributes().getPriority())
                 .map(turn -> turn.getPriorityKey() + " " + turn.getFairnessKey())
                 .containsExactly("3 shop");
+    }
+
+    private StatusOrder question() {
+        return new StatusOrder(
+                "shop",
+                fixture.key,
+                "nonce",
+                ScriptedWorkers.SIGNER.status(fixture.parsed().key(), "nonce"));
+    }
+
+    /** The third part of the id lets the workers find this test's script. */
+    private WorkflowStub start(String type, Object order) {
+        WorkflowStub run = fixture.client.newUntypedWorkflowStub(
+                type,
+                WorkflowOptions.newBuilder()
+                        .setTaskQueue(TaskQueues.REFUNDS)
+                        .setWorkflowId(type + "/shop/" + fixture.key)
+                        .build());
+        run.start(order);
+        return run;
+    }
+
+    private WorkflowExecutionHistory history(WorkflowStub run) {
+        return fixture.client.fetchHistory(run.getExecution().getWorkflowId());
     }
 }

@@ -29,6 +29,7 @@ enum RecordedScenario {
     DECLINED("failed"),
     REFUSED("failed"),
     REVIEWED("succeeded"),
+    GATED("succeeded"),
     TAKEN_OVER("succeeded"),
     SUPERSEDED("succeeded"),
     TOLD("succeeded"),
@@ -83,6 +84,7 @@ enum RecordedScenario {
             case DECLINED -> script.on("send", new CallReport(Verdict.FAIL, "declined: no_such_debit"));
             case REFUSED -> script.on("accept", refused(RefusalCode.EXCEEDS_REFUNDABLE));
             case REVIEWED -> script.on("send", databaseDown(DAY)).on("reconcile", report(Verdict.MANUAL_REVIEW));
+            case GATED -> script.on("claim", unclaimed(Result.NEEDS_GATE, due()));
             case TAKEN_OVER ->
                 script.on(
                         "claim",

@@ -1,5 +1,6 @@
 package dev.refundfence.workflow;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.workflow.contract.RefundOrder;
@@ -8,17 +9,23 @@ import dev.refundfence.workflow.contract.RefundView;
 import dev.refundfence.workflow.contract.RefundWorkflow;
 import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
 import dev.refundfence.workflow.contract.RefundWorkflow.CancelResult;
+import io.temporal.common.WorkflowExecutionHistory;
 import io.temporal.testing.TestEnvironmentOptions;
 import io.temporal.testing.TestWorkflowEnvironment;
-import io.temporal.testing.WorkflowReplayer;
 import io.temporal.worker.Worker;
 import io.temporal.workflow.Workflow;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Base64;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A refund may wait for weeks, so every later version must replay the histories of a released one. */
 class ReplayTest {
@@ -29,22 +36,65 @@ class ReplayTest {
                     .setWorkflowClientOptions(ScriptedWorkers.CLIENT)
                     .build());
 
+    private static final Pattern IDENTITY = Pattern.compile("\"identity\": \"([^\"]*)\"");
+    private static final Pattern PAYLOAD = Pattern.compile("\"data\": \"([A-Za-z0-9+/]*)");
+    private static final Pattern PATH = Pattern.compile("\\W/(home|Users|root|tmp|var|usr|opt)/");
+
     @ParameterizedTest
-    @EnumSource
-    void a_recorded_history_replays_with_the_code_of_today(RecordedScenario path) throws Exception {
-        replay(path, RefundWorkflowImpl.class);
+    @MethodSource("dev.refundfence.workflow.Histories#all")
+    void a_recorded_history_replays_with_the_code_of_today(String name) throws Exception {
+        replay(name, ScriptedWorkers.WORKFLOWS.toArray(Class<?>[]::new));
     }
 
     @Test
     void a_history_does_not_replay_with_code_that_does_other_steps() {
-        assertThatThrownBy(() -> replay(RecordedScenario.PAID_AT_ONCE, WaitsFirst.class))
+        assertThatThrownBy(() -> replay("0.1.0/" + RecordedScenario.PAID_AT_ONCE.file(), WaitsFirst.class))
                 .hasStackTraceContaining("NonDeterministicException");
     }
 
-    private static void replay(RecordedScenario path, Class<?> implementation) throws Exception {
-        Worker worker = ENVIRONMENT.newWorker(path + " " + implementation.getSimpleName());
-        worker.registerWorkflowImplementationTypes(implementation);
-        WorkflowReplayer.replayWorkflowExecutionFromResource("histories/0.1.0/" + path.file(), worker);
+    @Test
+    void every_workflow_type_and_every_scenario_has_a_history() throws IOException {
+        StringBuilder all = new StringBuilder();
+        for (String name : Histories.all()) {
+            all.append(Histories.read(name));
+        }
+        String[] sources = Histories.MODULE
+                .resolve("src/main/java/dev/refundfence/workflow")
+                .toFile()
+                .list();
+
+        assertThat(sources)
+                .filteredOn(file -> file.endsWith("WorkflowImpl.java"))
+                .isNotEmpty()
+                .filteredOn(file -> all.indexOf('"' + file.replace("Impl.java", "\"")) < 0)
+                .as("add a test to RealServerTest, and run ./refunds release --record")
+                .isEmpty();
+        assertThat(Histories.all())
+                .map(name -> name.substring(name.indexOf('/') + 1))
+                .as("run ./refunds release --record")
+                .containsAll(Stream.of(RecordedScenario.values())
+                        .map(RecordedScenario::file)
+                        .toList());
+    }
+
+    @ParameterizedTest
+    @MethodSource("dev.refundfence.workflow.Histories#all")
+    void a_history_names_no_host_and_no_path(String name) throws IOException {
+        String json = Histories.read(name);
+
+        // Temporal's default identity holds the host's name.
+        assertThat(IDENTITY.matcher(json).results().map(found -> found.group(1)))
+                .isSubsetOf("recorder", "shop");
+        assertThat(PATH.matcher(json).results().map(MatchResult::group)).isEmpty();
+        assertThat(PAYLOAD.matcher(json).results())
+                .map(found -> new String(Base64.getDecoder().decode(found.group(1)), StandardCharsets.UTF_8))
+                .noneMatch(PATH.asPredicate());
+    }
+
+    private static void replay(String name, Class<?>... implementations) throws Exception {
+        Worker worker = ENVIRONMENT.newWorker(name + " " + implementations[0].getSimpleName());
+        worker.registerWorkflowImplementationTypes(implementations);
+        worker.replayWorkflowExecution(WorkflowExecutionHistory.fromJson(Histories.read(name)));
     }
 
     /** An incompatible workflow: it waits before it claims. */

@@ -125,6 +125,7 @@ final class Script {
         return switch (step) {
             case "accept" -> accept((RefundOrder) request);
             case "status" -> status((StatusOrder) request);
+            case "summary" -> summary((StatusOrder) request);
             case "cancel" -> cancel();
             case "claim", "gate" -> claim((UUID) request);
             case "send", "reconcile" -> report(Verdict.COMPLETE);
@@ -144,12 +145,19 @@ final class Script {
     }
 
     private String status(StatusOrder order) {
-        String document = row == null
+        return ScriptedWorkers.SIGNER.encrypt(document(order), order.signature());
+    }
+
+    private String summary(StatusOrder order) {
+        return ScriptedWorkers.SIGNER.summary(document(order), order.signature());
+    }
+
+    private String document(StatusOrder order) {
+        return row == null
                 ? ""
                 : """
                 {"operation_key":"%s","payment_id":"pay-1001","amount_minor":1250,"moved_minor":1250,"currency":"EUR","state":"%s"}\
                 """.formatted(order.operationKey(), row.state().word());
-        return ScriptedWorkers.SIGNER.encrypt(document, order.signature());
     }
 
     private CancelAnswer cancel() {

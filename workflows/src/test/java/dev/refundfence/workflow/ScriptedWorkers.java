@@ -17,6 +17,7 @@ import io.temporal.client.WorkflowClientOptions;
 import io.temporal.common.converter.EncodedValues;
 import io.temporal.worker.Worker;
 import io.temporal.worker.WorkerFactory;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,6 +25,8 @@ import java.util.concurrent.ConcurrentHashMap;
 /** The real workflows over scripted activities. Tests share them: each refund's key finds its own script. */
 final class ScriptedWorkers {
     static final Map<String, Script> SCRIPTS = new ConcurrentHashMap<>();
+    static final List<Class<?>> WORKFLOWS = List.of(
+            RefundWorkflowImpl.class, PaymentWorkflowImpl.class, StatusWorkflowImpl.class, AwaitWorkflowImpl.class);
     static final String SECRET = "s".repeat(32);
     static final OrderSigner SIGNER = new OrderSigner(SECRET);
     static final WorkflowClientOptions CLIENT = WorkflowClientOptions.newBuilder()
@@ -35,8 +38,7 @@ final class ScriptedWorkers {
 
     static WorkerFactory start(WorkerFactory workers) {
         Worker refunds = workers.newWorker(TaskQueues.REFUNDS);
-        refunds.registerWorkflowImplementationTypes(
-                RefundWorkflowImpl.class, PaymentWorkflowImpl.class, StatusWorkflowImpl.class);
+        refunds.registerWorkflowImplementationTypes(WORKFLOWS.toArray(Class<?>[]::new));
         refunds.registerActivitiesImplementations((DynamicActivity) ScriptedWorkers::execute);
         workers.newWorker(TaskQueues.gate("ledger")).registerActivitiesImplementations((GateActivity)
                 (key, id) -> (ClaimAnswer) script().answer("gate", id));
@@ -49,7 +51,7 @@ final class ScriptedWorkers {
         String step = context.getInfo().getActivityType();
         return switch (step) {
             case "accept" -> script().answer(step, arguments.get(0, RefundOrder.class));
-            case "status" -> script().answer(step, arguments.get(0, StatusOrder.class));
+            case "status", "summary" -> script().answer(step, arguments.get(0, StatusOrder.class));
             case "replaceRun" -> {
                 RefundStarts.replaceCancelled(
                         context.getWorkflowClient(),
