@@ -5,11 +5,15 @@
   <parent>
     <groupId>dev.refundfence</groupId>
     <artifactId>refund-fence</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>csv</artifactId>
   <description>Reads CSV files as people save them, within limits, and writes CSV that is safe to open.</description>
+
+  <properties>
+    <internal>false</internal>
+  </properties>
 
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>

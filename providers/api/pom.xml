@@ -5,11 +5,15 @@
   <parent>
     <groupId>dev.refundfence</groupId>
     <artifactId>refund-fence</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>provider-api</artifactId>
   <description>What a provider implements, and the HTTP client and report reading that providers share.</description>
+
+  <properties>
+    <internal>false</internal>
+  </properties>
 
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>

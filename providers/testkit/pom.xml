@@ -5,11 +5,15 @@
   <parent>
     <groupId>dev.refundfence</groupId>
     <artifactId>refund-fence</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>provider-testkit</artifactId>
   <description>The tests that every provider must pass, chosen by its contract.</description>
+
+  <properties>
+    <internal>false</internal>
+  </properties>
 
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
