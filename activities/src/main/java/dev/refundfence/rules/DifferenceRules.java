@@ -82,8 +82,8 @@ public final class DifferenceRules {
         if (total.minor() != booked.minor()) {
             return new Refused(
                     StopReason.TOTAL_DIFFERS,
-                    "the provider shows " + new Money(total.minor(), booked.currency()) + " as refunded, and our records "
-                            + booked);
+                    "the provider shows " + new Money(total.minor(), booked.currency())
+                            + " as refunded, and our records " + booked);
         }
         return justDeclined
                 ? new Refused(

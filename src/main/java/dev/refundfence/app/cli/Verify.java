@@ -15,7 +15,8 @@ import tools.jackson.databind.json.JsonMapper;
 @Command(
         name = "verify",
         mixinStandardHelpOptions = true,
-        description = "Recomputes our records from their rows and names each difference. Exit status 1 if there is one.",
+        description =
+                "Recomputes our records from their rows and names each difference. Exit status 1 if there is one.",
         footer = {
             "It compares our own tables with each other. Only a settlement file shows what the provider did:",
             "see ./refunds reconcile. Open cases are counted, and do not change the exit status.",
@@ -42,8 +43,7 @@ final class Verify extends PrintingCommand {
         } else {
             differences.forEach(found -> out.println(Cells.clean(found.where() + ": " + found.what() + " is "
                     + found.stored() + ", recomputed " + found.recomputed())));
-            out.println(
-                    differences.isEmpty() ? "our records are consistent" : "differences: " + differences.size());
+            out.println(differences.isEmpty() ? "our records are consistent" : "differences: " + differences.size());
             out.println("open cases: " + findings.openCases()
                     + (findings.openCases() == 0 ? "" : "; see ./refunds review list"));
             out.println("This compares our own tables. Only a settlement file shows what the provider did:"

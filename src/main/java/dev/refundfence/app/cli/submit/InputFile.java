@@ -2,6 +2,7 @@ package dev.refundfence.app.cli.submit;
 
 import dev.refundfence.app.cli.submit.Lines.CsvLines;
 import dev.refundfence.app.cli.submit.Lines.JsonLines;
+import dev.refundfence.core.Sha256;
 import dev.refundfence.csv.CsvFile;
 import dev.refundfence.csv.TextFiles;
 import java.io.BufferedReader;
@@ -11,7 +12,6 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import org.springframework.util.FileCopyUtils;
 
@@ -119,7 +119,7 @@ public final class InputFile {
             if (!Files.isReadable(file)) {
                 throw new IllegalArgumentException(file + " cannot be read; check its permissions");
             }
-            MessageDigest digest = digest();
+            MessageDigest digest = Sha256.newDigest();
             long lineEnds = 0;
             byte[] chunk = new byte[CHUNK];
             try (InputStream bytes = Files.newInputStream(file)) {
@@ -131,14 +131,6 @@ public final class InputFile {
                 }
             }
             return new Fingerprint(HexFormat.of().formatHex(digest.digest()), lineEnds);
-        }
-
-        private static MessageDigest digest() {
-            try {
-                return MessageDigest.getInstance("SHA-256");
-            } catch (NoSuchAlgorithmException impossible) {
-                throw new IllegalStateException("every Java platform has SHA-256", impossible);
-            }
         }
     }
 }
