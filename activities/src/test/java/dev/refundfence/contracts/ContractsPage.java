@@ -54,9 +54,12 @@ public final class ContractsPage {
 
                 %s
 
-            A contract states what a provider guarantees, and the [refund policy](refund-policy.md) decides by it. The column "silent" has
+            A contract states what we assume of a provider, and the [refund policy](refund-policy.md) decides by it. The column "silent" has
             the safe defaults for whatever a provider does not document. Each provider's page gives the sources of its values: %s.
             For another provider, see [adding a provider](../how-to/add-a-provider.md).
+
+            Safety rests on three rows. `key-life` is how long the provider remembers a key, and `resend` what it does with a repeated one.
+            `max-in-flight` is the longest time after which a request may still be executed. No real provider documents that, so it is our estimate.
 
             **An unknown outcome is polled for `unknown-for`**, counted from the first send, with a backoff from one second to five
             minutes. A pending refund is polled at the `polling` delays for `pending-for`. After either limit the refund goes to review.

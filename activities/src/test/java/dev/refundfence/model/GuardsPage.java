@@ -39,6 +39,7 @@ final class GuardsPage {
 
                 %s
                 Slowness does not count as a fault: in every search a worker may be arbitrarily slow and a lease may end at any time.
+                The one exception is a request that has passed its last check: it arrives within max_in_flight.
 
                 ## What must not happen
 
