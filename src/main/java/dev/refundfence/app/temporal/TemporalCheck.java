@@ -32,6 +32,8 @@ public class TemporalCheck {
 
     private static final Logger LOG = LoggerFactory.getLogger(TemporalCheck.class);
     private static final long TIMEOUT_SECONDS = 5;
+    // The first call also loads gRPC's classes, which has taken over five seconds on a busy machine.
+    private static final long FIRST_TIMEOUT_SECONDS = 20;
 
     private final WorkflowServiceStubs stubs;
     private final OperatorServiceStubs operator;
@@ -55,7 +57,7 @@ public class TemporalCheck {
      */
     boolean refuseIfUnfit() {
         try {
-            describeNamespace();
+            describeNamespace(FIRST_TIMEOUT_SECONDS);
         } catch (StatusRuntimeException e) {
             throw StartRefusedException.serviceMissing(where() + " cannot be used: " + cause(e) + "\n" + fix(e), e);
         }
@@ -92,8 +94,12 @@ public class TemporalCheck {
 
     /** Throws the gRPC error unless the namespace is reachable within a few seconds. */
     public void describeNamespace() {
+        describeNamespace(TIMEOUT_SECONDS);
+    }
+
+    private void describeNamespace(long seconds) {
         var unused = stubs.blockingStub()
-                .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .withDeadlineAfter(seconds, TimeUnit.SECONDS)
                 .describeNamespace(DescribeNamespaceRequest.newBuilder()
                         .setNamespace(namespace)
                         .build());
