@@ -32,7 +32,7 @@ public sealed interface ProviderOutcome {
             case NotSent n -> "not sent: " + n.why();
             case NotFound n -> "nothing found by " + n.how();
             case Ambiguous a -> "ambiguous: " + String.join(", ", a.candidates());
-            case Mismatch m -> "not our refund: " + m.what();
+            case Mismatch m -> "not as ordered: " + m.what();
             case Unknown u -> "unknown: " + u.why();
         };
     }
