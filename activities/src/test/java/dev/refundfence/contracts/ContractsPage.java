@@ -58,7 +58,8 @@ public final class ContractsPage {
             the safe defaults for whatever a provider does not document. Each provider's page gives the sources of its values: %s.
             For another provider, see [adding a provider](../how-to/add-a-provider.md).
 
-            Safety rests on three rows. `key-life` is how long the provider remembers a key, and `resend` what it does with a repeated one.
+            Safety rests on three rows. `key-life` is how long the provider remembers a key, and `resend` what it does with a repeated one:
+            "replays accepted" means that repeating an accepted request pays nothing more.
             `max-in-flight` is the longest time after which a request may still be executed. No real provider documents that, so it is our estimate.
 
             **An unknown outcome is polled for `unknown-for`**, counted from the first send, with a backoff from one second to five
