@@ -59,7 +59,7 @@ public final class DifferenceRules {
     }
 
     /** Whether a person has ended a refund of the payment as unpaid whose request the provider never refused. */
-    public static boolean mayGetALateRequest(PaymentBooks books) {
+    private static boolean mayGetALateRequest(PaymentBooks books) {
         return books.refunds().stream()
                 .anyMatch(refund -> refund.endedUnpaid() && refund.sent() && !refund.turnedAway());
     }

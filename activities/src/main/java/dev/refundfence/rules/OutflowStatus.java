@@ -266,7 +266,7 @@ public record OutflowStatus(
     public Duration pause(Instant countedAt, ProviderContract contract, Instant now) {
         TimeLimits limits = contract.timeLimits();
         Duration age = Duration.between(doubt == null ? countedAt : doubt.since(), now);
-        // An inferred booking is read again when its request can no longer arrive, and then ever more rarely.
+        // A booking is read again when its request can no longer arrive, and then ever more rarely.
         if (contract.goesByDifference() && !needsLookUp()) {
             return Backoff.longer(limits.maxInFlight().plus(contract.lookup().visibilityDelay()), age);
         }

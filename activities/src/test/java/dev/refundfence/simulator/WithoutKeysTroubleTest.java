@@ -19,6 +19,8 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Batches, lock-outs, failovers and late reports at providers without keys. The payment is NT$1,000. */
 @Tag("service")
@@ -29,6 +31,34 @@ class WithoutKeysTroubleTest extends OnePaymentWithoutKeys {
                 "INSERT INTO database_identity (id, server, epoch, lost_from, lost_until, old_before, doubt_until)"
                         + " SELECT 1, " + Witnesses.SERVER
                         + ", 1, '2027-01-01', '2027-01-02', '2027-01-02', '2027-02-01'");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ecpay", "tappay"})
+    void a_dashboard_refund_that_showed_only_after_our_answered_send_becomes_a_case(String provider) {
+        at(provider, false);
+        account.provider.takeTime(Duration.ZERO, ofMinutes(15));
+        till.refundByHand(300);
+        till.pass(ofMinutes(8));
+
+        refund("a", 300, ofMinutes(13));
+        assertThat(till.state("a")).isEqualTo("succeeded");
+        till.pass(ofHours(2));
+
+        assertThat(till.rows.openCases(Till.PAYMENT)).containsExactly("paid_twice");
+    }
+
+    @Test
+    void a_send_that_is_carried_out_during_its_review_cannot_be_ended_as_unpaid() {
+        at("linepay", false, Fault.REQUEST_IS_DELAYED);
+        refund("a", 300, ofHours(3));
+        till.line.deliverDelayed();
+
+        assertThat(till.decide("a", Resolution.CONFIRM_NOTHING_MOVED)).isInstanceOf(ResolutionAnswer.Refused.class);
+
+        till.decide("a", Resolution.LOOK_UP_AGAIN);
+        till.pass(ofHours(1));
+        assertThat(till.state("a")).isEqualTo("difference_unclear");
     }
 
     @Test

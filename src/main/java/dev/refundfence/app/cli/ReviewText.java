@@ -10,7 +10,7 @@ record ReviewText(PrintWriter out, JsonNode details) {
 
     void print() {
         Cells.fields(out, details.path(isPayment() ? "payment" : "refund"));
-        section("Claims", "claims", "attempt kind claimed_at called_at outcome ended_as");
+        section("Claims", "claims", "attempt kind claimed_at called_at outcome ended_as refunded_minor");
         section(
                 "Evidence",
                 "evidence",

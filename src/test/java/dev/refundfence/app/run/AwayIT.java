@@ -85,7 +85,10 @@ class AwayIT {
         assertThat(database.where()).isEqualTo(stack.database().where());
         assertThat(shop.storedRefunds("away-2")).isZero();
         // The pools reconnect with a delay, so a caller may get another 503 first.
-        shop.await("the acceptance", "away-2", () -> !caller.refund("away-2", "pay-away-2", 600).brief().startsWith("503"));
+        shop.await(
+                "the acceptance",
+                "away-2",
+                () -> !caller.refund("away-2", "pay-away-2", 600).brief().startsWith("503"));
         shop.awaitState("away-2", "succeeded");
         assertThat(shop.movedAtLedger("pay-away-2")).containsExactly(600L);
     }

@@ -15,7 +15,6 @@ import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.rules.Cause;
 import dev.refundfence.rules.Decision;
-import dev.refundfence.rules.DifferenceRules;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.RefundPolicy;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
@@ -27,7 +26,6 @@ import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.evidence.EvidenceFold;
 import dev.refundfence.store.evidence.Observation;
-import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.payment.LockedOutflow;
 import dev.refundfence.store.payment.Origin;
 import dev.refundfence.store.payment.Outflows;
@@ -208,14 +206,12 @@ public final class FencedWrites {
         row.setProviderRefundId(providerRefundId);
         row.setMovedMinor(row.getAmountMinor());
         Origin origin = origin(refund, Origin.Grade.CURRENT, contract.isFailureFinal());
-        boolean inferred = contract.goesByDifference() && !refund.history().hasAnsweredSend();
-        if (inferred) {
+        if (contract.goesByDifference() && !refund.history().hasAnsweredSend()) {
             origin = new Origin(origin.provider(), origin.account(), Outflow.Source.INFERRED, origin.grade(), true);
         }
-        // An earlier request may still be carried out, and only a later read would show that.
-        boolean watched = inferred
-                || (contract.goesByDifference()
-                        && DifferenceRules.mayGetALateRequest(Balances.books(refund.sql, refund.payment())));
+        // Without keys there are no webhooks either. Only a later read shows a refund that was not visible yet, or one
+        // that is cancelled.
+        boolean watched = contract.goesByDifference();
         boolean mayBeReplayed = refund.history().facts(row).maySuccessBeReplayed();
         if (!mayBeReplayed
                 && !watched

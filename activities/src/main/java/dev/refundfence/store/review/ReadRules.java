@@ -1,10 +1,13 @@
 package dev.refundfence.store.review;
 
+import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
+
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.rules.DifferenceRules;
 import dev.refundfence.rules.Outflow.Kind;
@@ -52,7 +55,25 @@ record ReadRules(Situation situation, ProviderContract contract) {
                             .noneMatch(outflow -> outflow.kind() == Kind.REFUND
                                     && outflow.status().proven() == ReportedRefund.Status.SUCCEEDED);
         }
-        return restsOnOtherMoney(resolution);
+        return restsOnOtherMoney(resolution) || (resolution == Resolution.CONFIRM_NOTHING_MOVED && hasTheTurn());
+    }
+
+    private boolean hasTheTurn() {
+        return situation.job() != null
+                && situation.row().getId().equals(situation.payment().getTurnJobId());
+    }
+
+    // Nothing tells us when a send without a key is carried out after the review has opened.
+    private boolean hasMovedSinceTheReview(RefundedTotal total) {
+        Long seen = situation
+                .sql()
+                .select(REFUND_ATTEMPTS.REFUNDED_MINOR)
+                .from(REFUND_ATTEMPTS)
+                .where(REFUND_ATTEMPTS.JOB_ID.eq(situation.row().getId()), REFUND_ATTEMPTS.REFUNDED_MINOR.isNotNull())
+                .orderBy(REFUND_ATTEMPTS.ATTEMPT.desc())
+                .limit(1)
+                .fetchOne(REFUND_ATTEMPTS.REFUNDED_MINOR);
+        return seen != null && total.minor() > seen;
     }
 
     private boolean restsOnOtherMoney(Resolution resolution) {
@@ -83,7 +104,16 @@ record ReadRules(Situation situation, ProviderContract contract) {
     }
 
     private @Nullable Refused refusal(Resolution resolution, PaymentRead read) {
-        // It moves no money, and must stay possible when the provider is gone.
+        // These two move no money, and must stay possible when the provider is gone.
+        if (resolution == Resolution.CONFIRM_NOTHING_MOVED) {
+            return read instanceof PaymentRead.Shown shown
+                            && shown.total() != null
+                            && hasMovedSinceTheReview(shown.total())
+                    ? new Refused(
+                            Obstacle.MAY_BE_PAID,
+                            "the payment's refunded total has risen since it was last read: decide look_up_again")
+                    : null;
+        }
         if (resolution == Resolution.ALREADY_PAID) {
             return read instanceof PaymentRead.Shown shown
                             && shown.total() != null

@@ -5,11 +5,14 @@ import dev.refundfence.app.cli.LocalStack;
 import dev.refundfence.app.startup.DatabaseStart;
 import dev.refundfence.services.DetachedStack;
 import dev.refundfence.services.LoginFile;
+import dev.refundfence.services.Ports;
 import dev.refundfence.services.Progress;
+import dev.refundfence.services.ServiceMissingException;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackPlan;
 import dev.refundfence.services.StackState;
 import java.io.PrintStream;
+import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -42,6 +45,11 @@ final class Up implements Callable<Integer> {
         Progress progress = Progress.to(System.out);
         Optional<StackState> running = StackState.running(LocalStack.folder());
         if (running.isPresent()) {
+            URI application = URI.create(running.get().addresses().getOrDefault("application", ""));
+            if (application.getPort() > 0 && !Ports.isBusy(application.getPort())) {
+                throw new ServiceMissingException(
+                        "the stack is up, but its application has ended: run ./refunds down, then ./refunds up");
+            }
             progress.say("the stack is up already (process " + running.get().pid() + "); ./refunds down stops it");
             print(running.get().addresses(), System.out);
             sayLogins(progress);

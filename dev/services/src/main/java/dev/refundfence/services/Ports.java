@@ -49,7 +49,7 @@ public final class Ports {
     }
 
     /** Whether a process listens on the port. */
-    static boolean isBusy(int port) {
+    public static boolean isBusy(int port) {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 500);
             return true;

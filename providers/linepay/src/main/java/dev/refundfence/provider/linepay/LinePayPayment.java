@@ -74,6 +74,8 @@ final class LinePayPayment {
 
     private static Map<String, Long> refunds(Json payment) throws UnreadPaymentException {
         Map<String, Long> refunds = new HashMap<>();
+        // The list is absent without refunds. Null is not documented, and is no proof of that.
+        require(!payment.isNull("refundList"));
         if (payment.has("refundList")) {
             for (Json refund : required(payment.items("refundList"))) {
                 String id = refund.scalar("refundTransactionId");

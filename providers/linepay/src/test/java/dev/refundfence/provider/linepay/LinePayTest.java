@@ -222,6 +222,7 @@ class LinePayTest {
 
     static Stream<String> unreadable() {
         return Stream.of(
+                DETAILS.replaceFirst("\"refundList\":\\[.*?]", "\"refundList\":null"),
                 "{\"returnCode\":\"0000\",\"info\":[]}",
                 "{\"returnCode\":\"0000\",\"info\":[null]}",
                 DETAILS.replace("\"0000\"", "\"1198\""),
