@@ -103,24 +103,26 @@ record ReadRules(Situation situation, ProviderContract contract) {
                 : null;
     }
 
-    private @Nullable Refused refusal(Resolution resolution, PaymentRead read) {
-        // These two move no money, and must stay possible when the provider is gone.
+    private @Nullable Refused refusal(Resolution resolution, RefundedTotal total) {
         if (resolution == Resolution.CONFIRM_NOTHING_MOVED) {
-            return read instanceof PaymentRead.Shown shown
-                            && shown.total() != null
-                            && hasMovedSinceTheReview(shown.total())
+            return hasMovedSinceTheReview(total)
                     ? new Refused(
                             Obstacle.MAY_BE_PAID,
                             "the payment's refunded total has risen since it was last read: decide look_up_again")
                     : null;
         }
-        if (resolution == Resolution.ALREADY_PAID) {
-            return read instanceof PaymentRead.Shown shown
-                            && shown.total() != null
-                            && shown.total().minor() < DifferenceRules.booked(situation.books())
-                    ? new Refused(
-                            Obstacle.MAY_BE_PAID,
-                            "the provider shows less as refunded than our records, so that money may have come back: dismiss what has")
+        return total.minor() < DifferenceRules.booked(situation.books())
+                ? new Refused(
+                        Obstacle.MAY_BE_PAID,
+                        "the provider shows less as refunded than our records, so that money may have come back: dismiss what has")
+                : null;
+    }
+
+    private @Nullable Refused refusal(Resolution resolution, PaymentRead read) {
+        // These two move no money, and must stay possible when the provider is gone.
+        if (resolution == Resolution.CONFIRM_NOTHING_MOVED || resolution == Resolution.ALREADY_PAID) {
+            return read instanceof PaymentRead.Shown shown && shown.total() != null
+                    ? refusal(resolution, shown.total())
                     : null;
         }
         if (read instanceof PaymentRead.Shown shown && shown.captured().minor() == 0) {
