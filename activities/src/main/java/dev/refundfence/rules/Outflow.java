@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param assigned whether it was made outside, and an operator has said that it pays that refund
  * @param amount as reported; null if unknown
  * @param watched whether operators have ever decided on it, closed a refund with it, or accepted a shortfall beside it, or
- *     a list that did not explain the total has lacked it
+ *     a list that did not explain the total has lacked it, or it was booked at a provider without keys
  * @param madeBy a time by which the provider had made it, rounded down to its precision; null if unknown
  * @param countedAt since when it counts, with this amount; null if it never did
  * @param confirmedAt when it was last confirmed, or {@linkplain #hasArrivedSince arrived}; null if never

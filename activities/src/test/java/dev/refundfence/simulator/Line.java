@@ -3,9 +3,11 @@ package dev.refundfence.simulator;
 import dev.refundfence.provider.AccountTerms;
 import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.Sending;
 import dev.refundfence.standin.StandInWithoutKeys;
 import java.time.Instant;
@@ -43,6 +45,9 @@ final class Line implements ProviderGateway {
 
     /** Runs before the worker hears the reply. */
     Runnable afterSend = () -> {};
+
+    /** Whether the total is zero while a refund is pending, as it may be at NewebPay. */
+    boolean totalLags;
 
     int reads;
 
@@ -107,7 +112,15 @@ final class Line implements ProviderGateway {
     @Override
     public PaymentResult readPayment(PaymentQuery query) {
         reads++;
-        return adapter.readPayment(query);
+        PaymentResult result = adapter.readPayment(query);
+        if (totalLags
+                && result.read() instanceof PaymentRead.Shown shown
+                && shown.total().pending()) {
+            RefundedTotal total = shown.total();
+            return new PaymentResult(new PaymentRead.Shown(
+                    shown.captured(), new RefundedTotal(total.capture(), 0, true, Map.of(), total.evidence())));
+        }
+        return result;
     }
 
     @Override

@@ -214,6 +214,12 @@ final class Till {
                 });
     }
 
+    /** Ann proposes it together with others. */
+    ResolutionAnswer proposeInBulk(String name, Resolution resolution) {
+        var subject = new Subject.OfRefund(key(name));
+        return resolutions.propose(proposal(subject, resolution, Proposal.Details.NONE), Resolutions.Manner.IN_BULK);
+    }
+
     ResolutionAnswer recordTransfer(long whole) {
         tick();
         return decide(
@@ -222,15 +228,19 @@ final class Till {
                 new Proposal.Details(null, whole * 100, null, null, null));
     }
 
-    private ResolutionAnswer decide(Subject subject, Resolution resolution, Proposal.Details details) {
-        var proposal = new Proposal(
+    private Proposal proposal(Subject subject, Resolution resolution, Proposal.Details details) {
+        return new Proposal(
                 subject,
                 resolutions.standing(subject).version(),
                 resolution,
                 details,
                 new Proposal.Grounds("the dashboard", "seen there"),
                 "ann");
-        ResolutionAnswer answer = resolutions.propose(proposal, Resolutions.Manner.SINGLY);
+    }
+
+    private ResolutionAnswer decide(Subject subject, Resolution resolution, Proposal.Details details) {
+        ResolutionAnswer answer =
+                resolutions.propose(proposal(subject, resolution, details), Resolutions.Manner.SINGLY);
         if (answer instanceof ResolutionAnswer.AwaitingApproval(long id)) {
             String effect =
                     new Reviews(transactions).proposals(List.of(id)).getFirst().effect();

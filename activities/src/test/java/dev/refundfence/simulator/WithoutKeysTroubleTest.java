@@ -62,6 +62,30 @@ class WithoutKeysTroubleTest extends OnePaymentWithoutKeys {
     }
 
     @Test
+    void nor_can_a_send_beside_a_pending_refund_that_is_not_in_the_total_yet() {
+        at("newebpay", false, Fault.REQUEST_IS_LOST);
+        till.line.totalLags = true;
+        account.provider.takeTime(ofDays(1), Duration.ZERO);
+        refund("a", 1_000, ofHours(3));
+        assertThat(till.state("a")).isEqualTo("no_resend_guarantee");
+        till.refundByHand(1_000);
+
+        assertThat(till.decide("a", Resolution.CONFIRM_NOTHING_MOVED)).isInstanceOf(ResolutionAnswer.Refused.class);
+    }
+
+    @Test
+    void a_bulk_decision_makes_no_reads() {
+        at("ecpay", false, Fault.REQUEST_IS_LOST);
+        refund("a", 300, ofHours(3));
+        assertThat(till.state("a")).isEqualTo("no_resend_guarantee");
+        int reads = till.line.reads;
+
+        assertThat(till.proposeInBulk("a", Resolution.CONFIRM_NOTHING_MOVED))
+                .isInstanceOf(ResolutionAnswer.Refused.class);
+        assertThat(till.line.reads).isEqualTo(reads);
+    }
+
+    @Test
     void no_send_begins_during_the_daily_batch() {
         at("ecpay", false);
         account.now = Instant.parse("2027-01-04T12:04:40Z");

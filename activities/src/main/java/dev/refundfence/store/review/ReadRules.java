@@ -65,15 +65,17 @@ record ReadRules(Situation situation, ProviderContract contract) {
 
     // Nothing tells us when a send without a key is carried out after the review has opened.
     private boolean hasMovedSinceTheReview(RefundedTotal total) {
-        Long seen = situation
+        return situation
                 .sql()
-                .select(REFUND_ATTEMPTS.REFUNDED_MINOR)
-                .from(REFUND_ATTEMPTS)
+                .selectFrom(REFUND_ATTEMPTS)
                 .where(REFUND_ATTEMPTS.JOB_ID.eq(situation.row().getId()), REFUND_ATTEMPTS.REFUNDED_MINOR.isNotNull())
                 .orderBy(REFUND_ATTEMPTS.ATTEMPT.desc())
                 .limit(1)
-                .fetchOne(REFUND_ATTEMPTS.REFUNDED_MINOR);
-        return seen != null && total.minor() > seen;
+                .fetchOptional()
+                // At NewebPay a pending refund need not be in the total yet.
+                .filter(seen -> total.minor() > seen.getRefundedMinor()
+                        || (total.pending() && !total.evidence().equals(seen.getPaymentRead())))
+                .isPresent();
     }
 
     private boolean restsOnOtherMoney(Resolution resolution) {
@@ -108,7 +110,7 @@ record ReadRules(Situation situation, ProviderContract contract) {
             return hasMovedSinceTheReview(total)
                     ? new Refused(
                             Obstacle.MAY_BE_PAID,
-                            "the payment's refunded total has risen since it was last read: decide look_up_again")
+                            "a refund has appeared on the payment since it was last read: decide look_up_again")
                     : null;
         }
         return total.minor() < DifferenceRules.booked(situation.books())

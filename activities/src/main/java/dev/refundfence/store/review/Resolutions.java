@@ -258,6 +258,10 @@ public final class Resolutions {
             return refused;
         }
         PaymentQuery query = reads.query(resolution, isApproval);
+        // Hundreds of reads at once would get the account locked out.
+        if (query != null && manner == Manner.IN_BULK) {
+            return new Refused(Obstacle.NOT_IN_BULK, "its payment must be read first: decide it by itself");
+        }
         if (query != null && read == null) {
             throw new ReadNeededException(query, DatabaseClock.read(situation.sql()));
         }
