@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param isOver whether all have checked this server since it started, or have had a whole lease to do so
  * @param missing those whose last heartbeat is from before that start, with its time
  * @param dead those that fell silent on this running server more than a lease ago
- * @param lastHeard the newest heartbeat of any other instance, running or not; null if there has never been one
+ * @param lastHeard the newest heartbeat of any instance, running or not; null if there has never been one
+ * @param now the database's time
  * @param flushes whether the server flushes each commit to its disk
  */
 record RollCall(
@@ -33,6 +34,7 @@ record RollCall(
         Map<String, Instant> missing,
         Map<String, Instant> dead,
         @Nullable Instant lastHeard,
+        Instant now,
         boolean flushes) {
 
     /** Why commits may be lost although no witness is known to be missing. {@code instances}: those whose commits they would be. */
@@ -49,9 +51,8 @@ record RollCall(
                 .from(HEARTBEATS)
                 .where(HEARTBEATS.GONE.isFalse(), HEARTBEATS.AT.gt(Instant.EPOCH), HEARTBEATS.INSTANCE.ne(self))
                 .fetchMap(HEARTBEATS.INSTANCE, HEARTBEATS.AT);
-        Instant lastHeard = sql.fetchValue(DSL.select(DSL.max(HEARTBEATS.AT))
-                .from(HEARTBEATS)
-                .where(HEARTBEATS.AT.gt(Instant.EPOCH), HEARTBEATS.INSTANCE.ne(self)));
+        Instant lastHeard = sql.fetchValue(
+                DSL.select(DSL.max(HEARTBEATS.AT)).from(HEARTBEATS).where(HEARTBEATS.AT.gt(Instant.EPOCH)));
         Map<String, Instant> missing = between(others, Instant.EPOCH, started);
         return new RollCall(
                 started.getEpochSecond(),
@@ -60,6 +61,7 @@ record RollCall(
                 missing,
                 between(others, started, aLeaseAgo),
                 lastHeard,
+                now,
                 server.get(1, Boolean.class));
     }
 
@@ -83,16 +85,17 @@ record RollCall(
                     "a restart of this server can lose commits, and an instance has not come back to look for its own",
                     missing.keySet());
         }
-        if (hasWitnesses || lastHeard == null || settings.longestSilence().isZero()) {
+        if (lastHeard == null || settings.longestSilence().isZero()) {
             return null;
         }
-        if (lastHeard.plus(settings.longestSilence()).isBefore(firstReached)) {
+        // Also for a process that has outlived the silence: it may have been cut off while others went on.
+        if (lastHeard.plus(settings.longestSilence()).isBefore(now)) {
             return new Gap(
-                    "no instance has run since " + lastHeard + ", so it may have been restored together with Temporal"
-                            + " (refunds.db.longest-silence)",
+                    "no instance has left a heartbeat since " + lastHeard
+                            + ", so it may have been restored together with Temporal" + " (refunds.db.longest-silence)",
                     Set.of());
         }
-        return !temporalKnows && lastHeard.getEpochSecond() < serverStart
+        return !hasWitnesses && !temporalKnows && lastHeard.getEpochSecond() < serverStart
                 ? new Gap(
                         "the server has restarted while no instance ran, and Temporal has lost its record of it",
                         Set.of())

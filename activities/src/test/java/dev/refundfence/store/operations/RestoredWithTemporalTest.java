@@ -49,9 +49,16 @@ class RestoredWithTemporalTest {
     }
 
     @Test
-    void instance_that_has_outlived_the_silence_vouches_for_the_database() {
+    void instance_that_was_cut_off_since_the_backup_does_not_vouch_for_it() {
         instance(temporal, Duration.ofHours(1)).check();
         store.rows.execute("UPDATE heartbeats SET at = at - INTERVAL 70 MINUTE");
+
+        assertThat(first.check().state()).isEqualTo(DatabaseWatch.State.UNADOPTED);
+    }
+
+    @Test
+    void old_heartbeats_of_others_mean_nothing_while_one_instance_beats() {
+        store.rows.execute("INSERT INTO heartbeats VALUES ('other', 1, '2000-01-01', TRUE)");
 
         assertThat(first.check().state()).isEqualTo(INTACT);
     }
