@@ -90,7 +90,7 @@ public record RefundsProperties(
      *     (see docs/explanation/failover.md). Give all instances the same value.
      * @param doubtFor For how long after you adopt a new database a caller may still repeat a request that the failover
      *     has lost.
-     * @param longestSilence If no instance has run for longer than this, the first one suspects a restored backup and
+     * @param longestSilence If no instance has left a heartbeat for this long, a restored backup is suspected. That
      *     pauses sends. Raise it for the start after a longer stop in which nothing was restored. With 0s, a restore of
      *     both the database and Temporal goes unnoticed.
      * @param diskMayLag Set it if the server can come back under its name on a copy of its disk that is a few seconds
