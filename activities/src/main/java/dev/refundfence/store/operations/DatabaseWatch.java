@@ -45,7 +45,7 @@ public final class DatabaseWatch {
     private final Settings settings;
 
     private int ownerChanges;
-    private boolean hasChecked;
+    private long transfersSeen;
     private @Nullable RollCall lastRollCall;
 
     /**
@@ -58,12 +58,16 @@ public final class DatabaseWatch {
      */
     public record Settings(Duration lease, Duration doubtFor, Duration longestSilence, boolean diskMayLag) {}
 
-    /** The database lacks records of bank transfers, which only operators can enter again. */
+    /** The database lacks, or may lack, records of bank transfers, which only operators can enter again. */
     public static final class TransfersLostException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        TransfersLostException(long count, @Nullable Instant since) {
-            super("the database has lost " + count + " of the bank transfers that operators recorded"
+        /** {@code count} is null if nobody knows it. */
+        TransfersLostException(@Nullable Long count, @Nullable Instant since) {
+            super((count == null
+                            ? "Temporal may have lost its count too, so the database may lack some"
+                            : "the database has lost " + count)
+                    + " of the bank transfers that operators recorded"
                     + (since == null ? "" : " after " + since.truncatedTo(ChronoUnit.SECONDS))
                     + ", and a refund could pay those customers again: find them by comparing the audit log with the bank's statement, see that each is entered anew, with"
                     + " record_transfer or paid_another_way, then repeat this");
@@ -105,8 +109,12 @@ public final class DatabaseWatch {
         witnesses.watchedBy(this::publishTransfers);
         Owner.Entry entry = registry.read();
         Finding found = compare(entry.owner());
-        if (found.state() == State.INTACT || entry.owner() == null) {
-            registry.replace(entry, found.ours());
+        Owner owner = entry.owner();
+        if (found.state() == State.INTACT || owner == null) {
+            registry.replace(entry, found.ours().withTransfers(transfersSeen));
+        } else if (found.isOurs() && owner.transfers() < transfersSeen) {
+            // A transfer was recorded during the pause, or Temporal has lost its count together with the database.
+            registry.replace(entry, owner.withTransfers(transfersSeen));
         }
         if (!found.isOurs()) {
             witnesses.renewLease(started, Duration.ZERO);
@@ -120,18 +128,14 @@ public final class DatabaseWatch {
         try {
             for (int tries = 0; tries < REGISTRY_TRIES; tries++) {
                 Finding found = check();
-                Owner.Entry entry = registry.read();
-                Owner now = entry.owner();
-                long ours = found.ours().transfers();
+                Owner now = registry.read().owner();
                 if (!found.isOurs() || now == null) {
                     break;
                 }
                 // While records are missing, an operator must answer for all of them before the adoption.
-                if (now.transfers() >= ours) {
+                if (now.transfers() >= found.ours().transfers()) {
                     return;
                 }
-                registry.replace(
-                        entry, new Owner(now.tables(), now.server(), now.epoch(), now.instance(), now.beat(), ours));
             }
         } catch (Owner.UnavailableException e) {
             throw new CommitUnknownException(NOT_PUBLISHED, e);
@@ -172,7 +176,7 @@ public final class DatabaseWatch {
         Compared compared = transactions.run(sql -> {
             RollCall others = RollCall.take(sql, witnesses.instance(), settings.lease(), lastRollCall);
             lastRollCall = others;
-            RollCall.Gap gap = others.gap(settings, hasChecked, owner != null);
+            RollCall.Gap gap = others.gap(settings, owner != null);
             Compared intact = gap == null ? beatIfIntact(Identity.readIfSettled(sql), owner, beat) : null;
             TransactionResult<Compared> result =
                     intact == null ? compare(Identity.lock(sql), owner, beat, gap) : TransactionResult.commit(intact);
@@ -186,7 +190,8 @@ public final class DatabaseWatch {
         if (!found.isOurs()) {
             return found;
         }
-        hasChecked = true;
+        long transfers = found.ours().transfers();
+        transfersSeen = found.state() == State.INTACT ? transfers : Math.max(transfersSeen, transfers);
         witnesses.beaten(found.ours().epoch(), beat);
         if (compared.news() != null) {
             LOG.warn(compared.news());
@@ -234,7 +239,8 @@ public final class DatabaseWatch {
                     settings.lease(),
                     Stream.concat(gap == null ? Stream.empty() : gap.instances().stream(), Stream.of(ours.instance()))
                             .toList());
-            row.setLostTransfers(owner == null ? 0 : Math.max(0, owner.transfers() - ours.transfers()));
+            // Whatever may have taken all witnesses may have taken Temporal's count too.
+            row.setLostTransfers(owner != null && gap == null ? Long.valueOf(missingTransfers(owner, ours)) : null);
         } else if (registryChanged) {
             identity.otherMayCancelFor(settings.lease());
         } else if (!row.getUnadopted()) {
@@ -248,6 +254,10 @@ public final class DatabaseWatch {
         identity.beat(ours.instance(), beat);
         State state = row.getUnadopted() ? State.UNADOPTED : State.INTACT;
         return TransactionResult.commit(new Compared(new Finding(state, ours, owner), ownerChanged, news));
+    }
+
+    private long missingTransfers(@Nullable Owner owner, Owner ours) {
+        return Math.max(0, Math.max(transfersSeen, owner == null ? 0 : owner.transfers()) - ours.transfers());
     }
 
     /** Whether a recent check lets this process send and cancel. */
@@ -277,7 +287,8 @@ public final class DatabaseWatch {
      * Makes an unadopted database the owner in a new epoch, puts its refunds in doubt, and lifts the pauses that waited for that.
      *
      * @return the state before; nothing is adopted unless that is {@link State#UNADOPTED}
-     * @throws TransfersLostException until operators have recorded as many transfers as there were
+     * @throws TransfersLostException until operators have recorded as many transfers as there were, and once if nobody knows how
+     *     many that is
      */
     public synchronized State adopt(By by) {
         for (int tries = 0; tries < REGISTRY_TRIES; tries++) {
@@ -287,7 +298,7 @@ public final class DatabaseWatch {
                 return found.state();
             }
             Owner ours = found.ours();
-            requireTransfers(entry.owner() == null ? 0 : entry.owner().transfers() - ours.transfers());
+            requireTransfers(missingTransfers(entry.owner(), ours));
             long epoch = Math.max(
                             witnesses.epoch(),
                             entry.owner() == null ? 0 : entry.owner().epoch())
@@ -312,6 +323,9 @@ public final class DatabaseWatch {
                     .execute();
             return row;
         });
+        if (was.getLostTransfers() == null) {
+            throw new TransfersLostException(null, was.getLostFrom());
+        }
         long lost = Math.max(was.getLostTransfers(), stillMissing);
         if (lost > 0) {
             throw new TransfersLostException(lost, was.getLostFrom());

@@ -19,6 +19,10 @@ public record Owner(String tables, String server, long epoch, String instance, l
     private static final Pattern TEXT = Pattern.compile(
             "(.+) on server (.+), epoch (\\d{1,18}), heartbeat ([^/]{1,36})/(\\d{1,18}), transfers (\\d{1,18})");
 
+    Owner withTransfers(long count) {
+        return new Owner(tables, server, epoch, instance, beat, count);
+    }
+
     /** Where the owner is kept. Implementations are thread-safe, and throw {@link UnavailableException}. */
     public interface Registry {
 

@@ -73,13 +73,13 @@ record RollCall(
     }
 
     /**
-     * Null unless commits may be lost together with everything that could tell.
+     * Null unless commits may be lost together with everything that could tell. A process that has run all the time cannot rule that
+     * out, because it may have been cut off while others went on.
      *
-     * @param hasWitnesses whether this process has checked before, and so would miss commits of its own
      * @param temporalKnows whether Temporal has a heartbeat of this database
      */
     @Nullable
-    Gap gap(DatabaseWatch.Settings settings, boolean hasWitnesses, boolean temporalKnows) {
+    Gap gap(DatabaseWatch.Settings settings, boolean temporalKnows) {
         if (isOver && !missing.isEmpty() && (settings.diskMayLag() || !flushes)) {
             return new Gap(
                     "a restart of this server can lose commits, and an instance has not come back to look for its own",
@@ -88,17 +88,14 @@ record RollCall(
         if (lastHeard == null || settings.longestSilence().isZero()) {
             return null;
         }
-        // Also for a process that has outlived the silence: it may have been cut off while others went on.
         if (lastHeard.plus(settings.longestSilence()).isBefore(now)) {
             return new Gap(
                     "no instance has left a heartbeat since " + lastHeard
                             + ", so it may have been restored together with Temporal" + " (refunds.db.longest-silence)",
                     Set.of());
         }
-        return !hasWitnesses && !temporalKnows && lastHeard.getEpochSecond() < serverStart
-                ? new Gap(
-                        "the server has restarted while no instance ran, and Temporal has lost its record of it",
-                        Set.of())
+        return !temporalKnows && lastHeard.getEpochSecond() < serverStart
+                ? new Gap("the server has restarted, and Temporal has lost its record of it", Set.of())
                 : null;
     }
 

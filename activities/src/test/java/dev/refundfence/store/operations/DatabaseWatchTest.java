@@ -300,7 +300,10 @@ class DatabaseWatchTest {
 
         assertThat(survivor.check().state()).isEqualTo(found);
 
-        survivor.adopt(ADA);
+        if (found == UNADOPTED) {
+            assertThatThrownBy(() -> survivor.adopt(ADA)).hasMessageContaining("may lack some of the bank transfers");
+            survivor.adopt(ADA);
+        }
         assertThat(survivor.check().state()).as("nobody waits for it again").isEqualTo(INTACT);
     }
 

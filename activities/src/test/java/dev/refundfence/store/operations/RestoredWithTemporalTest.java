@@ -2,10 +2,12 @@ package dev.refundfence.store.operations;
 
 import static dev.refundfence.store.operations.DatabaseWatch.State.INTACT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.database.Witnesses;
+import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
 import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -13,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A backup of both the database and Temporal agrees with itself. Only the silence since its last heartbeat gives it away. */
 @Tag("service")
@@ -54,6 +57,26 @@ class RestoredWithTemporalTest {
         store.rows.execute("UPDATE heartbeats SET at = at - INTERVAL 70 MINUTE");
 
         assertThat(first.check().state()).isEqualTo(DatabaseWatch.State.UNADOPTED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"restored", "emptied"})
+    void first_adoption_is_refused_because_nobody_can_count_the_lost_transfers(String fateOfTemporal) {
+        boolean restored = fateOfTemporal.equals("restored");
+        store.rows.execute(
+                restored
+                        ? "UPDATE heartbeats SET at = at - INTERVAL 70 MINUTE"
+                        : "UPDATE database_identity SET server = 'the old primary'");
+        Owner.Registry registry = restored ? temporal : new Owner.InMemory();
+        instance(registry, Duration.ofHours(1)).check();
+        DatabaseWatch next = instance(registry, Duration.ofHours(1));
+        var by = new By("ann", "both were restored");
+
+        assertThatThrownBy(() -> next.adopt(by)).hasMessageContaining("may lack some of the bank transfers");
+        assertThat(next.isUnadopted()).isTrue();
+
+        next.adopt(by);
+        assertThat(next.isUnadopted()).isFalse();
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.operations.DatabaseWatch;
 import dev.refundfence.store.operations.Owner;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
@@ -20,6 +21,8 @@ import org.junit.jupiter.api.Test;
 class LostTransfersTest {
 
     private static final By ANN = new By("ann", "the replica was behind");
+    private static final DatabaseWatch.Settings SETTINGS =
+            new DatabaseWatch.Settings(Duration.ofHours(1), Duration.ofDays(30), Duration.ZERO, false);
 
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();
@@ -44,7 +47,7 @@ class LostTransfersTest {
                     record.replace(read, owner);
                 }
             },
-            new DatabaseWatch.Settings(Duration.ofHours(1), Duration.ofDays(30), Duration.ZERO, false));
+            SETTINGS);
 
     @BeforeEach
     void start() {
@@ -82,6 +85,19 @@ class LostTransfersTest {
 
         assertThatThrownBy(() -> watch.adopt(ANN)).hasMessageContaining("has lost 1 of the bank transfers");
         assertThat(watch.adopt(ANN)).isEqualTo(DatabaseWatch.State.UNADOPTED);
+    }
+
+    @Test
+    void running_instance_restores_the_count_that_temporal_has_lost_too() {
+        Owner backup = record.read().owner();
+        loseATransfer(store.payment());
+        record.replace(record.read(), backup);
+        var other = new DatabaseWatch(new Transactions(store.pool), record, SETTINGS);
+        other.check();
+
+        watch.check();
+
+        assertThatThrownBy(() -> other.adopt(ANN)).hasMessageContaining("has lost 1 of the bank transfers");
     }
 
     @Test
