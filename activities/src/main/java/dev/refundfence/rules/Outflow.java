@@ -36,10 +36,16 @@ public record Outflow(
 
     // No payment's id has a blank.
     private static final String AWAITS = " awaits dispute ";
+    private static final String WATCH = " is watched";
 
     /** The reference of a payment's unexplained money. {@code disputeId}: as in {@link dev.refundfence.provider.PaymentHint}. */
     public static String unexplainedReference(String providerPaymentId, @Nullable String disputeId) {
         return disputeId == null ? providerPaymentId : providerPaymentId + AWAITS + disputeId;
+    }
+
+    /** The reference of unexplained money of no amount, whose look-ups go on reading a payment that has no webhooks. */
+    public static String watchReference(String providerPaymentId) {
+        return providerPaymentId + WATCH;
     }
 
     /** Of unexplained money: the {@code disputeId} in its reference; null if it has none. */
@@ -202,6 +208,7 @@ public record Outflow(
     public boolean needsLookUp() {
         boolean isDismissedUnproven = status.overruled() && status.proven() == null && source != Source.CALLER;
         return status.needsLookUp()
+                || (kind == Kind.UNEXPLAINED && reference.endsWith(WATCH))
                 || (kind != Kind.TRANSFER && watched && (counts() || isDismissedAgainstProof() || isDismissedUnproven));
     }
 

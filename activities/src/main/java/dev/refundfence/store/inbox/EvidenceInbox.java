@@ -33,6 +33,7 @@ import dev.refundfence.store.job.LockedRefund;
 import dev.refundfence.store.payment.LockedOutflow;
 import dev.refundfence.store.payment.Origin;
 import dev.refundfence.store.payment.Outflows;
+import dev.refundfence.store.payment.UnmatchedLines;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -177,7 +178,7 @@ public final class EvidenceInbox {
         // A file takes no money off a payment's books, by a move or a reversal. So one recount of each payment is
         // enough.
         Map<List<String>, LockedOutflow> changed = new LinkedHashMap<>();
-        for (ReportedRefund line : Outflows.addUnmatched(
+        for (ReportedRefund line : UnmatchedLines.add(
                 sql, origin, lines.stream().map(SettlementLine::reported).toList())) {
             LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.REFUND, line.providerRefundId());
             outflow.learn(line, origin, null);

@@ -52,9 +52,9 @@ final class Turns {
         if (refund.row.getId().equals(refund.history().turn())
                 && (refund.state().isClosed() || !refund.history().maySendHavePaid())) {
             set(refund, null);
-            // No read could count a rise while this refund had the turn.
+            // No read could count a rise while this refund had the turn, and its request may still be carried out.
             if (refund.state() != RefundState.SUCCEEDED && refund.history().maySendHavePaid()) {
-                Outflows.readAgain(refund.sql, refund.payment());
+                Outflows.keepReading(refund.sql, refund.payment());
             }
         }
     }

@@ -17,15 +17,9 @@ import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.PlainSql;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
@@ -210,9 +204,18 @@ public final class Outflows {
 
     /** Makes a read of the payment due, without counting any money. */
     public static void readAgain(DSLContext sql, PaymentsRecord payment) {
+        read(sql, payment, payment.getProviderPaymentId());
+    }
+
+    /** As {@link #readAgain}, and further reads follow until the contract's {@code pending-for} has passed. */
+    public static void keepReading(DSLContext sql, PaymentsRecord payment) {
+        read(sql, payment, Outflow.watchReference(payment.getProviderPaymentId()));
+    }
+
+    private static void read(DSLContext sql, PaymentsRecord payment, String reference) {
         var origin = new Origin(
                 payment.getProvider(), payment.getProviderAccount(), Outflow.Source.LOOKUP, Origin.Grade.HINT, true);
-        hint(sql, origin, payment, new PaymentHint(List.of(), new Money(0, payment.getCurrency())));
+        count(sql, origin, payment, reference, new Money(0, payment.getCurrency()));
     }
 
     /**
@@ -259,6 +262,11 @@ public final class Outflows {
             unexplained = new Money(Math.min(books.unexplained(total.minor()), Money.MAX_MINOR), total.currency());
         }
         String reference = Outflow.unexplainedReference(payment.getProviderPaymentId(), hint.disputeId());
+        count(sql, origin, payment, reference, unexplained);
+    }
+
+    private static void count(
+            DSLContext sql, Origin origin, PaymentsRecord payment, String reference, @Nullable Money unexplained) {
         LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.UNEXPLAINED, reference);
         Outflow was = outflow.outflow();
         outflow.belongTo(payment);
@@ -272,76 +280,6 @@ public final class Outflows {
         outflow.hint(status.hinted(Status.UNKNOWN, false, true, outflow.now()));
         outflow.save();
         outflow.recount();
-    }
-
-    /**
-     * Stores lines of a settlement file that match none of our refunds; at most 1,000. Those of other payments take three
-     * statements together.
-     *
-     * @return those that may be of our payments or differ from what is stored, which the caller must still
-     *     {@linkplain LockedOutflow#learn apply}
-     */
-    public static List<ReportedRefund> addUnmatched(DSLContext sql, Origin origin, List<ReportedRefund> lines) {
-        List<@Nullable Object> values = new ArrayList<>();
-        for (ReportedRefund line : lines.stream()
-                .sorted(Comparator.comparing(ReportedRefund::providerRefundId))
-                .toList()) {
-            List<String> ids = line.providerPaymentIds();
-            Money amount = line.amount();
-            boolean failed = line.status() == Status.FAILED;
-            Collections.addAll(
-                    values,
-                    origin.provider(),
-                    origin.account(),
-                    line.providerRefundId(),
-                    (failed ? Outflow.State.REVERSED : Outflow.State.REPORTED).word(),
-                    line.status().word(),
-                    ids.isEmpty() ? null : ids.getFirst(),
-                    ids.size() < 2 ? null : ids.getLast(),
-                    amount == null ? null : amount.minor(),
-                    amount == null ? null : amount.currency(),
-                    !failed && mayLackAnId(origin.source(), ids));
-        }
-        String row =
-                "(?, ?, ?, ?, ?, ?, ?, ?, ?, IF(?, UTC_TIMESTAMP(6), NULL), 'refund', 'settlement', TRUE, UTC_TIMESTAMP(6))";
-        PlainSql.execute(
-                sql,
-                "INSERT INTO outflows (provider, provider_account, reference, state, hint, provider_payment_id,"
-                        + " other_payment_id, amount_minor, currency, next_look_up_at, kind, source, hint_refutable,"
-                        + " hinted_at) VALUES " + String.join(", ", Collections.nCopies(lines.size(), row))
-                        + " ON DUPLICATE KEY UPDATE attempt = attempt",
-                values.toArray());
-        List<String> named = lines.stream()
-                .flatMap(line -> line.providerPaymentIds().stream())
-                .toList();
-        Set<String> ours = lockPayments(sql, origin.provider(), origin.account(), named).stream()
-                .map(PaymentsRecord::getProviderPaymentId)
-                .collect(Collectors.toSet());
-        Map<String, OutflowsRecord> stored = sql.selectFrom(OUTFLOWS.forceIndex("uk_outflows_once"))
-                .where(ofAccount(origin.provider(), origin.account(), Outflow.Kind.REFUND))
-                .and(OUTFLOWS.REFERENCE.in(
-                        lines.stream().map(ReportedRefund::providerRefundId).toList()))
-                .fetchInto(OUTFLOWS)
-                .intoMap(OUTFLOWS.REFERENCE);
-        return lines.stream()
-                .filter(line -> line.providerPaymentIds().isEmpty()
-                        || !isOrphanAsTold(Objects.requireNonNull(stored.get(line.providerRefundId())), line)
-                        || line.providerPaymentIds().stream().anyMatch(ours::contains))
-                .toList();
-    }
-
-    /** Whether it is an unproven orphan to which the line adds no id, no money, and no failure or success. */
-    private static boolean isOrphanAsTold(OutflowsRecord row, ReportedRefund line) {
-        Money stored = of(row).amount();
-        Money told = line.amount();
-        boolean raises = told != null
-                && (stored == null || (stored.currency().equals(told.currency()) && stored.minor() < told.minor()));
-        return row.getScope() == null
-                && row.getProven() == null
-                && (line.status() == Status.FAILED) == Status.FAILED.word().equals(row.getHint())
-                && (line.status() == Status.FAILED || of(row).counts())
-                && paymentIds(row).containsAll(line.providerPaymentIds())
-                && !raises;
     }
 
     /** Counts what was reported before this transaction registered the payment. Returns whether there is any. */

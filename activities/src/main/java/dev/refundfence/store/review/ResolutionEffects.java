@@ -81,11 +81,15 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
     private void overrule(LockedOutflow outflow, Outflow.State state) {
         outflow.set(outflow.outflow().status().overruledAs(state));
         EvidenceRule.save(sql(), locked, outflow, proposed.resolution().word());
-        // No webhook would tell of a refund in the dashboard beside it, which may still be pending.
-        if (outflow.outflow().kind() == Outflow.Kind.TRANSFER
-                && state == Outflow.State.CONFIRMED
-                && rules.contract().goesByDifference()) {
-            Outflows.readAgain(sql(), rules.situation().payment());
+        if (outflow.outflow().kind() == Outflow.Kind.TRANSFER && state == Outflow.State.CONFIRMED) {
+            watchBesideTransfer();
+        }
+    }
+
+    // No webhook would tell of a refund in the dashboard, which may still be pending or may not show yet.
+    private void watchBesideTransfer() {
+        if (rules.contract().goesByDifference()) {
+            Outflows.keepReading(sql(), rules.situation().payment());
         }
     }
 
@@ -131,6 +135,9 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
             }
         }
         Transitions.apply(refund, cause, actor, reason);
+        if (cause == Cause.PAID_ANOTHER_WAY) {
+            watchBesideTransfer();
+        }
     }
 
     private void book(LockedRefund refund) {
