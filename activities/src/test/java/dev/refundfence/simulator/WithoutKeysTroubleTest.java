@@ -9,8 +9,10 @@ import dev.refundfence.core.Money;
 import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.simulator.Line.Fault;
+import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.Witnesses;
 import dev.refundfence.store.inbox.EvidenceInbox;
+import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.job.LockOuts;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
@@ -71,6 +73,23 @@ class WithoutKeysTroubleTest extends OnePaymentWithoutKeys {
         till.refundByHand(1_000);
 
         assertThat(till.decide("a", Resolution.CONFIRM_NOTHING_MOVED)).isInstanceOf(ResolutionAnswer.Refused.class);
+    }
+
+    @Test
+    void a_payment_that_is_registered_with_the_gwsr_of_another_gets_no_refund() {
+        at("ecpay", false, Fault.REPLY_IS_LOST);
+        String refunded = account.capture(1_000);
+        String read = account.capture(1_000);
+        String mixed = refunded.substring(0, refunded.lastIndexOf('/')) + read.substring(read.lastIndexOf('/'));
+        till.register("mixed", mixed, new Money(100_000, "TWD"));
+        new RefundIntake(till.transactions, any -> till.line.contract())
+                .accept(StoreFixture.request("a", "mixed", new Money(30_000, "TWD")));
+
+        till.pass(ofHours(3));
+
+        assertThat(account.provider.moved(refunded)).isEmpty();
+        assertThat(till.line.sends).isEmpty();
+        assertThat(till.state("a")).isEqualTo("refused_for_now");
     }
 
     @Test

@@ -5,6 +5,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** ECPay, for cards. A refund has no id, and all pending refunds of a payment show as one row. A lock-out is a bare 403. */
@@ -21,6 +23,7 @@ public final class StandInEcPay extends StandInWithoutKeys {
     private static final String HASH_KEY = "standInHashKey16";
     private static final String HASH_IV = "standInHashIvOf6";
     private static final String CHECK_CODE = "73915562";
+    private static final long TIME_STAMP_SECONDS = 180;
     private static final Reply FORBIDDEN = new Reply(403, "Forbidden");
 
     /** Starts it on a free port. */
@@ -106,6 +109,9 @@ public final class StandInEcPay extends StandInWithoutKeys {
 
     @Override
     Reply read(Request request) {
+        if (request.isPost() && request.path().equals("/Cashier/QueryTradeInfo/V5")) {
+            return toOrderQuery(Request.form(request.body()));
+        }
         if (!request.isPost() || !request.path().equals("/CreditDetail/QueryTrade/V2")) {
             return error(Refusal.NOT_FOUND);
         }
@@ -138,6 +144,27 @@ public final class StandInEcPay extends StandInWithoutKeys {
                 .filter(payment -> byId.test(payment.id()))
                 .findFirst()
                 .orElse(null);
+    }
+
+    private Reply toOrderQuery(Map<String, String> asked) {
+        String stamp = asked.getOrDefault("TimeStamp", "");
+        // The real clock, because an adapter does not see the one that tests move.
+        if (!stamp.matches("[0-9]{1,10}")
+                || Math.abs(Instant.now().getEpochSecond() - Long.parseLong(stamp)) > TIME_STAMP_SECONDS) {
+            return error(Refusal.INTERNAL);
+        }
+        String order = asked.getOrDefault("MerchantTradeNo", "");
+        Map<String, String> fields = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        fields.putAll(Map.of("HandlingCharge", "0", "MerchantID", MERCHANT, "MerchantTradeNo", order));
+        Payment payment = find(id -> id.startsWith(order + "/"));
+        if (payment == null) {
+            fields.putAll(Map.of("ItemName", "", "TradeNo", "", "TradeStatus", "10200047"));
+        } else {
+            String[] numbers = payment.id().split("/", -1);
+            fields.putAll(
+                    Map.of("gwsr", numbers[2], "ItemName", "茶 & 咖啡 1+1=2", "TradeNo", numbers[1], "TradeStatus", "1"));
+        }
+        return new Reply(200, joined(fields) + "&CheckMacValue=" + checkMacValue(fields));
     }
 
     private String json(Payment payment, String gwsr) {
@@ -186,10 +213,14 @@ public final class StandInEcPay extends StandInWithoutKeys {
         return dollars.matches("[0-9]{1,10}") ? Long.parseLong(dollars) * CENTS : 0;
     }
 
+    private static String joined(Map<String, String> fields) {
+        return fields.entrySet().stream()
+                .map(field -> field.getKey() + "=" + field.getValue())
+                .collect(Collectors.joining("&"));
+    }
+
     private static String checkMacValue(Map<String, String> sorted) {
-        var plain = new StringBuilder("HashKey=" + HASH_KEY);
-        sorted.forEach(
-                (name, value) -> plain.append('&').append(name).append('=').append(value));
+        String plain = "HashKey=" + HASH_KEY + "&" + joined(sorted);
         String encoded = URLEncoder.encode(plain + "&HashIV=" + HASH_IV, StandardCharsets.UTF_8)
                 .toLowerCase(Locale.ROOT)
                 .replace("%21", "!")

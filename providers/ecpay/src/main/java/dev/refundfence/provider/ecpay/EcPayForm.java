@@ -9,11 +9,13 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** Writes, signs and reads the form text in which ECPay takes requests and answers a refund. */
+/** Writes, signs and reads the form text in which ECPay takes requests and answers about refunds and orders. */
 final class EcPayForm {
 
     private static final Pattern FIELD = Pattern.compile("(\\w+)=(.*)");
+    private static final String SIGNATURE = "&CheckMacValue=";
 
     private EcPayForm() {}
 
@@ -27,13 +29,34 @@ final class EcPayForm {
 
     /** The {@code CheckMacValue} of these fields. */
     static String checkMacValue(Map<String, String> fields, String hashKey, String hashIv) {
-        String plain = "HashKey=" + hashKey + "&" + text(fields) + "&HashIV=" + hashIv;
+        return checkMacValue(text(fields), hashKey, hashIv);
+    }
+
+    /** The {@code CheckMacValue} of fields that are already sorted and joined. */
+    static String checkMacValue(String text, String hashKey, String hashIv) {
+        String plain = "HashKey=" + hashKey + "&" + text + "&HashIV=" + hashIv;
         // ECPay encodes as .NET does, which leaves three more characters alone than Java.
         String encoded = URLEncoder.encode(plain, StandardCharsets.UTF_8)
                 .replace("%21", "!")
                 .replace("%28", "(")
                 .replace("%29", ")");
         return Sha256.hex(encoded.toLowerCase(Locale.ROOT)).toUpperCase(Locale.ROOT);
+    }
+
+    /** The sorted text that a reply's {@code CheckMacValue} signs; null if it is missing or wrong. */
+    static @Nullable String signedText(String reply, String hashKey, String hashIv) {
+        // A value may hold "&" and "=", so the reply is first taken as it came, which was sorted in every sample.
+        int end = reply.lastIndexOf(SIGNATURE);
+        if (end >= 0) {
+            String asItCame = reply.substring(0, end);
+            String given = reply.substring(end + SIGNATURE.length()).strip();
+            if (checkMacValue(asItCame, hashKey, hashIv).equals(given)) {
+                return asItCame;
+            }
+        }
+        Map<String, String> fields = new HashMap<>(fields(reply));
+        String given = fields.remove("CheckMacValue");
+        return checkMacValue(fields, hashKey, hashIv).equals(given) ? text(fields) : null;
     }
 
     /** Empty if the text is no form or repeats a field. Values are not decoded, because ECPay does not always encode them. */

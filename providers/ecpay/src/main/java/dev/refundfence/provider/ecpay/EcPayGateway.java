@@ -4,21 +4,31 @@ import dev.refundfence.core.Money;
 import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.SingleAttemptHttpClient;
+import dev.refundfence.provider.UnreadPaymentException;
 import dev.refundfence.provider.WholeDollars;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** ECPay's adapter, for the card calls of its all-in-one API. It only refunds, and never voids or captures. Thread-safe. */
 final class EcPayGateway implements ProviderGateway {
 
+    private static final int MOST_REMEMBERED = 10_000;
+
     private final ProviderSettings settings;
     private final SingleAttemptHttpClient http;
+
+    /** A trade's numbers never change, and ECPay locks out those who call too often. */
+    private final Set<EcPayTrade> confirmed = ConcurrentHashMap.newKeySet();
 
     EcPayGateway(ProviderSettings settings) {
         this.settings = settings;
@@ -74,7 +84,27 @@ final class EcPayGateway implements ProviderGateway {
                 "CreditRefundId", trade.gwsr(),
                 "CreditAmount", Long.toString(WholeDollars.of(registered)),
                 "CreditCheckCode", settings.get("credit-check-code"));
-        return new PaymentResult(EcPayReplies.toRead(trade, post("/CreditDetail/QueryTrade/V2", fields)));
+        PaymentRead read = EcPayReplies.toRead(trade, post("/CreditDetail/QueryTrade/V2", fields));
+        if (read instanceof PaymentRead.Shown && !confirmed.contains(trade)) {
+            try {
+                confirm(trade);
+            } catch (UnreadPaymentException unconfirmed) {
+                return new PaymentResult(new PaymentRead.NoAnswer(unconfirmed.notSent()));
+            }
+        }
+        return new PaymentResult(read);
+    }
+
+    // With another payment's gwsr we would read one payment and refund another, so a lost reply would look unpaid.
+    private void confirm(EcPayTrade trade) throws UnreadPaymentException {
+        Map<String, String> fields = Map.of(
+                "MerchantTradeNo", trade.merchantTradeNo(),
+                "TimeStamp", Long.toString(Instant.now().getEpochSecond()));
+        EcPayReplies.confirmOrder(settings, trade, post("/Cashier/QueryTradeInfo/V5", fields));
+        if (confirmed.size() >= MOST_REMEMBERED) {
+            confirmed.clear();
+        }
+        confirmed.add(trade);
     }
 
     private HttpResult post(String path, Map<String, String> fields) {

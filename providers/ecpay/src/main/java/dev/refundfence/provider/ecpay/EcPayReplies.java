@@ -1,6 +1,7 @@
 package dev.refundfence.provider.ecpay;
 
 import static dev.refundfence.provider.UnreadPaymentException.require;
+import static dev.refundfence.provider.UnreadPaymentException.required;
 
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.Replied;
@@ -13,6 +14,7 @@ import dev.refundfence.provider.ProviderOutcome.Mismatch;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ProviderOutcome.Pending;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
@@ -73,6 +75,19 @@ final class EcPayReplies {
         } catch (UnreadPaymentException unread) {
             return new PaymentRead.NoAnswer(unread.notSent());
         }
+    }
+
+    /** Throws unless this reply about the trade's order confirms its three numbers. */
+    static void confirmOrder(ProviderSettings settings, EcPayTrade trade, HttpResult http)
+            throws UnreadPaymentException {
+        String text = UnreadPaymentException.body(http, EcPayReplies::lockOut);
+        // Otherwise an item's name could imitate the refusal, and pause every send.
+        if (!text.contains("ItemName=")
+                && WRONG_CHECK_MAC_VALUE.equals(EcPayForm.fields(text).get("RtnCode"))) {
+            throw new UnreadPaymentException(new NotSent(StopReason.CREDENTIALS_REFUSED));
+        }
+        String signed = required(EcPayForm.signedText(text, settings.get("hash-key"), settings.get("hash-iv")));
+        EcPayOrder.confirm(settings.get("merchant-id"), trade, signed);
     }
 
     private static ProviderOutcome outcome(

@@ -4,7 +4,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The three numbers of a card payment. A refund names the first two, and a read only the third.
+ * The three numbers of a card payment. A refund names the first two, and a read only the third, so {@link EcPayOrder} ties them.
  *
  * @param gwsr the number of the card's authorisation
  */

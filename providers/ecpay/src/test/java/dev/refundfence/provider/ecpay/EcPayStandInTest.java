@@ -16,6 +16,8 @@ import dev.refundfence.standin.StandIn;
 import dev.refundfence.standin.StandInEcPay;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
 /** The adapter against its stand-in. */
@@ -58,6 +60,26 @@ class EcPayStandInTest {
 
             ecPay.lockOut(Duration.ofMinutes(30));
             assertThat(unread(account.read(id, twd(100))).reason()).isEqualTo(StopReason.LOCKED_OUT);
+        }
+    }
+
+    @Test
+    void the_order_is_asked_for_after_a_payment_was_shown_and_only_until_it_is_confirmed() throws IOException {
+        try (var ecPay = new StandInEcPay()) {
+            var account = new TestAccount(new EcPayProvider(), ecPay.address(), ecPay.settings());
+            List<String> asked = new CopyOnWriteArrayList<>();
+            ecPay.observe((request, reply) -> asked.add(request.path().contains("QueryTradeInfo") ? "order" : "card"));
+            String id = ecPay.paymentId(1);
+            account.read(id, twd(100));
+            ecPay.capture(id, 100, "TWD");
+            account.read(id, twd(100));
+            account.read(id, twd(100));
+            assertThat(asked).containsExactly("card", "card", "order", "card");
+
+            for (String wrong : List.of(id.replace("A1/", "A2/"), id.replace("/26", "/27"))) {
+                assertThat(List.of(account.read(wrong, twd(100)), account.read(wrong, twd(100))))
+                        .allMatch(read -> unread(read).reason() == StopReason.PAYMENT_NOT_FOUND);
+            }
         }
     }
 

@@ -36,6 +36,13 @@ class EcPaySuiteTest extends ProviderSuite {
     }
 
     @Override
+    protected Map<String, Reaction> sideReplies() {
+        return Map.of(
+                "POST /Cashier/QueryTradeInfo/V5 ",
+                EcPayTest.order(paymentId(), PRIVATE, "hashKeyOfASuite1", "hashIvOfTheSuite"));
+    }
+
+    @Override
     protected Money amount() {
         return new Money(150_000, "TWD");
     }

@@ -278,8 +278,16 @@ class EcPayTest {
         }
     }
 
+    /** ECPay's record of the order that has this payment's three numbers. */
+    static RawServer.Reaction order(String payment, String item, String hashKey, String hashIv) {
+        EcPayTrade trade = EcPayTrade.of(payment);
+        String text = "gwsr=%s&ItemName=%s&MerchantID=3002607&MerchantTradeNo=%s&TradeNo=%s&TradeStatus=1"
+                .formatted(trade.gwsr(), item, trade.merchantTradeNo(), trade.tradeNo());
+        return answering(200, text + "&CheckMacValue=" + EcPayForm.checkMacValue(text, hashKey, hashIv));
+    }
+
     private static PaymentRead read(int status, String body) throws IOException {
-        try (var server = new RawServer(answering(status, body))) {
+        try (var server = new RawServer(answering(status, body), order(PAYMENT, "Tea", KEY, IV))) {
             return new TestAccount(new EcPayProvider(), server.address(), SETTINGS).read(PAYMENT, twd(100_000));
         }
     }
