@@ -3,11 +3,14 @@ package dev.refundfence.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.cli.ExitStatus;
+import dev.refundfence.services.Ports;
+import dev.refundfence.services.StackState;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +43,15 @@ class DevMainTest {
     @Test
     void nothing_to_stop_is_not_an_error() {
         assertThat(run("down")).isEqualTo(ExitStatus.DONE);
+    }
+
+    @Test
+    void stack_whose_application_has_ended_is_a_missing_service_with_the_remedy() throws IOException {
+        StackState.ofThisProcess(Map.of("application", "http://127.0.0.1:" + Ports.free()))
+                .save(Files.createDirectories(home.resolve(".cache/stack")));
+
+        assertThat(run("up")).isEqualTo(ExitStatus.SERVICE_MISSING);
+        assertThat(err.toString()).contains("its application has ended", "./refunds down");
     }
 
     @Test
