@@ -11,12 +11,16 @@ import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
+import io.grpc.Deadline;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.temporal.api.workflowservice.v1.RegisterNamespaceRequest;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import io.temporal.testserver.TestServer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,6 +38,39 @@ class TemporalCheckTest {
             assertThatCode(() -> new TemporalCheck(stubs, "default").refuseIfUnfit())
                     .doesNotThrowAnyException();
             stubs.shutdownNow();
+        }
+    }
+
+    @Test
+    void call_at_the_start_may_take_longer_than_a_later_one() {
+        try (TestServer.InProcessTestServer server = TestServer.createServer(true)) {
+            NoNamespace calls = new NoNamespace(new ArrayList<>());
+            WorkflowServiceStubs stubs = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
+                    .setChannel(server.getChannel())
+                    .addGrpcClientInterceptor(calls)
+                    .build());
+            TemporalCheck check = new TemporalCheck(stubs, "default");
+            // Loads the classes, so that the two calls that are compared follow each other at once.
+            assertThatThrownBy(check::describeNamespace).hasMessageContaining("NOT_FOUND");
+
+            assertThatThrownBy(check::refuseIfUnfit).hasMessageContaining("NOT_FOUND");
+            assertThatThrownBy(check::describeNamespace).hasMessageContaining("NOT_FOUND");
+            stubs.shutdownNow();
+
+            // With equal time-outs, the earlier call would have the earlier deadline.
+            assertThat(calls.deadlines()).hasSize(3);
+            assertThat(calls.deadlines().get(1)).isGreaterThan(calls.deadlines().get(2));
+        }
+    }
+
+    private record NoNamespace(List<Deadline> deadlines) implements ClientInterceptor {
+        @Override
+        public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
+            if (method.getFullMethodName().endsWith("/DescribeNamespace")) {
+                deadlines.add(Objects.requireNonNull(options.getDeadline()));
+                throw Status.NOT_FOUND.asRuntimeException();
+            }
+            return next.newCall(method, options);
         }
     }
 
