@@ -122,7 +122,9 @@ class LauncherTest {
     void serve_migrates_first_and_runs_without_the_migration_password(@TempDir Path home) throws Exception {
         project(home, "exit 0");
         for (String tool : List.of("java", "javac")) {
-            script(home.resolve("bin/" + tool), "echo \"$* [$REFUNDS_DB_MIGRATION_PASSWORD]\"");
+            script(
+                    home.resolve("bin/" + tool),
+                    "echo \"$* [$REFUNDS_DB_MIGRATION_PASSWORD] [$REFUNDS_DB_MIGRATION_PASSWORD_FILE]\"");
         }
         Files.writeString(home.resolve("release"), "JAVA_VERSION=\"21\"\n");
 
@@ -135,8 +137,10 @@ class LauncherTest {
                                 "REFUNDS_DB_MIGRATION_USER",
                                 "owner",
                                 "REFUNDS_DB_MIGRATION_PASSWORD",
-                                "secret")))
-                .containsSubsequence("migrate [secret]", "serve []");
+                                "secret",
+                                "REFUNDS_DB_MIGRATION_PASSWORD_FILE",
+                                "/run/secret")))
+                .containsSubsequence("migrate [secret] [/run/secret]", "serve [] []");
     }
 
     @Test
