@@ -51,6 +51,7 @@ class ArchitectureTest {
             "payment.LockedOutflow",
             "payment.Origin",
             "payment.Outflows",
+            "payment.UnmatchedLines",
             "payment.UnplacedDisputes",
             "outbox.RefundEvent",
             "job.CancelRule",

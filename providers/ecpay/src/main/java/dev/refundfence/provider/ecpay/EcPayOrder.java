@@ -20,9 +20,10 @@ final class EcPayOrder {
 
     /** Throws unless the numbers belong together. {@code signed}: the reply's fields in the order of their names. */
     static void confirm(String merchantId, EcPayTrade trade, String signed) throws UnreadPaymentException {
-        // A customer may have written the ItemName, and it can imitate any field. Whatever it holds lies between the
-        // first ItemName and the last MerchantID, so that part is never read.
-        int item = signed.indexOf("&ItemName=");
+        // A customer may have written the ItemName or a CustomField, and either can imitate any field. But the real
+        // gwsr
+        // comes before the last ItemName, and the other numbers after the last MerchantID. A second gwsr is a doubt.
+        int item = signed.lastIndexOf("&ItemName=");
         int merchant = signed.lastIndexOf("&MerchantID=");
         require(item >= 0 && merchant > item);
         List<String> gwsrs = GWSR.matcher(signed.substring(0, item))

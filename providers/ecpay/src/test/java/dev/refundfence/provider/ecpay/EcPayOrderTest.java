@@ -91,7 +91,6 @@ class EcPayOrderTest {
                 "x&TradeNo=888",
                 "x&RtnCode=10200073",
                 "x" + PAID_MAC,
-                "x&Frequency=&gwsr=999&HandlingCharge=0&ItemName=y",
                 "x&MerchantID=2000132&MerchantTradeNo=e9d51cd6&TradeNo=888&TradeStatus=10200047"
             })
     void an_item_name_neither_forges_a_number_nor_blocks_a_refund(String item) throws IOException {
@@ -114,6 +113,8 @@ class EcPayOrderTest {
                 PAID.replace(ITEM, "x&RtnCode=10200073") + PAID_MAC,
                 signed(PAID.replace("2000132", "2000133")),
                 signed(PAID.replace("&TradeStatus=1", "")),
+                signed(PAID.replace(ITEM, "x&gwsr=999&ItemName=y")),
+                signed(PAID.replace("CustomField1=", "CustomField1=&gwsr=999&ItemName=")),
                 signed(PAID.replace("CustomField1=", "CustomField1=&gwsr=999")))) {
             assertThat(unread(read(PAYMENT, body)).reason()).as(body).isEqualTo(StopReason.UNREACHABLE);
         }
