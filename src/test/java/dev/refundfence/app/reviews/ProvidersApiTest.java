@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.reviews.Caller.Response;
 import dev.refundfence.services.SchemaAccess;
+import dev.refundfence.store.operations.DatabaseWatch;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -153,9 +154,10 @@ class ProvidersApiTest {
                 .update();
         assertThat(put("ann", "{\"sends_paused\":false,\"reason\":\"r\"}").brief())
                 .isEqualTo("409 database_changed");
-        assertThat(put("ann", "{\"sends_paused\":false,\"new_database\":true,\"reason\":\"r\"}")
-                        .status())
-                .isEqualTo(200);
+        fixture.bean(DatabaseWatch.class).check();
+        String adopt = "{\"sends_paused\":false,\"new_database\":true,\"reason\":\"r\"}";
+        assertThat(put("ann", adopt).body().toString()).contains("may lack some of the bank transfers");
+        assertThat(put("ann", adopt).status()).isEqualTo(200);
         assertThat(put("ann", "{\"sends_paused\":false,\"reason\":\"r\"}").status())
                 .isEqualTo(200);
     }

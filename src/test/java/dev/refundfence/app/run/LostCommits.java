@@ -42,15 +42,16 @@ record LostCommits(SchemaAccess schema) {
 
     /** An operator adopts the database as it is. */
     void adopt() {
-        JdbcClient.create(Invariants.asOwner(schema))
-                .sql("UPDATE database_identity SET server = 'restored'")
-                .update();
         try (var pool = Databases.pool(new DatabaseLogin(schema.url(), schema.user(), schema.password()), "adopt", 1)) {
-            new DatabaseWatch(
-                            new Transactions(pool),
-                            new Owner.InMemory(),
-                            new DatabaseWatch.Settings(Duration.ZERO, Duration.ofDays(30), Duration.ZERO, false))
-                    .adopt(new ProviderControl.By("ann", "the replica was behind"));
+            var watch = new DatabaseWatch(
+                    new Transactions(pool),
+                    new Owner.InMemory(),
+                    new DatabaseWatch.Settings(Duration.ZERO, Duration.ofDays(30), Duration.ZERO, false));
+            watch.check();
+            JdbcClient.create(Invariants.asOwner(schema))
+                    .sql("UPDATE database_identity SET server = 'restored'")
+                    .update();
+            watch.adopt(new ProviderControl.By("ann", "the replica was behind"));
         }
     }
 

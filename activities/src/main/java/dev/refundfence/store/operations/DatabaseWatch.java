@@ -45,6 +45,7 @@ public final class DatabaseWatch {
     private final Settings settings;
 
     private int ownerChanges;
+    private boolean hasChecked;
     private long transfersSeen;
     private @Nullable RollCall lastRollCall;
 
@@ -178,8 +179,9 @@ public final class DatabaseWatch {
             lastRollCall = others;
             RollCall.Gap gap = others.gap(settings, owner != null);
             Compared intact = gap == null ? beatIfIntact(Identity.readIfSettled(sql), owner, beat) : null;
-            TransactionResult<Compared> result =
-                    intact == null ? compare(Identity.lock(sql), owner, beat, gap) : TransactionResult.commit(intact);
+            TransactionResult<Compared> result = intact == null
+                    ? compare(Identity.lock(sql), owner, beat, gap, others.allHaveLeft())
+                    : TransactionResult.commit(intact);
             others.close(sql);
             if (others.isOver()) {
                 Transactions.afterCommit(sql, () -> witnesses.allHaveChecked(others.serverStart()));
@@ -190,6 +192,7 @@ public final class DatabaseWatch {
         if (!found.isOurs()) {
             return found;
         }
+        hasChecked = true;
         long transfers = found.ours().transfers();
         transfersSeen = found.state() == State.INTACT ? transfers : Math.max(transfersSeen, transfers);
         witnesses.beaten(found.ours().epoch(), beat);
@@ -214,7 +217,7 @@ public final class DatabaseWatch {
     }
 
     private TransactionResult<Compared> compare(
-            Identity identity, @Nullable Owner owner, long beat, RollCall.@Nullable Gap gap) {
+            Identity identity, @Nullable Owner owner, long beat, RollCall.@Nullable Gap gap, boolean allHaveLeft) {
         var row = identity.row;
         Owner ours = identity.asOwner(witnesses.instance(), beat);
         if (owner != null && !owner.tables().equals(ours.tables())) {
@@ -239,8 +242,9 @@ public final class DatabaseWatch {
                     settings.lease(),
                     Stream.concat(gap == null ? Stream.empty() : gap.instances().stream(), Stream.of(ours.instance()))
                             .toList());
-            // Whatever may have taken all witnesses may have taken Temporal's count too.
-            row.setLostTransfers(owner != null && gap == null ? Long.valueOf(missingTransfers(owner, ours)) : null);
+            // Temporal may have gone back too, unless an instance has outlived the loss or none was running.
+            boolean isCounted = row.getLostTransfers() != null && (hasChecked || allHaveLeft);
+            row.setLostTransfers(isCounted ? Long.valueOf(missingTransfers(owner, ours)) : null);
         } else if (registryChanged) {
             identity.otherMayCancelFor(settings.lease());
         } else if (!row.getUnadopted()) {
@@ -248,6 +252,10 @@ public final class DatabaseWatch {
                     ? null
                     : "the database's group has elected server " + ours.server();
             identity.moveHere();
+        }
+        // Also during a pause, which a second restore may have interrupted.
+        if (row.getUnadopted() && (gap != null || owner == null)) {
+            row.setLostTransfers(null);
         }
         row.setOwnerHeartbeat(heartbeat);
         identity.save();

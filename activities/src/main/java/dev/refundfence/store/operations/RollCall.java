@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param serverStart {@link Witnesses#SERVER_START}
  * @param firstReached when this process first reached the server after that start, which may have been followed by a long recovery
  * @param isOver whether all have checked this server since it started, or have had a whole lease to do so
+ * @param allHaveLeft whether every other instance is known to have ended
  * @param missing those whose last heartbeat is from before that start, with its time
  * @param dead those that fell silent on this running server more than a lease ago
  * @param lastHeard the newest heartbeat of any instance, running or not; null if there has never been one
@@ -31,6 +32,7 @@ record RollCall(
         long serverStart,
         Instant firstReached,
         boolean isOver,
+        boolean allHaveLeft,
         Map<String, Instant> missing,
         Map<String, Instant> dead,
         @Nullable Instant lastHeard,
@@ -58,6 +60,7 @@ record RollCall(
                 started.getEpochSecond(),
                 firstReached,
                 missing.isEmpty() || !firstReached.isAfter(aLeaseAgo),
+                others.isEmpty(),
                 missing,
                 between(others, started, aLeaseAgo),
                 lastHeard,

@@ -159,6 +159,7 @@ class DatabaseWatchTest {
         assertThat(send()).isEqualTo(CHANGED);
         DatabaseWatch restarted = anotherInstance();
         assertThat(restarted.check().state()).isEqualTo(UNADOPTED);
+        assertThatThrownBy(() -> restarted.adopt(ADA)).isInstanceOf(DatabaseWatch.TransfersLostException.class);
 
         restarted.adopt(ADA);
 
@@ -258,8 +259,10 @@ class DatabaseWatchTest {
 
     @Test
     void loss_of_a_pause_is_noticed_right_after_another_instance_has_adopted() {
+        DatabaseWatch other = anotherInstance();
+        other.check();
         store.rows.execute(PROMOTE);
-        anotherInstance().adopt(ADA);
+        other.adopt(ADA);
         new ProviderControls(store.transactions).change("other", Change.PAUSE, ADA);
         store.rows.execute(
                 REWIND + " WHERE instance = '" + store.transactions.witnesses().instance() + "'");
@@ -346,6 +349,7 @@ class DatabaseWatchTest {
     @Test
     void adoption_that_the_registry_does_not_take_leaves_the_database_unadopted() {
         store.rows.execute(PROMOTE);
+        watch.check();
 
         assertThatThrownBy(() -> withDeafRegistry(store.transactions).adopt(ADA))
                 .isInstanceOf(Owner.UnavailableException.class);

@@ -20,6 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A backup of both the database and Temporal agrees with itself. Only the silence since its last heartbeat gives it away. */
 @Tag("service")
 class RestoredWithTemporalTest {
+    private static final By ANN = new By("ann", "both were restored");
+    private static final String PROMOTE = "UPDATE database_identity SET server = 'the old primary'";
     private static final String BEFORE_THE_SERVER_STARTED =
             "UPDATE heartbeats SET at = FROM_UNIXTIME(" + Witnesses.SERVER_START + " - 5)";
 
@@ -60,23 +62,38 @@ class RestoredWithTemporalTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"restored", "emptied"})
-    void first_adoption_is_refused_because_nobody_can_count_the_lost_transfers(String fateOfTemporal) {
-        boolean restored = fateOfTemporal.equals("restored");
+    @ValueSource(strings = {"long ago", "emptied", "no survivor", "declared", "during a pause"})
+    void first_adoption_is_refused_where_the_count_of_transfers_may_be_lost_too(String story) {
+        String anHourPasses = "UPDATE heartbeats SET at = at - INTERVAL 70 MINUTE";
+        if (!story.equals("no survivor")) {
+            first.leave();
+        }
         store.rows.execute(
-                restored
-                        ? "UPDATE heartbeats SET at = at - INTERVAL 70 MINUTE"
-                        : "UPDATE database_identity SET server = 'the old primary'");
-        Owner.Registry registry = restored ? temporal : new Owner.InMemory();
-        instance(registry, Duration.ofHours(1)).check();
-        DatabaseWatch next = instance(registry, Duration.ofHours(1));
-        var by = new By("ann", "both were restored");
+                switch (story) {
+                    case "long ago" -> anHourPasses;
+                    case "declared" -> PROMOTE + ", lost_transfers = NULL";
+                    default -> PROMOTE;
+                });
+        if (story.equals("during a pause")) {
+            first.check();
+            store.rows.execute(anHourPasses);
+        }
+        DatabaseWatch next = instance(story.equals("emptied") ? new Owner.InMemory() : temporal, Duration.ofHours(1));
+        next.check();
 
-        assertThatThrownBy(() -> next.adopt(by)).hasMessageContaining("may lack some of the bank transfers");
+        assertThatThrownBy(() -> next.adopt(ANN)).hasMessageContaining("may lack some of the bank transfers");
         assertThat(next.isUnadopted()).isTrue();
 
-        next.adopt(by);
+        next.adopt(ANN);
         assertThat(next.isUnadopted()).isFalse();
+    }
+
+    @Test
+    void server_that_changes_after_an_orderly_stop_is_adopted_at_once() {
+        first.leave();
+        store.rows.execute(PROMOTE);
+
+        assertThat(instance(temporal, Duration.ofHours(1)).adopt(ANN)).isEqualTo(DatabaseWatch.State.UNADOPTED);
     }
 
     @Test

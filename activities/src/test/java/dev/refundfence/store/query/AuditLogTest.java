@@ -59,9 +59,10 @@ class AuditLogTest {
         new WorkList(store.transactions)
                 .markHandled(List.of(store.returned(store.closedAsSucceeded().jobId())), "cy", "told her");
         new DeskSessions(store.transactions, store.transactions).start("s1", "bob", null);
-        store.watch().check();
+        var watch = store.watch();
+        watch.check();
         store.rows.execute("UPDATE database_identity SET server = 'restored'");
-        store.watch().adopt(new By("bob", "restored"));
+        watch.adopt(new By("bob", "restored"));
         store.asOwner("UPDATE operator_actions SET at = (SELECT MIN(at) FROM dismissed_orphans)"
                 + " WHERE action = 'dismiss_orphan'");
     }

@@ -89,10 +89,11 @@ class LostTransfersTest {
 
     @Test
     void running_instance_restores_the_count_that_temporal_has_lost_too() {
+        var other = new DatabaseWatch(new Transactions(store.pool), record, SETTINGS);
+        other.check();
         Owner backup = record.read().owner();
         loseATransfer(store.payment());
         record.replace(record.read(), backup);
-        var other = new DatabaseWatch(new Transactions(store.pool), record, SETTINGS);
         other.check();
 
         watch.check();
