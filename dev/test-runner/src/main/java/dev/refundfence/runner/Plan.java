@@ -125,6 +125,11 @@ record Plan(String tags, List<String> names, List<LongRun> longRuns, boolean dai
                 extra.add("-XX:TieredStopAtLevel=4");
             }
             String wanted = part.tag() + (daily ? " & !full-size-only" : "");
+            if (part == LongRun.CLUSTER && !daily) {
+                // The test of a cold instance's time-outs must not run beside the start of a cluster.
+                stages.add(forks(home, "cluster-alone-", wanted + " & shared-stack", extra));
+                wanted += " & !shared-stack";
+            }
             stages.add(
                     part == LongRun.MARIADB
                             ? onMariaDb(home, wanted, extra, coverage)
