@@ -208,8 +208,13 @@ public record Outflow(
     public boolean needsLookUp() {
         boolean isDismissedUnproven = status.overruled() && status.proven() == null && source != Source.CALLER;
         return status.needsLookUp()
-                || (kind == Kind.UNEXPLAINED && reference.endsWith(WATCH))
+                || isWatchOfPayment()
                 || (kind != Kind.TRANSFER && watched && (counts() || isDismissedAgainstProof() || isDismissedUnproven));
+    }
+
+    /** Whether it has a {@link #watchReference}. */
+    public boolean isWatchOfPayment() {
+        return kind == Kind.UNEXPLAINED && reference.endsWith(WATCH);
     }
 
     /** What a decision about it rests on. */

@@ -37,6 +37,13 @@ abstract class OnePaymentWithoutKeys {
         till.line.faults = () -> Objects.requireNonNullElse(next.poll(), Fault.NONE);
     }
 
+    /** Hour by hour, because {@link Till#pass} makes the due reads of a payment only at its end. */
+    final void passHours(int hours) {
+        for (int i = 0; i < hours; i++) {
+            till.pass(Duration.ofHours(1));
+        }
+    }
+
     final void refund(String name, long dollars, Duration thenPasses) {
         till.ask(name, dollars);
         till.pass(thenPasses);

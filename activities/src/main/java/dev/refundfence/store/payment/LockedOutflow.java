@@ -338,7 +338,8 @@ public final class LockedOutflow {
         // What operators said about it before does not cover another payment or amount.
         boolean isNew = moved
                 || (was.isConfirmed() && was.amount() != null && !was.amount().equals(is.amount()));
-        if (is.counts() && (!was.counts() || isNew)) {
+        // Each new reason to watch a payment starts the time of its polling again.
+        if (is.counts() && (!was.counts() || isNew || (hinted && is.isWatchOfPayment()))) {
             row.setCountedAt(now);
             row.setReversedAt(null);
         }
