@@ -88,6 +88,15 @@ class LostTransfersTest {
     }
 
     @Test
+    void running_instance_remembers_the_count_that_temporal_has_lost_too() {
+        Owner backup = record.read().owner();
+        loseATransfer(store.payment());
+        record.replace(record.read(), backup);
+
+        assertThatThrownBy(() -> watch.adopt(ANN)).hasMessageContaining("has lost 1 of the bank transfers");
+    }
+
+    @Test
     void running_instance_restores_the_count_that_temporal_has_lost_too() {
         var other = new DatabaseWatch(new Transactions(store.pool), record, SETTINGS);
         other.check();
