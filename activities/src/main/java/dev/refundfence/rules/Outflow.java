@@ -36,7 +36,7 @@ public record Outflow(
 
     // No payment's id has a blank.
     private static final String AWAITS = " awaits dispute ";
-    private static final String WATCH = " is watched";
+    private static final String POLL = " is polled";
 
     /** The reference of a payment's unexplained money. {@code disputeId}: as in {@link dev.refundfence.provider.PaymentHint}. */
     public static String unexplainedReference(String providerPaymentId, @Nullable String disputeId) {
@@ -44,8 +44,8 @@ public record Outflow(
     }
 
     /** The reference of unexplained money of no amount, whose look-ups go on reading a payment that has no webhooks. */
-    public static String watchReference(String providerPaymentId) {
-        return providerPaymentId + WATCH;
+    public static String pollReference(String providerPaymentId) {
+        return providerPaymentId + POLL;
     }
 
     /** Of unexplained money: the {@code disputeId} in its reference; null if it has none. */
@@ -208,13 +208,13 @@ public record Outflow(
     public boolean needsLookUp() {
         boolean isDismissedUnproven = status.overruled() && status.proven() == null && source != Source.CALLER;
         return status.needsLookUp()
-                || isWatchOfPayment()
+                || isPollOfPayment()
                 || (kind != Kind.TRANSFER && watched && (counts() || isDismissedAgainstProof() || isDismissedUnproven));
     }
 
-    /** Whether it has a {@link #watchReference}. */
-    public boolean isWatchOfPayment() {
-        return kind == Kind.UNEXPLAINED && reference.endsWith(WATCH);
+    /** Whether it has a {@link #pollReference}. */
+    public boolean isPollOfPayment() {
+        return kind == Kind.UNEXPLAINED && reference.endsWith(POLL);
     }
 
     /** What a decision about it rests on. */

@@ -6,7 +6,10 @@ import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.rules.Outflow;
+import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.simulator.Line.Fault;
+import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.review.Resolution;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
@@ -86,6 +89,16 @@ class WithoutKeysLateMoneyTest extends OnePaymentWithoutKeys {
     }
 
     @Test
+    void the_caller_sees_its_transfer_but_not_our_polling() {
+        at("linepay", false);
+        till.recordTransfer(300);
+
+        assertThat(new Payments(till.transactions).outsideMoney(StoreFixture.SHOP, Till.PAYMENT, 10))
+                .extracting(PaymentBooks.Entry::kind)
+                .containsExactly(Outflow.Kind.TRANSFER);
+    }
+
+    @Test
     void a_second_transfer_prolongs_the_reads() {
         at("ecpay", false);
         account.provider.takeTime(ofDays(20), Duration.ZERO);
@@ -96,7 +109,7 @@ class WithoutKeysLateMoneyTest extends OnePaymentWithoutKeys {
 
         till.pass(ofDays(6));
 
-        assertThat(till.rows.outflow(Outflow.watchReference(till.payment)))
-                .matches(watch -> watch.getState().equals("reversed") && watch.getNextLookUpAt() != null);
+        assertThat(till.rows.outflow(Outflow.pollReference(till.payment)))
+                .matches(poll -> poll.getState().equals("reversed") && poll.getNextLookUpAt() != null);
     }
 }

@@ -67,9 +67,23 @@ abstract class ProviderCommand extends PrintingCommand {
                         + " as possibly sent: see docs/explanation/failover.md.")
         private boolean newDatabase;
 
+        @Option(
+                names = "--transfers-checked",
+                description = "With --new-database: you have compared the bank's statement with the audit log, and"
+                        + " every bank transfer is recorded.")
+        private boolean transfersChecked;
+
         @Override
         Map<String, Object> change() {
-            return Map.of("sends_paused", false, "new_database", newDatabase, "reason", reason);
+            return Map.of(
+                    "sends_paused",
+                    false,
+                    "new_database",
+                    newDatabase,
+                    "transfers_checked",
+                    transfersChecked,
+                    "reason",
+                    reason);
         }
 
         @Override

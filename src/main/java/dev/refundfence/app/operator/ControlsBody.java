@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param callsPerSecond The new rate limit, from 0.001 to 100,000.
  * @param newDatabase Only with a resume: true adopts a database that may have lost commits (see
  *     docs/explanation/failover.md).
+ * @param transfersChecked Only with {@code new_database}: true says that every bank transfer on the bank's statement is
+ *     recorded. Needed unless it is certain that none was ever recorded.
  * @param changedAt Only with a resume: the time of the pause that it lifts, as the controls show it.
  * @param reason Why, in at most 500 characters.
  */
@@ -20,6 +22,7 @@ public record ControlsBody(
         @Nullable Boolean sendsPaused,
         @Nullable Double callsPerSecond,
         @Nullable Boolean newDatabase,
+        @Nullable Boolean transfersChecked,
         @Nullable String changedAt,
         @Nullable String reason) {
 
@@ -37,6 +40,9 @@ public record ControlsBody(
         }
         if (adoptsServer() && !isResume()) {
             throw StrictJson.invalid("new_database goes with \"sends_paused\": false only");
+        }
+        if (hasCheckedTransfers() && !adoptsServer()) {
+            throw StrictJson.invalid("transfers_checked goes with \"new_database\": true only");
         }
         return new Change(sendsPaused, callsPerSecond, seen());
     }
@@ -60,6 +66,10 @@ public record ControlsBody(
 
     boolean adoptsServer() {
         return Boolean.TRUE.equals(newDatabase);
+    }
+
+    boolean hasCheckedTransfers() {
+        return Boolean.TRUE.equals(transfersChecked);
     }
 
     String why() {

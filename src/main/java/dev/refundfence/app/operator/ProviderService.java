@@ -32,12 +32,12 @@ public final class ProviderService {
     }
 
     public void pause(String provider, String reason, String operator) {
-        change(provider, new ControlsBody(true, null, null, null, reason), operator);
+        change(provider, new ControlsBody(true, null, null, null, null, reason), operator);
     }
 
     /** Lifts the pause whose {@code changedAt} is {@code seen}. Does not adopt a database. */
     public void resume(String provider, Instant seen, String reason, String operator) {
-        change(provider, new ControlsBody(false, null, null, seen.toString(), reason), operator);
+        change(provider, new ControlsBody(false, null, null, null, seen.toString(), reason), operator);
     }
 
     public ProviderControl change(String provider, ControlsBody body, String operator) {
@@ -67,7 +67,7 @@ public final class ProviderService {
             if (before.hasUnseenPause(body.seen())) {
                 throw pauseChanged();
             }
-            adopt(by);
+            adopt(by, body.hasCheckedTransfers());
         } else if (database.isUnadopted()) {
             throw new ProblemException(
                     OperatorProblem.DATABASE_CHANGED,
@@ -76,9 +76,9 @@ public final class ProviderService {
         }
     }
 
-    private void adopt(ProviderControl.By by) {
+    private void adopt(ProviderControl.By by, boolean transfersChecked) {
         try {
-            switch (database.adopt(by)) {
+            switch (database.adopt(by, transfersChecked)) {
                 case UNADOPTED -> LOG.warn("the database is adopted");
                 case INTACT ->
                     throw StrictJson.invalid(

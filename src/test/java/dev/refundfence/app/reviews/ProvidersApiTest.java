@@ -114,6 +114,7 @@ class ProvidersApiTest {
                 "ann | {\"calls_per_second\":0,\"reason\":\"r\"} | 400 body_invalid",
                 "ann | {\"calls_per_second\":-1,\"reason\":\"r\"} | 400 body_invalid",
                 "ann | {\"calls_per_second\":1e9,\"reason\":\"r\"} | 400 body_invalid",
+                "ann | {\"sends_paused\":false,\"transfers_checked\":true,\"reason\":\"r\"} | 400 body_invalid",
                 "ann | {\"sends_paused\":true,\"new_database\":true,\"reason\":\"r\"} | 400 body_invalid",
             })
     void invalid_change_is_refused(String operator, String body, String answer) {
@@ -157,7 +158,10 @@ class ProvidersApiTest {
         fixture.bean(DatabaseWatch.class).check();
         String adopt = "{\"sends_paused\":false,\"new_database\":true,\"reason\":\"r\"}";
         assertThat(put("ann", adopt).body().toString()).contains("may lack some of the bank transfers");
-        assertThat(put("ann", adopt).status()).isEqualTo(200);
+        assertThat(put("ann", adopt).brief()).isEqualTo("409 database_changed");
+        assertThat(put("ann", adopt.replace("{", "{\"transfers_checked\":true,"))
+                        .status())
+                .isEqualTo(200);
         assertThat(put("ann", "{\"sends_paused\":false,\"reason\":\"r\"}").status())
                 .isEqualTo(200);
     }

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 class LossyFailoverIT {
     private static final String PAUSE = "\"sends_paused\":true";
     private static final String RESUME = "\"sends_paused\":false";
-    private static final String ADOPT = RESUME + ",\"new_database\":true";
+    private static final String ADOPT = RESUME + ",\"new_database\":true,\"transfers_checked\":true";
 
     private static MysqlNode source;
     private static MysqlNode replica;

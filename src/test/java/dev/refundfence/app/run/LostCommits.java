@@ -51,7 +51,7 @@ record LostCommits(SchemaAccess schema) {
             JdbcClient.create(Invariants.asOwner(schema))
                     .sql("UPDATE database_identity SET server = 'restored'")
                     .update();
-            watch.adopt(new ProviderControl.By("ann", "the replica was behind"));
+            watch.adopt(new ProviderControl.By("ann", "the replica was behind"), true);
         }
     }
 

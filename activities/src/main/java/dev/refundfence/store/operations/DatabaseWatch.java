@@ -54,7 +54,7 @@ public final class DatabaseWatch {
      *
      * @param lease how long after the start of a successful check this process may send and cancel; the same on all instances
      * @param doubtFor how long after an adoption a new refund may be the repeated request for a lost one
-     * @param longestSilence for how long no instance may have run before the database counts as restored; zero if it never does
+     * @param longestSilence for how long no instance may have left a heartbeat before the database counts as restored; zero if it never does
      * @param diskMayLag whether the server may come back under its name on a copy of its disk that is a few seconds old
      */
     public record Settings(Duration lease, Duration doubtFor, Duration longestSilence, boolean diskMayLag) {}
@@ -65,13 +65,12 @@ public final class DatabaseWatch {
 
         /** {@code count} is null if nobody knows it. */
         TransfersLostException(@Nullable Long count, @Nullable Instant since) {
-            super((count == null
-                            ? "Temporal may have lost its count too, so the database may lack some"
-                            : "the database has lost " + count)
-                    + " of the bank transfers that operators recorded"
-                    + (since == null ? "" : " after " + since.truncatedTo(ChronoUnit.SECONDS))
-                    + ", and a refund could pay those customers again: find them by comparing the audit log with the bank's statement, see that each is entered anew, with"
-                    + " record_transfer or paid_another_way, then repeat this");
+            super(
+                    (count == null ? "the database may lack some" : "the database has lost " + count)
+                            + " of the bank transfers that operators recorded"
+                            + (since == null ? "" : " after " + since.truncatedTo(ChronoUnit.SECONDS))
+                            + ", and a refund could pay those customers again: find them by comparing the audit log with the bank's statement, see that each is entered anew, with"
+                            + " record_transfer or paid_another_way, then repeat this with transfers_checked (--transfers-checked)");
         }
     }
 
@@ -133,7 +132,6 @@ public final class DatabaseWatch {
                 if (!found.isOurs() || now == null) {
                     break;
                 }
-                // While records are missing, an operator must answer for all of them before the adoption.
                 if (now.transfers() >= found.ours().transfers()) {
                     return;
                 }
@@ -179,9 +177,8 @@ public final class DatabaseWatch {
             lastRollCall = others;
             RollCall.Gap gap = others.gap(settings, owner != null);
             Compared intact = gap == null ? beatIfIntact(Identity.readIfSettled(sql), owner, beat) : null;
-            TransactionResult<Compared> result = intact == null
-                    ? compare(Identity.lock(sql), owner, beat, gap, others.allHaveLeft())
-                    : TransactionResult.commit(intact);
+            TransactionResult<Compared> result =
+                    intact == null ? compare(Identity.lock(sql), owner, beat, gap) : TransactionResult.commit(intact);
             others.close(sql);
             if (others.isOver()) {
                 Transactions.afterCommit(sql, () -> witnesses.allHaveChecked(others.serverStart()));
@@ -217,7 +214,7 @@ public final class DatabaseWatch {
     }
 
     private TransactionResult<Compared> compare(
-            Identity identity, @Nullable Owner owner, long beat, RollCall.@Nullable Gap gap, boolean allHaveLeft) {
+            Identity identity, @Nullable Owner owner, long beat, RollCall.@Nullable Gap gap) {
         var row = identity.row;
         Owner ours = identity.asOwner(witnesses.instance(), beat);
         if (owner != null && !owner.tables().equals(ours.tables())) {
@@ -242,9 +239,8 @@ public final class DatabaseWatch {
                     settings.lease(),
                     Stream.concat(gap == null ? Stream.empty() : gap.instances().stream(), Stream.of(ours.instance()))
                             .toList());
-            // Temporal may have gone back too, unless an instance has outlived the loss or none was running.
-            boolean isCounted = row.getLostTransfers() != null && (hasChecked || allHaveLeft);
-            row.setLostTransfers(isCounted ? Long.valueOf(missingTransfers(owner, ours)) : null);
+            // Temporal may have gone back too, unless an instance has outlived the loss.
+            row.setCountLost(row.getCountLost() || !hasChecked);
         } else if (registryChanged) {
             identity.otherMayCancelFor(settings.lease());
         } else if (!row.getUnadopted()) {
@@ -255,17 +251,13 @@ public final class DatabaseWatch {
         }
         // Also during a pause, which a second restore may have interrupted.
         if (row.getUnadopted() && (gap != null || owner == null)) {
-            row.setLostTransfers(null);
+            row.setCountLost(true);
         }
         row.setOwnerHeartbeat(heartbeat);
         identity.save();
         identity.beat(ours.instance(), beat);
         State state = row.getUnadopted() ? State.UNADOPTED : State.INTACT;
         return TransactionResult.commit(new Compared(new Finding(state, ours, owner), ownerChanged, news));
-    }
-
-    private long missingTransfers(@Nullable Owner owner, Owner ours) {
-        return Math.max(0, Math.max(transfersSeen, owner == null ? 0 : owner.transfers()) - ours.transfers());
     }
 
     /** Whether a recent check lets this process send and cancel. */
@@ -294,11 +286,12 @@ public final class DatabaseWatch {
     /**
      * Makes an unadopted database the owner in a new epoch, puts its refunds in doubt, and lifts the pauses that waited for that.
      *
+     * @param transfersChecked whether the operator says that every bank transfer on the bank's statement is recorded
      * @return the state before; nothing is adopted unless that is {@link State#UNADOPTED}
-     * @throws TransfersLostException until operators have recorded as many transfers as there were, and once if nobody knows how
-     *     many that is
+     * @throws TransfersLostException while fewer transfers are recorded than there were, and without {@code transfersChecked}
+     *     unless it is certain that none was ever recorded
      */
-    public synchronized State adopt(By by) {
+    public synchronized State adopt(By by, boolean transfersChecked) {
         for (int tries = 0; tries < REGISTRY_TRIES; tries++) {
             Owner.Entry entry = registry.read();
             Finding found = compare(entry.owner());
@@ -306,7 +299,7 @@ public final class DatabaseWatch {
                 return found.state();
             }
             Owner ours = found.ours();
-            requireTransfers(missingTransfers(entry.owner(), ours));
+            requireTransfers(entry.owner(), ours, transfersChecked);
             long epoch = Math.max(
                             witnesses.epoch(),
                             entry.owner() == null ? 0 : entry.owner().epoch())
@@ -322,21 +315,15 @@ public final class DatabaseWatch {
         throw new Owner.UnavailableException("the record of the namespace's database keeps changing", null);
     }
 
-    // A new transfer can make up the count, so the first adoption after such a loss is refused in any case.
-    private void requireTransfers(long stillMissing) {
-        DatabaseIdentityRecord was = transactions.write(sql -> {
-            DatabaseIdentityRecord row = Identity.lock(sql).row;
-            sql.update(DATABASE_IDENTITY)
-                    .set(DATABASE_IDENTITY.LOST_TRANSFERS, 0L)
-                    .execute();
-            return row;
-        });
-        if (was.getLostTransfers() == null) {
-            throw new TransfersLostException(null, was.getLostFrom());
+    private void requireTransfers(@Nullable Owner owner, Owner ours, boolean checked) {
+        DatabaseIdentityRecord row = transactions.write(sql -> Identity.lock(sql).row);
+        long missing = Math.max(transfersSeen, owner == null ? 0 : owner.transfers()) - ours.transfers();
+        if (missing > 0) {
+            throw new TransfersLostException(missing, row.getLostFrom());
         }
-        long lost = Math.max(was.getLostTransfers(), stillMissing);
-        if (lost > 0) {
-            throw new TransfersLostException(lost, was.getLostFrom());
+        // A transfer that was recorded since the loss can make up the count, so only a count of zero proves anything.
+        if (!checked && (row.getCountLost() || ours.transfers() > 0)) {
+            throw new TransfersLostException(null, row.getLostFrom());
         }
     }
 
@@ -347,6 +334,7 @@ public final class DatabaseWatch {
         }
         Instant lostUntil = DatabaseClock.read(sql).plus(settings.lease()).plus(ProviderContract.SLACK);
         identity.row.setUnadopted(false);
+        identity.row.setCountLost(false);
         identity.row.setEpoch(next.epoch());
         identity.row.setLostUntil(lostUntil);
         identity.row.setDoubtUntil(lostUntil.plus(settings.doubtFor()));

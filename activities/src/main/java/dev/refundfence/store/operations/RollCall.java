@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  * @param serverStart {@link Witnesses#SERVER_START}
  * @param firstReached when this process first reached the server after that start, which may have been followed by a long recovery
  * @param isOver whether all have checked this server since it started, or have had a whole lease to do so
- * @param allHaveLeft whether every other instance is known to have ended
  * @param missing those whose last heartbeat is from before that start, with its time
  * @param dead those that fell silent on this running server more than a lease ago
  * @param lastHeard the newest heartbeat of any instance, running or not; null if there has never been one
@@ -32,7 +31,6 @@ record RollCall(
         long serverStart,
         Instant firstReached,
         boolean isOver,
-        boolean allHaveLeft,
         Map<String, Instant> missing,
         Map<String, Instant> dead,
         @Nullable Instant lastHeard,
@@ -60,7 +58,6 @@ record RollCall(
                 started.getEpochSecond(),
                 firstReached,
                 missing.isEmpty() || !firstReached.isAfter(aLeaseAgo),
-                others.isEmpty(),
                 missing,
                 between(others, started, aLeaseAgo),
                 lastHeard,
@@ -94,7 +91,7 @@ record RollCall(
         if (lastHeard.plus(settings.longestSilence()).isBefore(now)) {
             return new Gap(
                     "no instance has left a heartbeat since " + lastHeard
-                            + ", so it may have been restored together with Temporal" + " (refunds.db.longest-silence)",
+                            + ", so it may have been restored together with Temporal (refunds.db.longest-silence)",
                     Set.of());
         }
         return !temporalKnows && lastHeard.getEpochSecond() < serverStart

@@ -339,7 +339,7 @@ public final class LockedOutflow {
         boolean isNew = moved
                 || (was.isConfirmed() && was.amount() != null && !was.amount().equals(is.amount()));
         // Each new reason to watch a payment starts the time of its polling again.
-        if (is.counts() && (!was.counts() || isNew || (hinted && is.isWatchOfPayment()))) {
+        if (is.counts() && (!was.counts() || isNew || (hinted && is.isPollOfPayment()))) {
             row.setCountedAt(now);
             row.setReversedAt(null);
         }

@@ -209,7 +209,7 @@ public final class Outflows {
 
     /** As {@link #readAgain}, and further reads follow until the contract's {@code pending-for} has passed. */
     public static void keepReading(DSLContext sql, PaymentsRecord payment) {
-        read(sql, payment, Outflow.watchReference(payment.getProviderPaymentId()));
+        read(sql, payment, Outflow.pollReference(payment.getProviderPaymentId()));
     }
 
     private static void read(DSLContext sql, PaymentsRecord payment, String reference) {

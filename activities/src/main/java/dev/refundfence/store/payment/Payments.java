@@ -140,6 +140,7 @@ public final class Payments {
             return books.outflows().reversed().stream()
                     .filter(outflow -> !books.isAccountedFor(outflow))
                     .filter(outflow -> outflow.counts() || outflow.kind() != Outflow.Kind.UNEXPLAINED)
+                    .filter(outflow -> !outflow.isPollOfPayment())
                     .limit(limit)
                     .map(books::entry)
                     .toList();

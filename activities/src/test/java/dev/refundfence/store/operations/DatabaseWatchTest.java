@@ -129,7 +129,7 @@ class DatabaseWatchTest {
         store.rows.execute("UPDATE refund_attempts SET called_at = NULL");
         watch.check();
 
-        assertThat(anotherInstance().adopt(ADA)).isEqualTo(UNADOPTED);
+        assertThat(anotherInstance().adopt(ADA, false)).isEqualTo(UNADOPTED);
 
         assertThat(watch.check().state()).isEqualTo(INTACT);
         assertThat(send()).isEqualTo(new Refused(StopReason.SEND_MAY_BE_LOST));
@@ -143,7 +143,7 @@ class DatabaseWatchTest {
 
         assertThat(watch.check().state()).isEqualTo(REPLACED);
         assertThat(send()).isEqualTo(new Refused(StopReason.DATABASE_UNCHECKED));
-        assertThat(watch.adopt(ADA)).isEqualTo(REPLACED);
+        assertThat(watch.adopt(ADA, false)).isEqualTo(REPLACED);
         assertThat(store.transactions.<Object>read(sql -> sql.fetchValue("SELECT MAX(at) FROM heartbeats")))
                 .as("its last sign of life")
                 .isEqualTo(lastBeat);
@@ -153,15 +153,15 @@ class DatabaseWatchTest {
     @Test
     void restore_from_before_an_adoption_is_adopted_in_a_later_epoch() {
         store.rows.execute(PROMOTE);
-        watch.adopt(ADA);
-        assertThat(watch.adopt(ADA)).as("a repeated command").isEqualTo(INTACT);
+        watch.adopt(ADA, false);
+        assertThat(watch.adopt(ADA, false)).as("a repeated command").isEqualTo(INTACT);
         store.rows.execute("UPDATE database_identity SET epoch = 0");
         assertThat(send()).isEqualTo(CHANGED);
         DatabaseWatch restarted = anotherInstance();
         assertThat(restarted.check().state()).isEqualTo(UNADOPTED);
-        assertThatThrownBy(() -> restarted.adopt(ADA)).isInstanceOf(DatabaseWatch.TransfersLostException.class);
+        assertThatThrownBy(() -> restarted.adopt(ADA, false)).isInstanceOf(DatabaseWatch.TransfersLostException.class);
 
-        restarted.adopt(ADA);
+        restarted.adopt(ADA, true);
 
         assertThat(owner().epoch()).isEqualTo(2);
     }
@@ -179,7 +179,7 @@ class DatabaseWatchTest {
         originalBeats(2);
 
         assertThat(watch.check().state()).isEqualTo(ORIGINAL_IN_USE);
-        assertThat(watch.adopt(ADA)).isEqualTo(ORIGINAL_IN_USE);
+        assertThat(watch.adopt(ADA, false)).isEqualTo(ORIGINAL_IN_USE);
     }
 
     private void originalBeats(long beat) {
@@ -262,7 +262,7 @@ class DatabaseWatchTest {
         DatabaseWatch other = anotherInstance();
         other.check();
         store.rows.execute(PROMOTE);
-        other.adopt(ADA);
+        other.adopt(ADA, false);
         new ProviderControls(store.transactions).change("other", Change.PAUSE, ADA);
         store.rows.execute(
                 REWIND + " WHERE instance = '" + store.transactions.witnesses().instance() + "'");
@@ -304,8 +304,9 @@ class DatabaseWatchTest {
         assertThat(survivor.check().state()).isEqualTo(found);
 
         if (found == UNADOPTED) {
-            assertThatThrownBy(() -> survivor.adopt(ADA)).hasMessageContaining("may lack some of the bank transfers");
-            survivor.adopt(ADA);
+            assertThatThrownBy(() -> survivor.adopt(ADA, false))
+                    .hasMessageContaining("may lack some of the bank transfers");
+            survivor.adopt(ADA, true);
         }
         assertThat(survivor.check().state()).as("nobody waits for it again").isEqualTo(INTACT);
     }
@@ -351,7 +352,7 @@ class DatabaseWatchTest {
         store.rows.execute(PROMOTE);
         watch.check();
 
-        assertThatThrownBy(() -> withDeafRegistry(store.transactions).adopt(ADA))
+        assertThatThrownBy(() -> withDeafRegistry(store.transactions).adopt(ADA, false))
                 .isInstanceOf(Owner.UnavailableException.class);
 
         assertThat(watch.isUnadopted()).isTrue();
@@ -366,7 +367,7 @@ class DatabaseWatchTest {
         assertThat(watch.pauseIfUnadopted("ledger")).isTrue();
         assertThat(watch.pauseIfUnadopted("ledger")).isFalse();
 
-        watch.adopt(ADA);
+        watch.adopt(ADA, false);
 
         assertThat(controls.of("ledger").sendsPaused()).isFalse();
         assertThat(controls.of("ledger").changedBy()).isEqualTo("ada");

@@ -62,8 +62,8 @@ class RestoredWithTemporalTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"long ago", "emptied", "no survivor", "declared", "during a pause"})
-    void first_adoption_is_refused_where_the_count_of_transfers_may_be_lost_too(String story) {
+    @ValueSource(strings = {"long ago", "emptied", "no survivor", "cold backup", "declared", "during a pause"})
+    void adoption_needs_a_check_of_the_transfers_where_their_count_may_be_lost_too(String story) {
         String anHourPasses = "UPDATE heartbeats SET at = at - INTERVAL 70 MINUTE";
         if (!story.equals("no survivor")) {
             first.leave();
@@ -71,7 +71,7 @@ class RestoredWithTemporalTest {
         store.rows.execute(
                 switch (story) {
                     case "long ago" -> anHourPasses;
-                    case "declared" -> PROMOTE + ", lost_transfers = NULL";
+                    case "declared" -> PROMOTE + ", count_lost = TRUE";
                     default -> PROMOTE;
                 });
         if (story.equals("during a pause")) {
@@ -81,19 +81,24 @@ class RestoredWithTemporalTest {
         DatabaseWatch next = instance(story.equals("emptied") ? new Owner.InMemory() : temporal, Duration.ofHours(1));
         next.check();
 
-        assertThatThrownBy(() -> next.adopt(ANN)).hasMessageContaining("may lack some of the bank transfers");
+        assertThatThrownBy(() -> next.adopt(ANN, false)).hasMessageContaining("may lack some of the bank transfers");
+        assertThatThrownBy(() -> next.adopt(ANN, false))
+                .as("a second command")
+                .hasMessageContaining("--transfers-checked");
         assertThat(next.isUnadopted()).isTrue();
 
-        next.adopt(ANN);
+        next.adopt(ANN, true);
         assertThat(next.isUnadopted()).isFalse();
     }
 
     @Test
-    void server_that_changes_after_an_orderly_stop_is_adopted_at_once() {
-        first.leave();
+    void check_of_the_transfers_is_not_asked_again_at_the_next_loss() {
+        store.rows.execute(PROMOTE + ", count_lost = TRUE");
+        first.adopt(ANN, true);
+        first.check();
         store.rows.execute(PROMOTE);
 
-        assertThat(instance(temporal, Duration.ofHours(1)).adopt(ANN)).isEqualTo(DatabaseWatch.State.UNADOPTED);
+        assertThat(first.adopt(ANN, false)).isEqualTo(DatabaseWatch.State.UNADOPTED);
     }
 
     @Test

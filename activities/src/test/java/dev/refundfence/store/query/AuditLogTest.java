@@ -62,7 +62,7 @@ class AuditLogTest {
         var watch = store.watch();
         watch.check();
         store.rows.execute("UPDATE database_identity SET server = 'restored'");
-        watch.adopt(new By("bob", "restored"));
+        watch.adopt(new By("bob", "restored"), true);
         store.asOwner("UPDATE operator_actions SET at = (SELECT MIN(at) FROM dismissed_orphans)"
                 + " WHERE action = 'dismiss_orphan'");
     }

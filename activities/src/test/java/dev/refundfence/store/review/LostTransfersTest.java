@@ -15,6 +15,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** No provider knows of a bank transfer, so Temporal counts their records. */
 @Tag("service")
@@ -70,21 +72,25 @@ class LostTransfersTest {
         String payment = store.payment();
         loseATransfer(payment);
 
-        assertThatThrownBy(() -> watch.adopt(ANN)).hasMessageContaining("has lost 1 of the bank transfers");
-        assertThatThrownBy(() -> watch.adopt(ANN)).hasMessageContaining("has lost 1 of the bank transfers");
+        assertThatThrownBy(() -> watch.adopt(ANN, false)).hasMessageContaining("has lost 1 of the bank transfers");
+        assertThatThrownBy(() -> watch.adopt(ANN, true)).hasMessageContaining("has lost 1 of the bank transfers");
         review.waiting(transfer(payment));
 
-        assertThat(watch.adopt(ANN)).isEqualTo(DatabaseWatch.State.UNADOPTED);
+        assertThat(watch.adopt(ANN, true)).isEqualTo(DatabaseWatch.State.UNADOPTED);
     }
 
-    @Test
-    void another_transfer_during_the_pause_does_not_hide_the_loss() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void another_transfer_does_not_hide_the_loss(boolean isNoticedFirst) {
         loseATransfer(store.payment());
-        watch.check();
+        if (isNoticedFirst) {
+            watch.check();
+        }
         review.waiting(transfer(store.payment()));
 
-        assertThatThrownBy(() -> watch.adopt(ANN)).hasMessageContaining("has lost 1 of the bank transfers");
-        assertThat(watch.adopt(ANN)).isEqualTo(DatabaseWatch.State.UNADOPTED);
+        assertThatThrownBy(() -> watch.adopt(ANN, false)).hasMessageContaining("may lack some of the bank transfers");
+        assertThatThrownBy(() -> watch.adopt(ANN, false)).as("a second command").hasMessageContaining("may lack");
+        assertThat(watch.adopt(ANN, true)).isEqualTo(DatabaseWatch.State.UNADOPTED);
     }
 
     @Test
@@ -93,7 +99,7 @@ class LostTransfersTest {
         loseATransfer(store.payment());
         record.replace(record.read(), backup);
 
-        assertThatThrownBy(() -> watch.adopt(ANN)).hasMessageContaining("has lost 1 of the bank transfers");
+        assertThatThrownBy(() -> watch.adopt(ANN, false)).hasMessageContaining("has lost 1 of the bank transfers");
     }
 
     @Test
@@ -107,7 +113,7 @@ class LostTransfersTest {
 
         watch.check();
 
-        assertThatThrownBy(() -> other.adopt(ANN)).hasMessageContaining("has lost 1 of the bank transfers");
+        assertThatThrownBy(() -> other.adopt(ANN, false)).hasMessageContaining("has lost 1 of the bank transfers");
     }
 
     @Test

@@ -326,7 +326,7 @@ public record ProviderContract(
         return wire.connect().plus(wire.read()).multipliedBy(requests);
     }
 
-    /** The longest that a look-up, or a send with the read before it, can take. A claim's lease is always longer. */
+    /** The longest that a look-up, or a send with the read before it, can take, not counting an adapter's extra requests in that read. A claim's lease is always longer. */
     public Duration longestCall() {
         return exchangeTimeout(Math.max(showsOutflows() ? 2 : 1, lookup.maxRequests()));
     }

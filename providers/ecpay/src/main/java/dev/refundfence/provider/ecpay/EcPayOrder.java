@@ -20,9 +20,9 @@ final class EcPayOrder {
 
     /** Throws unless the numbers belong together. {@code signed}: the reply's fields in the order of their names. */
     static void confirm(String merchantId, EcPayTrade trade, String signed) throws UnreadPaymentException {
-        // A customer may have written the ItemName or a CustomField, and either can imitate any field. But the real
-        // gwsr
-        // comes before the last ItemName, and the other numbers after the last MerchantID. A second gwsr is a doubt.
+        // A customer may have written the ItemName or a CustomField, and either can imitate any field.
+        // But the real gwsr comes before the last ItemName, and the other numbers after the last MerchantID.
+        // A second gwsr is a doubt.
         int item = signed.lastIndexOf("&ItemName=");
         int merchant = signed.lastIndexOf("&MerchantID=");
         require(item >= 0 && merchant > item);
