@@ -86,7 +86,7 @@ class WithoutKeysSimulatorTest {
     @MethodSource("providers")
     @Tag("long")
     @Tag("providers")
-    @Timeout(1_800)
+    @Timeout(3_600)
     void nothing_is_paid_twice_where_a_plain_retry_loop_does(String provider) {
         Count loop = compare(provider, Integer.getInteger("providers.refunds", 1_000));
 

@@ -5,6 +5,7 @@ import dev.refundfence.core.ProviderKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Scope;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.MediaType;
+import org.springframework.web.client.HttpServerErrorException;
 import org.springframework.web.client.RestClient;
 
 /** Controls the ledger's injected faults (docs/reference/ledger.md) for the refunds of one scope, and reads what really moved. */
@@ -90,16 +92,31 @@ record FaultyLedger(String scope, RestClient http) {
 
     /** What really moved under the refund's key, as {@code REFUND 1 x 1500}; empty if nothing did. */
     String moved(String operationKey) {
-        List<Movement> items = http.get()
-                .uri("/ledger/_faults/movements?key={key}", keyOf(operationKey))
-                .retrieve()
-                .body(Movements.class)
-                .items();
+        List<Movement> items = movements(operationKey);
         return String.join(
                 ", ",
                 items.stream()
                         .map(item -> item.op() + " " + item.count() + " x " + item.sum_minor() / item.count())
                         .toList());
+    }
+
+    /** After a restart of the database, the ledger answers 503 until it has connected again. */
+    private List<Movement> movements(String operationKey) {
+        Instant limit = Instant.now().plus(Duration.ofMinutes(1));
+        while (true) {
+            try {
+                return http.get()
+                        .uri("/ledger/_faults/movements?key={key}", keyOf(operationKey))
+                        .retrieve()
+                        .body(Movements.class)
+                        .items();
+            } catch (HttpServerErrorException.ServiceUnavailable away) {
+                if (Instant.now().isAfter(limit)) {
+                    throw away;
+                }
+                LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+            }
+        }
     }
 
     /** The refund's provider key. */

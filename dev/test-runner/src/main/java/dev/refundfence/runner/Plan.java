@@ -120,8 +120,8 @@ record Plan(String tags, List<String> names, List<LongRun> longRuns, boolean dai
         List<List<Fork>> stages = new ArrayList<>();
         for (LongRun part : longRuns) {
             List<String> extra = new ArrayList<>(daily ? part.dailySizes : List.of(NO_LIMIT));
-            if (part == LongRun.MODEL) {
-                // The model search spends minutes in a few loops, so the optimising compiler pays off.
+            if (part == LongRun.MODEL || (part == LongRun.PROVIDERS && !daily)) {
+                // The model search and the simulators spend minutes in a few loops, so the optimising compiler pays.
                 extra.add("-XX:TieredStopAtLevel=4");
             }
             String wanted = part.tag() + (daily ? " & !full-size-only" : "");
