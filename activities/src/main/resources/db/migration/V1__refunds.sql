@@ -690,8 +690,6 @@ CREATE TABLE database_identity (
     -- A refund that was accepted before old_before may have lost a cancel or a decision; before doubt_until, a send.
     old_before      DATETIME(6)  NULL,
     doubt_until     DATETIME(6)  NULL,
-    -- Until the adoption: whether Temporal's count of the bank transfers may be lost too.
-    count_lost      BOOLEAN      NOT NULL DEFAULT FALSE,
     CONSTRAINT pk_database_identity PRIMARY KEY (id),
     CONSTRAINT ck_database_identity_one_row CHECK (id = 1)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;

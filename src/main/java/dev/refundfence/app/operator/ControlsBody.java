@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param newDatabase Only with a resume: true adopts a database that may have lost commits (see
  *     docs/explanation/failover.md).
  * @param transfersChecked Only with {@code new_database}: true says that every bank transfer on the bank's statement is
- *     recorded. Needed unless it is certain that none was ever recorded.
+ *     recorded. Without it the adoption is refused, and names the time from which to check.
  * @param changedAt Only with a resume: the time of the pause that it lifts, as the controls show it.
  * @param reason Why, in at most 500 characters.
  */

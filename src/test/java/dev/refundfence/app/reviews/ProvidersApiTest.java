@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.app.reviews.Caller.Response;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.store.operations.DatabaseWatch;
+import java.io.IOException;
+import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -147,7 +150,7 @@ class ProvidersApiTest {
     }
 
     @Test
-    void resume_on_a_new_server_needs_new_database() {
+    void resume_on_a_new_server_needs_new_database(@TempDir Path home) throws IOException {
         fixture.sql
                 .sql(
                         "INSERT INTO database_identity (id, server, unadopted, old_before) VALUES (1, 'another', TRUE, UTC_TIMESTAMP(6))"
@@ -159,9 +162,9 @@ class ProvidersApiTest {
         String adopt = "{\"sends_paused\":false,\"new_database\":true,\"reason\":\"r\"}";
         assertThat(put("ann", adopt).body().toString()).contains("may lack some of the bank transfers");
         assertThat(put("ann", adopt).brief()).isEqualTo("409 database_changed");
-        assertThat(put("ann", adopt.replace("{", "{\"transfers_checked\":true,"))
-                        .status())
-                .isEqualTo(200);
+        assertThat(fixture.command(
+                        home, "ann", "resume", "ledger", "--new-database", "--transfers-checked", "--reason", "r"))
+                .endsWith("exit 0");
         assertThat(put("ann", "{\"sends_paused\":false,\"reason\":\"r\"}").status())
                 .isEqualTo(200);
     }

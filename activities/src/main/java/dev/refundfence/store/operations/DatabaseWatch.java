@@ -45,7 +45,6 @@ public final class DatabaseWatch {
     private final Settings settings;
 
     private int ownerChanges;
-    private boolean hasChecked;
     private long transfersSeen;
     private @Nullable RollCall lastRollCall;
 
@@ -189,7 +188,6 @@ public final class DatabaseWatch {
         if (!found.isOurs()) {
             return found;
         }
-        hasChecked = true;
         long transfers = found.ours().transfers();
         transfersSeen = found.state() == State.INTACT ? transfers : Math.max(transfersSeen, transfers);
         witnesses.beaten(found.ours().epoch(), beat);
@@ -239,8 +237,6 @@ public final class DatabaseWatch {
                     settings.lease(),
                     Stream.concat(gap == null ? Stream.empty() : gap.instances().stream(), Stream.of(ours.instance()))
                             .toList());
-            // Temporal may have gone back too, unless an instance has outlived the loss.
-            row.setCountLost(row.getCountLost() || !hasChecked);
         } else if (registryChanged) {
             identity.otherMayCancelFor(settings.lease());
         } else if (!row.getUnadopted()) {
@@ -248,10 +244,6 @@ public final class DatabaseWatch {
                     ? null
                     : "the database's group has elected server " + ours.server();
             identity.moveHere();
-        }
-        // Also during a pause, which a second restore may have interrupted.
-        if (row.getUnadopted() && (gap != null || owner == null)) {
-            row.setCountLost(true);
         }
         row.setOwnerHeartbeat(heartbeat);
         identity.save();
@@ -289,7 +281,6 @@ public final class DatabaseWatch {
      * @param transfersChecked whether the operator says that every bank transfer on the bank's statement is recorded
      * @return the state before; nothing is adopted unless that is {@link State#UNADOPTED}
      * @throws TransfersLostException while fewer transfers are recorded than there were, and without {@code transfersChecked}
-     *     unless it is certain that none was ever recorded
      */
     public synchronized State adopt(By by, boolean transfersChecked) {
         for (int tries = 0; tries < REGISTRY_TRIES; tries++) {
@@ -321,8 +312,8 @@ public final class DatabaseWatch {
         if (missing > 0) {
             throw new TransfersLostException(missing, row.getLostFrom());
         }
-        // A transfer that was recorded since the loss can make up the count, so only a count of zero proves anything.
-        if (!checked && (row.getCountLost() || ours.transfers() > 0)) {
+        // An equal count proves nothing: Temporal may have gone back too, or a new transfer may have made it up.
+        if (!checked) {
             throw new TransfersLostException(null, row.getLostFrom());
         }
     }
@@ -334,7 +325,6 @@ public final class DatabaseWatch {
         }
         Instant lostUntil = DatabaseClock.read(sql).plus(settings.lease()).plus(ProviderContract.SLACK);
         identity.row.setUnadopted(false);
-        identity.row.setCountLost(false);
         identity.row.setEpoch(next.epoch());
         identity.row.setLostUntil(lostUntil);
         identity.row.setDoubtUntil(lostUntil.plus(settings.doubtFor()));

@@ -53,7 +53,7 @@ class LostCommitsTest {
     private void failOver() {
         watch.check();
         store.rows.execute("UPDATE database_identity SET server = 'the old primary'");
-        watch.adopt(new By("ann", "the replica was behind"), false);
+        watch.adopt(new By("ann", "the replica was behind"), true);
     }
 
     /** Moves the loss and these refunds into the past. */
@@ -332,7 +332,7 @@ class LostCommitsTest {
         watch.check();
         store.rows.execute("UPDATE database_identity SET server = 'the old primary'");
         assertThat(obstacle(job, Resolution.CONFIRM_NOTHING_MOVED)).isEqualTo(Obstacle.LOOK_UP_FIRST);
-        watch.adopt(new By("ann", "the replica was behind"), false);
+        watch.adopt(new By("ann", "the replica was behind"), true);
         assertThat(obstacle(job, Resolution.CONFIRM_NOTHING_MOVED)).isEqualTo(Obstacle.TOO_EARLY);
         passes("2 HOUR");
         assertThat(obstacle(job, Resolution.CONFIRM_NOTHING_MOVED)).isEqualTo(Obstacle.LOOK_UP_FIRST);

@@ -129,7 +129,7 @@ class DatabaseWatchTest {
         store.rows.execute("UPDATE refund_attempts SET called_at = NULL");
         watch.check();
 
-        assertThat(anotherInstance().adopt(ADA, false)).isEqualTo(UNADOPTED);
+        assertThat(anotherInstance().adopt(ADA, true)).isEqualTo(UNADOPTED);
 
         assertThat(watch.check().state()).isEqualTo(INTACT);
         assertThat(send()).isEqualTo(new Refused(StopReason.SEND_MAY_BE_LOST));
@@ -143,7 +143,7 @@ class DatabaseWatchTest {
 
         assertThat(watch.check().state()).isEqualTo(REPLACED);
         assertThat(send()).isEqualTo(new Refused(StopReason.DATABASE_UNCHECKED));
-        assertThat(watch.adopt(ADA, false)).isEqualTo(REPLACED);
+        assertThat(watch.adopt(ADA, true)).isEqualTo(REPLACED);
         assertThat(store.transactions.<Object>read(sql -> sql.fetchValue("SELECT MAX(at) FROM heartbeats")))
                 .as("its last sign of life")
                 .isEqualTo(lastBeat);
@@ -153,8 +153,8 @@ class DatabaseWatchTest {
     @Test
     void restore_from_before_an_adoption_is_adopted_in_a_later_epoch() {
         store.rows.execute(PROMOTE);
-        watch.adopt(ADA, false);
-        assertThat(watch.adopt(ADA, false)).as("a repeated command").isEqualTo(INTACT);
+        watch.adopt(ADA, true);
+        assertThat(watch.adopt(ADA, true)).as("a repeated command").isEqualTo(INTACT);
         store.rows.execute("UPDATE database_identity SET epoch = 0");
         assertThat(send()).isEqualTo(CHANGED);
         DatabaseWatch restarted = anotherInstance();
@@ -179,7 +179,7 @@ class DatabaseWatchTest {
         originalBeats(2);
 
         assertThat(watch.check().state()).isEqualTo(ORIGINAL_IN_USE);
-        assertThat(watch.adopt(ADA, false)).isEqualTo(ORIGINAL_IN_USE);
+        assertThat(watch.adopt(ADA, true)).isEqualTo(ORIGINAL_IN_USE);
     }
 
     private void originalBeats(long beat) {
@@ -262,7 +262,7 @@ class DatabaseWatchTest {
         DatabaseWatch other = anotherInstance();
         other.check();
         store.rows.execute(PROMOTE);
-        other.adopt(ADA, false);
+        other.adopt(ADA, true);
         new ProviderControls(store.transactions).change("other", Change.PAUSE, ADA);
         store.rows.execute(
                 REWIND + " WHERE instance = '" + store.transactions.witnesses().instance() + "'");
@@ -352,7 +352,7 @@ class DatabaseWatchTest {
         store.rows.execute(PROMOTE);
         watch.check();
 
-        assertThatThrownBy(() -> withDeafRegistry(store.transactions).adopt(ADA, false))
+        assertThatThrownBy(() -> withDeafRegistry(store.transactions).adopt(ADA, true))
                 .isInstanceOf(Owner.UnavailableException.class);
 
         assertThat(watch.isUnadopted()).isTrue();
@@ -367,7 +367,7 @@ class DatabaseWatchTest {
         assertThat(watch.pauseIfUnadopted("ledger")).isTrue();
         assertThat(watch.pauseIfUnadopted("ledger")).isFalse();
 
-        watch.adopt(ADA, false);
+        watch.adopt(ADA, true);
 
         assertThat(controls.of("ledger").sendsPaused()).isFalse();
         assertThat(controls.of("ledger").changedBy()).isEqualTo("ada");

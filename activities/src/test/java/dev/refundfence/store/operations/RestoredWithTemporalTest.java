@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A backup of both the database and Temporal agrees with itself. Only the silence since its last heartbeat gives it away. */
 @Tag("service")
@@ -61,44 +60,18 @@ class RestoredWithTemporalTest {
         assertThat(first.check().state()).isEqualTo(DatabaseWatch.State.UNADOPTED);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"long ago", "emptied", "no survivor", "cold backup", "declared", "during a pause"})
-    void adoption_needs_a_check_of_the_transfers_where_their_count_may_be_lost_too(String story) {
-        String anHourPasses = "UPDATE heartbeats SET at = at - INTERVAL 70 MINUTE";
-        if (!story.equals("no survivor")) {
-            first.leave();
-        }
-        store.rows.execute(
-                switch (story) {
-                    case "long ago" -> anHourPasses;
-                    case "declared" -> PROMOTE + ", count_lost = TRUE";
-                    default -> PROMOTE;
-                });
-        if (story.equals("during a pause")) {
-            first.check();
-            store.rows.execute(anHourPasses);
-        }
-        DatabaseWatch next = instance(story.equals("emptied") ? new Owner.InMemory() : temporal, Duration.ofHours(1));
-        next.check();
-
-        assertThatThrownBy(() -> next.adopt(ANN, false)).hasMessageContaining("may lack some of the bank transfers");
-        assertThatThrownBy(() -> next.adopt(ANN, false))
-                .as("a second command")
-                .hasMessageContaining("--transfers-checked");
-        assertThat(next.isUnadopted()).isTrue();
-
-        next.adopt(ANN, true);
-        assertThat(next.isUnadopted()).isFalse();
-    }
-
     @Test
-    void check_of_the_transfers_is_not_asked_again_at_the_next_loss() {
-        store.rows.execute(PROMOTE + ", count_lost = TRUE");
-        first.adopt(ANN, true);
-        first.check();
+    void adoption_needs_a_check_of_the_transfers_even_where_a_survivor_and_temporal_know_of_none() {
         store.rows.execute(PROMOTE);
 
-        assertThat(first.adopt(ANN, false)).isEqualTo(DatabaseWatch.State.UNADOPTED);
+        assertThatThrownBy(() -> first.adopt(ANN, false)).hasMessageContaining("may lack some of the bank transfers");
+        assertThatThrownBy(() -> first.adopt(ANN, false))
+                .as("a second command")
+                .hasMessageContaining("--transfers-checked");
+        assertThat(first.isUnadopted()).isTrue();
+
+        first.adopt(ANN, true);
+        assertThat(first.isUnadopted()).isFalse();
     }
 
     @Test

@@ -172,7 +172,7 @@ class ProposalsTest {
         assertThat(releaseWithoutLookUp().needsApproval()).isFalse();
 
         store.rows.execute("UPDATE database_identity SET server = 'the old primary'");
-        watch.adopt(new By("ann", "the replica was behind"), false);
+        watch.adopt(new By("ann", "the replica was behind"), true);
 
         assertThat(releaseWithoutLookUp().needsApproval()).isTrue();
     }
