@@ -2,9 +2,12 @@ package dev.refundfence.app.run;
 
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.Stack;
+import dev.refundfence.services.TemporalServer;
+import io.grpc.StatusRuntimeException;
 import io.temporal.api.common.v1.WorkflowExecution;
 import io.temporal.api.history.v1.HistoryEvent;
 import io.temporal.api.history.v1.MarkerRecordedEventAttributes;
+import io.temporal.api.workflowservice.v1.DescribeScheduleRequest;
 import io.temporal.api.workflowservice.v1.ResetWorkflowExecutionRequest;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowClientOptions;
@@ -166,6 +169,20 @@ final class RefundProbe implements AutoCloseable {
                 .query(String.class)
                 .list()
                 .forEach(this::loseHolder);
+    }
+
+    /** Whether an instance has recorded its database in Temporal. False while Temporal is away. */
+    boolean databaseIsRecorded() {
+        try {
+            return stubs.blockingStub()
+                    .describeSchedule(DescribeScheduleRequest.newBuilder()
+                            .setNamespace(workflows.getOptions().getNamespace())
+                            .setScheduleId(TemporalServer.OWNER_SCHEDULE)
+                            .build())
+                    .hasSchedule();
+        } catch (StatusRuntimeException missingOrAway) {
+            return false;
+        }
     }
 
     /** Kills all of the application's database connections, as a network failure would. */

@@ -60,6 +60,8 @@ class SoakIT {
                         .with("REFUNDS_SWEEP_EVERY", "1s")
                         .with("REFUNDS_SWEEP_AFTER", "3s")
                         .with("REFUNDS_PROVIDERS_LEDGER_CALLS_PER_SECOND", "" + CALLS_PER_SECOND)
+                        // A payment's refunds wait this long after one has failed with an unanswered send.
+                        .with("REFUNDS_PROVIDERS_LEDGER_CONTRACT_MAX_IN_FLIGHT", "45s")
                         .with(ProcessLogs.SETTING, "debug")
                         .with(ObservedApplication.PORT, observer.port())
                         .running(PausePointServer.program()),
@@ -117,6 +119,8 @@ class SoakIT {
     void temporal_forgets_everything_and_the_database_is_killed_meanwhile() {
         survives(LENGTH, () -> {
             outages.forgetWorkflows();
+            // Both at once look like a restored backup and pause the sends, which LossyFailoverIT tests.
+            shop.awaitZero("missing record of the database", () -> watch.databaseIsRecorded() ? 0 : 1);
             outages.killDatabase();
         });
     }
