@@ -210,7 +210,7 @@ class PaymentsController {
      * @param currency The currency of all its amounts.
      * @param capturedMinor What was captured.
      * @param reservedMinor The sum of its open refunds.
-     * @param refundedMinor What its succeeded refunds were booked as.
+     * @param refundedMinor What its succeeded refunds moved, following the provider's newest proof.
      * @param outsideMinor What left other than by this service's refunds (see docs/explanation/outflows.md).
      * @param excessMinor By how much the reserved, refunded and outside amounts together exceed what was captured.
      * @param refundableMinor What can still be refunded.

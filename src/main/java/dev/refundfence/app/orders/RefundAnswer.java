@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param paymentId Your id of its payment.
  * @param provider The provider's name.
  * @param amountMinor The amount that was asked for.
- * @param movedMinor What really moved, once it is booked. It differs if the provider refunded another amount and an
+ * @param movedMinor What moved, as it was booked. It differs if the provider refunded another amount and an
  *     operator confirmed that.
  * @param movedCurrency The currency of what moved, if it is not the one that was asked for.
  * @param currency The currency that was asked for.

@@ -34,11 +34,15 @@ class StandInDemoIT {
 
     private static final int REFUNDS = Integer.getInteger("providers.refunds", 1_000);
 
-    /** {@code -Dproviders.count} of them, from one that changes each week. */
+    /** {@code -Dproviders.count} of them, from {@code -Dproviders.from} or from one that changes each week. */
     static Stream<String> providers() {
-        long week = LocalDate.now(ZoneOffset.UTC).toEpochDay() / 7;
+        String from = System.getProperty("providers.from");
+        if (from != null) {
+            assertThat(StandIn.NAMES).as("providers.from").contains(from);
+        }
+        long first = from == null ? LocalDate.now(ZoneOffset.UTC).toEpochDay() / 7 : StandIn.NAMES.indexOf(from);
         return IntStream.range(0, Integer.getInteger("providers.count", StandIn.NAMES.size()))
-                .mapToObj(index -> StandIn.NAMES.get(Math.floorMod(week + index, StandIn.NAMES.size())));
+                .mapToObj(index -> StandIn.NAMES.get(Math.floorMod(first + index, StandIn.NAMES.size())));
     }
 
     @ParameterizedTest
