@@ -183,6 +183,11 @@ public final class SendRules {
         return refusal == null && route.keyTooOld() ? new Refused(StopReason.KEY_TOO_OLD) : refusal;
     }
 
+    /** Whether {@link #hold} can find one. Every claim asks, and is spared reading all of the payment's refunds if not. */
+    public static boolean mayBeHeld(Refund refund, boolean disputed) {
+        return refund.lacksApproval() || disputed;
+    }
+
     /** The hold of a refund whose send is stopped by something that will pass and will wake it; else null. */
     public static @Nullable Hold hold(Refund refund, Payment payment) {
         Refused refusal = refusalByBooks(refund, payment);

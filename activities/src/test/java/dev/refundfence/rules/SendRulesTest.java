@@ -71,6 +71,8 @@ class SendRulesTest {
 
         assertThat(refusal == null ? null : refusal.reason()).isEqualTo(reason);
         assertThat(SendRules.hold(refund, payment)).isEqualTo(hold);
+        assertThat(hold == null || SendRules.mayBeHeld(refund, payment.disputed()))
+                .isTrue();
     }
 
     /** The payment is registered with 100 minor units of EUR. An empty amount means that the provider gave no answer. */

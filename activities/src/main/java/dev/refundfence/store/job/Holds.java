@@ -107,7 +107,10 @@ public final class Holds {
         if (NextAction.of(refund.row.getNextAction()) != NextAction.SEND) {
             return null;
         }
-        Hold hold = SendRules.hold(SendFacts.refund(refund), SendFacts.payment(refund));
+        SendRules.Refund order = SendFacts.refund(refund);
+        Hold hold = SendRules.mayBeHeld(order, refund.history().disputed())
+                ? SendRules.hold(order, SendFacts.payment(refund))
+                : null;
         if (hold == null && !Turns.isTakenByAnother(refund)) {
             return null;
         }

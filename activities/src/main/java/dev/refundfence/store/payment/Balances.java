@@ -293,34 +293,38 @@ public final class Balances {
     }
 
     /** What the refund's caller last heard that the provider has paid, even if it came back; null if nothing. */
-    public static @Nullable Money moved(RefundJobsRecord job) {
-        return job.getMovedMinor() == null
+    public static @Nullable Money moved(Record job) {
+        Long minor = job.get(REFUND_JOBS.MOVED_MINOR);
+        return minor == null
                 ? null
-                : new Money(job.getMovedMinor(), Objects.requireNonNullElse(job.getMovedCurrency(), job.getCurrency()));
+                : new Money(
+                        minor,
+                        Objects.requireNonNullElse(job.get(REFUND_JOBS.MOVED_CURRENCY), job.get(REFUND_JOBS.CURRENCY)));
     }
 
-    private static PaymentBooks.Refund refund(Record selected) {
-        RefundJobsRecord row = selected.into(REFUND_JOBS);
-        RefundState state = RefundState.of(row.getState());
+    // Column by column, because Record.into(REFUND_JOBS) searches slowly for every column that was not selected.
+    private static PaymentBooks.Refund refund(Record row) {
+        RefundState state = RefundState.of(row.get(REFUND_JOBS.STATE));
+        long amountMinor = row.get(REFUND_JOBS.AMOUNT_MINOR);
         return new PaymentBooks.Refund(
-                row.getId(),
-                row.getOperationKey(),
-                row.getAmountMinor(),
-                row.getCreatedAt(),
-                selected.get(NEWEST_SHOWN),
+                row.get(REFUND_JOBS.ID),
+                row.get(REFUND_JOBS.OPERATION_KEY),
+                amountMinor,
+                row.get(REFUND_JOBS.CREATED_AT),
+                row.get(NEWEST_SHOWN),
                 state,
-                row.getRequestedBy() != null,
-                row.getFirstSentAt() != null,
-                Boolean.TRUE.equals(selected.get(TURNED_AWAY)),
-                row.getRefused(),
-                row.getEndedUnpaid(),
-                Cause.PAID_ANOTHER_WAY.word().equals(row.getFailureCode()),
+                row.get(REFUND_JOBS.REQUESTED_BY) != null,
+                row.get(REFUND_JOBS.FIRST_SENT_AT) != null,
+                Boolean.TRUE.equals(row.get(TURNED_AWAY)),
+                row.get(REFUND_JOBS.REFUSED),
+                row.get(REFUND_JOBS.ENDED_UNPAID),
+                Cause.PAID_ANOTHER_WAY.word().equals(row.get(REFUND_JOBS.FAILURE_CODE)),
                 state == RefundState.SUCCEEDED
                         ? new PaymentBooks.Booking(
-                                row.getProviderRefundId(),
+                                row.get(REFUND_JOBS.PROVIDER_REFUND_ID),
                                 Objects.requireNonNullElse(
-                                        moved(row), new Money(row.getAmountMinor(), row.getCurrency())),
-                                row.getClosedAt())
+                                        moved(row), new Money(amountMinor, row.get(REFUND_JOBS.CURRENCY))),
+                                row.get(REFUND_JOBS.CLOSED_AT))
                         : null);
     }
 }

@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.Dispute;
+import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.Together;
 import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.operations.BookAudit;
 import dev.refundfence.store.payment.Payments.StoredPayment;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -95,6 +99,30 @@ class DisputesTest {
             assertThat(counts.getLast()).isPositive().isEqualTo(counts.get(1));
         }
         assertThat(balance("pay")).isEqualTo("80 free");
+    }
+
+    /** It once read all of the payment's refunds, so that a thousand of them took every processor. */
+    @Test
+    void claim_takes_no_more_statements_after_a_lost_dispute() {
+        take("pay", "register");
+        try (HikariDataSource one = Databases.pool(store.login(), "one", 1)) {
+            Transactions session = new Transactions(one);
+            long plain = selectsOfAClaim(session, "before");
+            take("pay", "lost:a:1:2");
+
+            assertThat(selectsOfAClaim(session, "after")).isPositive().isEqualTo(plain);
+        }
+    }
+
+    private long selectsOfAClaim(Transactions session, String key) {
+        RefundRequest request = StoreFixture.request(key, "pay", new Money(5, "EUR"));
+        store.acceptances.accept(request);
+        var claims = new Claims(session, new Claims.Holder("worker-1", Duration.ofMinutes(1)), StoreFixture::account);
+        long before = selects(session);
+        assertThat(claims.claim(request.key(), UUID.randomUUID(), provider -> true)
+                        .result())
+                .isEqualTo(ClaimAnswer.Result.CLAIMED);
+        return selects(session) - before;
     }
 
     @Test
