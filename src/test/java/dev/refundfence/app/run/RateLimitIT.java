@@ -33,6 +33,7 @@ class RateLimitIT {
     private static final int BACKLOG = Integer.getInteger("rate-limit.backlog", 2_000);
     private static final int LIMIT = 20;
     private static final int CALLERS = 8;
+    private static final int MOST_TRIES = 10;
 
     @TempDir
     private Path folder;
@@ -74,10 +75,20 @@ class RateLimitIT {
                 .toList();
         try (ExecutorService callers = Executors.newFixedThreadPool(CALLERS)) {
             IntStream.range(0, refunds)
-                    .forEach(i -> callers.execute(
-                            () -> doors.get(i % doors.size()).refund(name + "-" + i, "pay-" + name, 1)));
+                    .forEach(i -> callers.execute(() -> request(doors.get(i % doors.size()), name, i)));
         }
         assertThat(shop.storedRefunds(name)).isEqualTo(refunds);
+    }
+
+    /** Repeats after 429 and 503, as the API tells callers to. All these requests wait for the lock of one payment. */
+    private static void request(OrdersCaller door, String name, int number) {
+        for (int tries = 0; tries < MOST_TRIES; tries++) {
+            OrdersCaller.Response response = door.refund(name + "-" + number, "pay-" + name, 1);
+            if (response.status() != 429 && response.status() != 503) {
+                return;
+            }
+            System.out.println("asking again after " + response.brief() + ": " + response.text("detail"));
+        }
     }
 
     @Test
