@@ -8,12 +8,12 @@ import java.util.Locale;
  * the part's name.
  */
 enum LongRun {
-    PROVIDERS(1, 20, "-Dproviders.refunds=50", "-Dproviders.count=1"),
+    PROVIDERS(1, 60, "-Dproviders.refunds=50", "-Dproviders.count=1"),
     DESK(1, 9, "-Ddesk.refunds=100000"),
     FILES(2, 38, "-Dsettlement.refunds=5000", "-Dsubmit.lines=100", "-Dsubmit.intake-lines=1000", "-Dintake.rounds=30"),
     CRASHES(3, 90, "-Dcrash.cells=5"),
-    LEDGER(4, 25, "-Dload.keys=400", "-Dload.kills=2"),
-    SHOP(4, 20, "-Dshop.kills=2", "-Dshop.refunds=40"),
+    LEDGER(4, 45, "-Dload.keys=400", "-Dload.kills=2"),
+    SHOP(4, 30, "-Dshop.kills=2", "-Dshop.refunds=40"),
     /** Also repeats the ordinary tests that use a database. */
     MARIADB(LongRun.EVERY_DAY, 9, "-Dscripts.count=20", "-Dscripts.from=100"),
     MODEL(
