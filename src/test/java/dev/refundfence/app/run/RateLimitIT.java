@@ -9,6 +9,7 @@ import dev.refundfence.services.Instance;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackPlan;
+import dev.refundfence.store.payment.Balances;
 import io.temporal.api.history.v1.HistoryEvent;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,7 +25,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two instances share one rate limit and a backlog. The calls are counted at the ledger. */
+/**
+ * Two instances share one rate limit and a backlog. The calls are counted at the ledger. Each payment gets as many refunds as it may
+ * have, one after another, which is the hardest case for its lock.
+ */
 @Tag("service")
 @Tag("long")
 @Tag("instances")
@@ -33,7 +37,6 @@ class RateLimitIT {
     private static final int BACKLOG = Integer.getInteger("rate-limit.backlog", 2_000);
     private static final int LIMIT = 20;
     private static final int CALLERS = 8;
-    private static final int MOST_TRIES = 10;
 
     @TempDir
     private Path folder;
@@ -61,7 +64,6 @@ class RateLimitIT {
 
     /** Requests the refunds while sends are paused, then resumes sends. */
     private void backlog(String name, int refunds) {
-        shop.capture("pay-" + name, refunds, "TWD");
         shop.allowSends(false);
         ask(name, refunds);
         shop.allowSends(true);
@@ -69,26 +71,26 @@ class RateLimitIT {
 
     /** Requests the refunds from both instances in turn, as fast as they respond. */
     private void ask(String name, int refunds) {
-        List<OrdersCaller> doors = instances.stream()
+        for (int first = 0; first < refunds; first += Balances.MOST_REFUNDS) {
+            shop.capture(payment(name, first), Balances.MOST_REFUNDS, "TWD");
+        }
+        List<OrdersCaller> apis = instances.stream()
                 .map(instance -> new OrdersCaller(
                         instance.url(), stack.client().scope(), stack.client().secret()))
                 .toList();
         try (ExecutorService callers = Executors.newFixedThreadPool(CALLERS)) {
             IntStream.range(0, refunds)
-                    .forEach(i -> callers.execute(() -> request(doors.get(i % doors.size()), name, i)));
+                    .forEach(i -> callers.execute(() -> request(apis.get(i % apis.size()), name, i)));
         }
         assertThat(shop.storedRefunds(name)).isEqualTo(refunds);
     }
 
-    /** Repeats after 429 and 503, as the API tells callers to. All these requests wait for the lock of one payment. */
-    private static void request(OrdersCaller door, String name, int number) {
-        for (int tries = 0; tries < MOST_TRIES; tries++) {
-            OrdersCaller.Response response = door.refund(name + "-" + number, "pay-" + name, 1);
-            if (response.status() != 429 && response.status() != 503) {
-                return;
-            }
-            System.out.println("asking again after " + response.brief() + ": " + response.text("detail"));
-        }
+    private static void request(OrdersCaller api, String name, int number) {
+        OrdersCaller.despiteOverload(() -> api.refund(name + "-" + number, payment(name, number), 1));
+    }
+
+    private static String payment(String name, int number) {
+        return "pay-" + name + "-" + number / Balances.MOST_REFUNDS;
     }
 
     @Test
@@ -113,6 +115,14 @@ class RateLimitIT {
     void backlog_that_is_let_go_reaches_the_ledger_at_its_rate_limit_and_no_faster() {
         assumeFalse(stack.temporal().isEmbedded(), "needs the temporal CLI on the PATH");
         backlog("many", BACKLOG);
+        // After a refusal, each send of that payment reads all its refunds.
+        var api = new OrdersCaller(
+                instances.getFirst().url(),
+                stack.client().scope(),
+                stack.client().secret());
+        assertThat(OrdersCaller.despiteOverload(() -> api.refund("one-more", payment("many", 0), 1_000))
+                        .brief())
+                .isEqualTo(BACKLOG < Balances.MOST_REFUNDS ? "422 exceeds_refundable" : "422 too_many_refunds");
         shop.awaitIdle();
 
         LedgerRecord ledger = LedgerRecord.of(Invariants.asOwner(stack.ledgerSchema()));
@@ -130,7 +140,6 @@ class RateLimitIT {
     @Test
     void fast_lanes_and_gates_of_two_instances_share_one_rate_limit() {
         assumeFalse(stack.temporal().isEmbedded(), "needs the temporal CLI on the PATH");
-        shop.capture("pay-lanes", BACKLOG, "TWD");
         ask("lanes", BACKLOG);
         shop.awaitIdle();
 

@@ -53,6 +53,8 @@ public final class Transitions {
             if (row.getRequestedBy() != null) {
                 Balances.recount(sql, row.getScope(), row.getPaymentId());
             }
+        } else {
+            Balances.count(sql, row);
         }
     }
 
