@@ -287,18 +287,18 @@ public final class PaymentBooks {
         long irregular = open().filter(Refund::byOperator).count()
                 + refunds.values().stream().filter(Refund::paidAnotherWay).count()
                 + outflows.stream()
-                        .filter(outflow -> outflow.isDismissedAgainstProof() || outflow.isDismissedButInDoubt())
-                        .count()
-                + outflows.stream()
                         .filter(outflow -> outflow.counts()
-                                && (!isPlain(outflow)
-                                        || isByOperator(outflow)
-                                        || outflow.status().isInDoubt()
-                                        || (outflow.isConfirmed()
-                                                && outflow.status().proven() == null)))
+                                ? !isPlain(outflow) || isByOperator(outflow) || lacksProof(outflow)
+                                : outflow.isDismissedAgainstProof() || outflow.isDismissedButInDoubt())
                         .count();
         return new Sums(
                 reserved, refunded, taken - reserved - refunded, taken - taken(Outflow::isConfirmed), (int) irregular);
+    }
+
+    /** A mere hint about an open refund is left out, because a webhook often overtakes the reply to our send. */
+    private boolean lacksProof(Outflow outflow) {
+        OutflowStatus status = outflow.status();
+        return (outflow.isConfirmed() || isBooked(outflow)) && (status.isInDoubt() || status.proven() == null);
     }
 
     private long taken(Predicate<Outflow> which) {

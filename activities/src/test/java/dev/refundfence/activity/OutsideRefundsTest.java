@@ -256,6 +256,25 @@ class OutsideRefundsTest {
         assertThat(books.cases()).containsExactlyInAnyOrder("paid_twice", "exceeds_captured");
     }
 
+    /** It once did, and with hundreds of refunds those reads delayed every reply, so that more webhooks came first. */
+    @Test
+    void a_webhook_that_overtakes_our_reply_makes_no_other_refund_read_the_payment() {
+        long first = books.register().accept(3_000);
+        losesReplies = true;
+        books.turn(first);
+        losesReplies = false;
+
+        Refund sent = provider.refunds.getFirst();
+        books.tell(provider.event(sent, Form.FULL));
+
+        assertThat(store.rows.outflow(sent.id).getState()).isEqualTo("reported");
+        assertThat(store.rows.paymentOf(first).getIrregularOutflows()).isZero();
+        books.turn(books.accept(2_000));
+        books.turn(first);
+        assertThat(store.rows.paymentOf(first).getRefundedMinor()).isEqualTo(5_000);
+        assertThat(books.balance().refundableMinor()).isEqualTo(5_000);
+    }
+
     @Test
     void a_refund_that_was_paid_before_the_database_lost_it_is_a_case_if_its_repetition_is_refused() {
         RefundRequest request = StoreFixture.request(provider.name, 6_000);

@@ -95,6 +95,19 @@ class IntakeTest {
     }
 
     @Test
+    void payment_with_500_refunds_takes_no_more() {
+        shop.pay(pay, 100);
+        fixture.sql
+                .sql("UPDATE payments SET refund_count = 499 WHERE payment_id = ?")
+                .param(pay)
+                .update();
+
+        assertThat(shop.refund(name + "-a", pay, 1).brief()).isEqualTo("201 ready");
+        assertThat(shop.refund(name + "-b", pay, 1).brief()).isEqualTo("422 too_many_refunds");
+        assertThat(shop.get("/v1/refunds/" + name + "-b").status()).isEqualTo(404);
+    }
+
+    @Test
     void refusal_of_the_request_itself_is_forgotten() {
         assertThat(shop.refund(name, pay, 60).brief()).isEqualTo("422 payment_unknown");
         shop.pay(pay, 100);
