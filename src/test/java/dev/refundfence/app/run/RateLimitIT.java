@@ -25,10 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Two instances share one rate limit and a backlog. The calls are counted at the ledger. Each payment gets as many refunds as it may
- * have, one after another, which is the hardest case for its lock.
- */
+/** Two instances share one rate limit and a backlog. The calls are counted at the ledger. */
 @Tag("service")
 @Tag("long")
 @Tag("instances")
@@ -45,6 +42,8 @@ class RateLimitIT {
     private Stack stack;
     private Shop shop;
     private List<Instance> instances;
+    // The hardest case for a payment's lock.
+    private int refundsPerPayment = Balances.MOST_REFUNDS;
 
     @BeforeEach
     void start() {
@@ -72,8 +71,8 @@ class RateLimitIT {
 
     /** Requests the refunds from both instances in turn, as fast as they respond. */
     private void ask(String name, int refunds) {
-        for (int first = 0; first < refunds; first += Balances.MOST_REFUNDS) {
-            shop.capture(payment(name, first), Balances.MOST_REFUNDS, "TWD");
+        for (int first = 0; first < refunds; first += refundsPerPayment) {
+            shop.capture(payment(name, first), refundsPerPayment, "TWD");
         }
         List<OrdersCaller> apis = instances.stream()
                 .map(instance -> new OrdersCaller(
@@ -87,7 +86,7 @@ class RateLimitIT {
     }
 
     /** Repeats after any 429 and 503, as the API tells callers to. Hundreds of requests wait for the lock of one payment. */
-    private static void request(OrdersCaller api, String name, int number) {
+    private void request(OrdersCaller api, String name, int number) {
         for (int tries = 0; tries < MOST_TRIES; tries++) {
             OrdersCaller.Response response = api.refund(name + "-" + number, payment(name, number), 1);
             if (response.status() != 429 && response.status() != 503) {
@@ -97,14 +96,17 @@ class RateLimitIT {
         }
     }
 
-    private static String payment(String name, int number) {
-        return "pay-" + name + "-" + number / Balances.MOST_REFUNDS;
+    private String payment(String name, int number) {
+        return "pay-" + name + "-" + number / refundsPerPayment;
     }
 
     @Test
     @Tag("full-size-only") // Calls per refund are meaningless for a small backlog.
     void provider_that_stood_still_is_not_stormed_when_it_is_back() {
         int refunds = 1_000;
+        // After a timeout, the payment's other refunds wait for a look-up and then read the payment. That is not
+        // measured here.
+        refundsPerPayment = 1;
         backlog("still", refunds);
         shop.awaitZero("refunds of the first third", () -> Math.max(0, refunds / 3 - shop.count("succeeded")));
         stack.ledger().suspend();
