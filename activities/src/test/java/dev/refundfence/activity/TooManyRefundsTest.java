@@ -3,10 +3,8 @@ package dev.refundfence.activity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.activity.DashboardProvider.Form;
-import dev.refundfence.client.Acceptance;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.RefundRequest;
-import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.Together;
 import dev.refundfence.store.intake.IntakePreview;
@@ -83,12 +81,6 @@ class TooManyRefundsTest {
         books.turn(job);
 
         assertThat(store.rows.job(job).getReviewReason()).isEqualTo("refunded_outside");
-    }
-
-    @Test
-    void clients_do_not_expect_the_refusal_to_pass() {
-        assertThat(Acceptance.ofRefusal(RefusalCode.TOO_MANY_REFUNDS.word(), "full"))
-                .isInstanceOf(Acceptance.Refused.class);
     }
 
     private void leavePlaces(int places) {

@@ -3,6 +3,7 @@ package dev.refundfence.app.orders;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.orders.OrdersCaller.Response;
+import dev.refundfence.client.Acceptance;
 import dev.refundfence.refund.AcceptAnswer;
 import java.net.http.HttpRequest;
 import java.util.List;
@@ -105,6 +106,7 @@ class IntakeTest {
         assertThat(shop.refund(name + "-a", pay, 1).brief()).isEqualTo("201 ready");
         assertThat(shop.refund(name + "-b", pay, 1).brief()).isEqualTo("422 too_many_refunds");
         assertThat(shop.get("/v1/refunds/" + name + "-b").status()).isEqualTo(404);
+        assertThat(Acceptance.ofRefusal("too_many_refunds", "")).isInstanceOf(Acceptance.Refused.class);
     }
 
     @Test
