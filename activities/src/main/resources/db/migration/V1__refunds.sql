@@ -184,8 +184,6 @@ CREATE TABLE payments (
     reported_minor      BIGINT       NOT NULL DEFAULT 0,
     -- How many of its outflows are not plain, or may turn out not to be (PaymentBooks). While there are none, a send reads no outflow.
     irregular_outflows  INT          NOT NULL DEFAULT 0,
-    -- How many refunds it has, in any state. See Balances.MOST_REFUNDS.
-    refund_count        INT          NOT NULL DEFAULT 0,
     -- At a provider without keys: the one refund whose send may be paid and that has not ended. No other is sent meanwhile.
     turn_job_id         BIGINT       NULL,
     created_at          DATETIME(6)  NOT NULL,

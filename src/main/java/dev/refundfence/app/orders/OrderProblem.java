@@ -52,11 +52,6 @@ enum OrderProblem implements ProblemCode {
      */
     AMOUNT_INVALID(422, "Amount invalid"),
     /**
-     * The payment already has 500 refunds, refused ones included. Stop asking for this refund, and make it in the
-     * provider's dashboard.
-     */
-    TOO_MANY_REFUNDS(422, "The payment has too many refunds"),
-    /**
      * The payment is disputed. This key stays refused. If money is still owed after the dispute, ask with a new key.
      */
     PAYMENT_DISPUTED(422, "Payment disputed"),

@@ -3,7 +3,6 @@ package dev.refundfence.app.orders;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.orders.OrdersCaller.Response;
-import dev.refundfence.client.Acceptance;
 import dev.refundfence.refund.AcceptAnswer;
 import java.net.http.HttpRequest;
 import java.util.List;
@@ -93,20 +92,6 @@ class IntakeTest {
         assertThat(shop.refund(name + "-b", pay, 60).brief()).isEqualTo("422 exceeds_refundable");
         assertThat(shop.refund(name + "-c", pay, 60).brief()).isEqualTo("201 ready");
         assertThat(shop.get("/v1/refunds/" + name + "-b").text("failure_code")).isEqualTo("exceeds_refundable");
-    }
-
-    @Test
-    void payment_with_500_refunds_takes_no_more() {
-        shop.pay(pay, 100);
-        fixture.sql
-                .sql("UPDATE payments SET refund_count = 499 WHERE payment_id = ?")
-                .param(pay)
-                .update();
-
-        assertThat(shop.refund(name + "-a", pay, 1).brief()).isEqualTo("201 ready");
-        assertThat(shop.refund(name + "-b", pay, 1).brief()).isEqualTo("422 too_many_refunds");
-        assertThat(shop.get("/v1/refunds/" + name + "-b").status()).isEqualTo(404);
-        assertThat(Acceptance.ofRefusal("too_many_refunds", "")).isInstanceOf(Acceptance.Refused.class);
     }
 
     @Test

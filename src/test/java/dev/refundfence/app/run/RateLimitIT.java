@@ -9,7 +9,6 @@ import dev.refundfence.services.Instance;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackPlan;
-import dev.refundfence.store.payment.Balances;
 import io.temporal.api.history.v1.HistoryEvent;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,8 +41,8 @@ class RateLimitIT {
     private Stack stack;
     private Shop shop;
     private List<Instance> instances;
-    // The hardest case for a payment's lock.
-    private int refundsPerPayment = Balances.MOST_REFUNDS;
+    // Many, so that they compete for their payment's lock. Thousands meet a limit (docs/explanation/limits.md).
+    private int refundsPerPayment = 500;
 
     @BeforeEach
     void start() {

@@ -20,8 +20,6 @@ public enum RefusalCode {
     PROVIDER_UNKNOWN,
     /** The amount is not positive, too large, or not expressible at the payment's provider. Not stored. */
     AMOUNT_INVALID,
-    /** The payment already has as many refunds as one may have. Not stored. */
-    TOO_MANY_REFUNDS,
     /** The payment is disputed. Stored: the same request is always refused. */
     PAYMENT_DISPUTED,
     /** More than is left of the payment. Stored: the same request is always refused. */
@@ -41,7 +39,7 @@ public enum RefusalCode {
         return valueOf(word.toUpperCase(Locale.ROOT));
     }
 
-    /** Whether the refusal is stored as a failed refund. That is so where a dispute or the payment's balance caused it for good. */
+    /** Whether the refusal is stored as a failed refund. That is so where the payment's state caused it. */
     public boolean isStored() {
         return switch (this) {
             case PAYMENT_DISPUTED, EXCEEDS_REFUNDABLE -> true;
@@ -53,7 +51,6 @@ public enum RefusalCode {
                     AMOUNT_INVALID,
                     SIGNATURE_MISSING,
                     SIGNATURE_INVALID,
-                    TOO_MANY_REFUNDS,
                     BALANCE_UNDECIDED,
                     DAILY_LIMIT_EXCEEDED -> false;
         };

@@ -38,8 +38,6 @@ public final class IntakePreview {
     private final Map<List<String>, PaymentsRecord> payments = new HashMap<>();
     // The minor units that earlier requests would have taken, by scope and payment.
     private final Map<List<String>, Long> ofPayments = new HashMap<>();
-    // How many refunds earlier requests would have stored, by scope and payment.
-    private final Map<List<String>, Integer> added = new HashMap<>();
     // See Balances.undecided; by scope and payment.
     private final Map<List<String>, Long> undecided = new HashMap<>();
 
@@ -86,28 +84,21 @@ public final class IntakePreview {
                         request,
                         payments.get(payment),
                         ofPayments.getOrDefault(payment, 0L),
-                        added.getOrDefault(payment, 0),
                         undecided.getOrDefault(payment, 0L));
         if (answer == null) {
             ofPayments.merge(payment, request.amount().minor(), Long::sum);
-        }
-        boolean isRefusalStored =
-                answer instanceof AcceptAnswer.Refused refused && refused.code().isStored();
-        if (answer == null || (isRefusalStored && !stored.containsKey(request.key()))) {
-            added.merge(payment, 1, Integer::sum);
         }
         return answer;
     }
 
     private @Nullable AcceptAnswer answer(
-            RefundRequest request, @Nullable PaymentsRecord row, long reserved, int further, long undecidedMinor) {
+            RefundRequest request, @Nullable PaymentsRecord row, long reserved, long undecidedMinor) {
         return switch (RequestValidation.of(request, row, row == null ? null : contracts.apply(row.getProvider()))) {
             case RequestValidation.Invalid invalid -> invalid.answer();
             case RequestValidation.Valid valid -> {
                 StoredPayment payment = StoredPayment.of(valid.payment());
-                RefusalCode barred = Balances.barred(valid.payment(), further);
-                if (barred != null) {
-                    yield RefundIntake.balanceRefusal(barred);
+                if (payment.disputed()) {
+                    yield RefundIntake.balanceRefusal(RefusalCode.PAYMENT_DISPUTED);
                 }
                 // The earlier requests would await an approval, so they make no refusal final.
                 yield reserved + request.amount().minor() > payment.refundableMinor()

@@ -309,10 +309,6 @@ public final class RefundIntake {
             case PAYMENT_DISPUTED ->
                 "payment_id: the payment was disputed when this refund was asked for, and a disputed payment accepts none;"
                         + " a later refund needs a new key";
-            case TOO_MANY_REFUNDS ->
-                "payment_id: the payment already has " + Balances.MOST_REFUNDS
-                        + " refunds, refused ones included; nothing was"
-                        + " stored: stop asking for this refund, and make it in the provider's dashboard";
             case BALANCE_UNDECIDED ->
                 "amount_minor: more than is left of the payment for now, because another refund awaits its approval or is"
                         + " reported and not confirmed; nothing was stored: ask again later with the same key";

@@ -53,8 +53,6 @@ public final class Transitions {
             if (row.getRequestedBy() != null) {
                 Balances.recount(sql, row.getScope(), row.getPaymentId());
             }
-        } else {
-            Balances.count(sql, row);
         }
     }
 

@@ -41,12 +41,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Balances {
 
-    /**
-     * A payment with this many refunds, refused ones included, takes no more. A {@link #recount} reads them all under the payment's
-     * lock, so with thousands the transactions that wait for it would take every connection.
-     */
-    public static final int MOST_REFUNDS = 500;
-
     /** For an UPDATE of {@code refund_jobs}: the refund's payment, if it needs no recount when the refund closes. */
     public static final String JOIN_PLAIN_PAYMENT = " LEFT JOIN payments p ON p.scope = refund_jobs.scope"
             + " AND p.payment_id = refund_jobs.payment_id AND p.reserved_minor >= refund_jobs.amount_minor"
@@ -108,7 +102,7 @@ public final class Balances {
         return sql.selectFrom(PAYMENTS).where(is(scope, paymentId)).fetchOne();
     }
 
-    /** The payment is disputed, has too little left or has too many refunds. Rolls the transaction back. */
+    /** The payment is disputed or has too little left. Rolls the transaction back. */
     public static final class NotReservedException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -128,13 +122,11 @@ public final class Balances {
         // The reason is read under the payment's lock. By then another refund may have freed its amount.
         PaymentsRecord payment = lock(sql, job.getScope(), job.getPaymentId());
         if (mayBeLostRequest(sql, payment, job)) {
-            count(sql, job);
             recount(sql, job.getScope(), job.getPaymentId());
             return;
         }
-        RefusalCode barred = barred(payment, 0);
-        if (barred != null) {
-            throw new NotReservedException(barred);
+        if (payment.getDisputed()) {
+            throw new NotReservedException(RefusalCode.PAYMENT_DISPUTED);
         }
         if (!tryToReserve(sql, job)) {
             long undecided = undecided(sql, job.getScope(), List.of(job.getPaymentId()), REFUND_JOBS.ID.ne(job.getId()))
@@ -143,27 +135,9 @@ public final class Balances {
         }
     }
 
-    /** Counts a new refund that is stored without the usual reservation. */
-    public static void count(DSLContext sql, RefundJobsRecord job) {
-        sql.update(PAYMENTS)
-                .set(PAYMENTS.REFUND_COUNT, PAYMENTS.REFUND_COUNT.plus(1))
-                .where(is(job.getScope(), job.getPaymentId()))
-                .execute();
-    }
-
-    /** Why the payment takes no refund of any amount, once it has {@code further} refunds more; null if it does. */
-    public static @Nullable RefusalCode barred(PaymentsRecord payment, int further) {
-        // First, because the other refusals are stored as refunds.
-        if (payment.getRefundCount() + further >= MOST_REFUNDS) {
-            return RefusalCode.TOO_MANY_REFUNDS;
-        }
-        return payment.getDisputed() ? RefusalCode.PAYMENT_DISPUTED : null;
-    }
-
     /**
-     * A refund that a failover has lost may have been paid. Since then it may have been reported as an outside refund or disputed, or other
-     * refunds may have filled the payment. A refusal would call it unpaid, so it is accepted as if it had come before those.
-     * Begin-call still sends nothing that does not fit.
+     * A refund that a failover has lost may have been paid, and have been reported as an outside refund or disputed since. A stored refusal
+     * would call it unpaid, so it is accepted as if it had come before those. Begin-call still sends nothing that does not fit.
      */
     private static boolean mayBeLostRequest(DSLContext sql, PaymentsRecord payment, RefundJobsRecord job) {
         return job.getRequestedBy() == null
@@ -221,13 +195,11 @@ public final class Balances {
         long amountMinor = job.getAmountMinor();
         int rows = PlainSql.execute(
                 sql,
-                "UPDATE payments SET reserved_minor = reserved_minor + ?, refund_count = refund_count + 1"
-                        + " WHERE scope = ? AND payment_id = ? AND refund_count < ? AND NOT disputed"
-                        + " AND reserved_minor + refunded_minor + outside_minor - excess_minor + ? <= captured_minor",
+                "UPDATE payments SET reserved_minor = reserved_minor + ? WHERE scope = ? AND payment_id = ? "
+                        + "AND NOT disputed AND reserved_minor + refunded_minor + outside_minor - excess_minor + ? <= captured_minor",
                 amountMinor,
                 job.getScope(),
                 job.getPaymentId(),
-                MOST_REFUNDS,
                 amountMinor);
         return rows == 1;
     }

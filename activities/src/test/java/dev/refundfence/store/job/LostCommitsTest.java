@@ -20,7 +20,6 @@ import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.operations.DatabaseWatch;
 import dev.refundfence.store.operations.Owner;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
-import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
@@ -289,18 +288,6 @@ class LostCommitsTest {
         assertThat(store.rows.job(job).getState()).isEqualTo("succeeded");
         assertThat(store.rows.paymentOf(job).getOutsideMinor()).isZero();
         assertThat(store.rows.openCases(payment)).isEmpty();
-    }
-
-    @Test
-    void repeated_request_is_accepted_although_other_refunds_have_filled_its_payment() {
-        String payment = store.payment();
-        failOver();
-        store.rows.execute("UPDATE payments SET refund_count = " + Balances.MOST_REFUNDS);
-
-        long job = store.accepted(payment);
-
-        assertThat(tryToSend(job)).isEqualTo(LOOK_UP_FIRST);
-        assertThat(store.rows.paymentOf(job).getRefundCount()).isEqualTo(Balances.MOST_REFUNDS + 1);
     }
 
     @Test

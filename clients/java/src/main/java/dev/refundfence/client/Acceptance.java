@@ -42,7 +42,6 @@ public sealed interface Acceptance {
                 "body_too_large",
                 "currency_mismatch",
                 "amount_invalid",
-                "too_many_refunds",
                 "payment_disputed",
                 "exceeds_refundable");
         return lasting.contains(code) ? new Refused(code, message) : new Deferred(code, message);

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A refund service in memory. It has the real rules for repeats, conflicts, balances and stored refusals, and passes the same suite
- * as the real clients. It knows no approvals, limits or refunds made elsewhere, and takes any provider.
+ * as the real clients. It knows no approvals, daily limits or refunds made elsewhere, and takes any provider.
  *
  * <p>An accepted refund succeeds at once, unless the test has chosen another fate for its key or has paused sends. A control that
  * does not fit its refund's state throws {@link IllegalStateException}. Thread-safe.
