@@ -109,7 +109,7 @@ public final class PaymentBooks {
      * @param refunded the outflows that its succeeded refunds were booked as
      * @param outside all else that counts
      * @param reported the part of {@code outside} that only reported outflows cause
-     * @param irregular how many outflows may stop a send or {@linkplain #lacksProof lack proof}, plus the operators' refunds that are open or paid, because those
+     * @param irregular how many outflows may stop a send, or are confirmed or booked without a sure proof, plus the operators' refunds that are open or paid, because those
      *     cease to be plain when another refund fails, plus the refunds paid another way, whose retries may be cases
      */
     public record Sums(long reserved, long refunded, long outside, long reported, int irregular) {}
