@@ -25,6 +25,7 @@ import dev.refundfence.store.inbox.EvidenceInbox.InboxAnswer;
 import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
+import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
 import dev.refundfence.store.review.Resolutions;
 import dev.refundfence.store.review.Reviews;
 import dev.refundfence.store.review.Subject;
@@ -149,9 +150,15 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
                     .effect();
             answer = session.resolutions.approve(waiting.id(), effect, "bob", Resolutions.Manner.SINGLY);
         }
-        return answer instanceof ResolutionAnswer.Refused refused
-                ? refused.obstacle().name()
-                : AnswerWord.of(answer);
+        if (!(answer instanceof ResolutionAnswer.Refused refused)) {
+            return AnswerWord.of(answer);
+        }
+        // Both refuse to call such a refund unpaid. Only the code knows the case, and so names the outflow as the
+        // reason.
+        boolean isAboutThatCase = refused.obstacle() == Obstacle.OUTFLOW_COUNTS
+                && resolution == Resolution.CONFIRM_NOTHING_MOVED
+                && refund.awaitsSuccess(store.transactions);
+        return (isAboutThatCase ? Obstacle.NOT_APPLICABLE : refused.obstacle()).name();
     }
 
     private String tell(Operation.StoreEvent tell) {

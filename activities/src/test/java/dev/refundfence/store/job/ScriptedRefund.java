@@ -84,6 +84,11 @@ final class ScriptedRefund {
         events.put(observation, event);
     }
 
+    /** Whether operators have booked it while it is pending. The model has no such case. */
+    boolean awaitsSuccess(Transactions transactions) {
+        return transactions.read(sql -> sql.fetchExists(CASES, CASES.JOB_ID.eq(id), AWAITS_SUCCESS));
+    }
+
     Snapshot standing(Transactions transactions) {
         return transactions.read(this::standing);
     }
