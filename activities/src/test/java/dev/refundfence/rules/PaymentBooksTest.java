@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.refund.RefundState;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -34,5 +35,38 @@ class PaymentBooksTest {
                 new Money(10_000, "EUR"), null, List.of(), Collections.nCopies(10_000, line), List.of());
 
         assertThat(books.sums().outside()).isEqualTo(1_000 * Money.MAX_MINOR);
+    }
+
+    @Test
+    void a_mere_hint_about_our_own_send_is_irregular_only_if_the_refund_is_booked() {
+        Money amount = new Money(3_000, "EUR");
+
+        assertThat(irregularAfterHint(amount, RefundState.RUNNING, null)).isZero();
+        assertThat(irregularAfterHint(
+                        amount, RefundState.SUCCEEDED, new PaymentBooks.Booking("re-1", amount, Instant.EPOCH)))
+                .isOne();
+    }
+
+    private static int irregularAfterHint(Money amount, RefundState state, PaymentBooks.Booking booking) {
+        Instant now = Instant.EPOCH;
+        var refund = new PaymentBooks.Refund(
+                7, "ours", amount.minor(), now, null, state, false, true, false, false, false, false, booking);
+        OutflowStatus hinted = OutflowStatus.NONE.hinted(ReportedRefund.Status.SUCCEEDED, true, true, now);
+        var outflow = new Outflow(
+                1,
+                Outflow.Kind.REFUND,
+                "re-1",
+                7L,
+                false,
+                amount,
+                hinted,
+                Outflow.Source.SETTLEMENT,
+                false,
+                null,
+                now,
+                null);
+        return new PaymentBooks(new Money(10_000, "EUR"), null, List.of(refund), List.of(outflow), List.of())
+                .sums()
+                .irregular();
     }
 }
