@@ -19,6 +19,7 @@ class FullProtocolTest {
     private static final int WORKERS = Math.min(2, Runtime.getRuntime().availableProcessors());
 
     @Test
+    @Tag("slow")
     void nothing_forbidden_happens_with_any_one_fault() throws Exception {
         search(List.of(new Configurations.Group("each contract, each fault alone", Configurations.singles())));
     }

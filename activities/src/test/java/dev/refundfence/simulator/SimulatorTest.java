@@ -44,6 +44,7 @@ class SimulatorTest {
     }
 
     @Test
+    @Tag("slow")
     void random_stories_break_no_invariant() {
         search(0, 100, 1);
     }

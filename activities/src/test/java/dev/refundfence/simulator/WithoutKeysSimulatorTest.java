@@ -78,6 +78,7 @@ class WithoutKeysSimulatorTest {
 
     @ParameterizedTest
     @MethodSource("providers")
+    @Tag("slow")
     void nothing_is_paid_twice_in_a_few_stories(String provider) {
         compare(provider, 8);
     }

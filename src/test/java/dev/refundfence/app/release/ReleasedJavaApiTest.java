@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -59,6 +60,7 @@ class ReleasedJavaApiTest {
     }
 
     @Test
+    @Tag("slow")
     void additions_and_hidden_changes_pass_but_a_change_and_a_new_abstract_method_do_not(@TempDir Path folder)
             throws IOException {
         Set<String> released = api(folder.resolve("1"), "interface A<T extends Number> { int a(); }");

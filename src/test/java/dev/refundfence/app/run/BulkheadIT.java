@@ -30,6 +30,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 /** One principal sends 40 requests that wait for a lock of the test's. The others are served meanwhile. */
 @Tag("service")
 @Tag("shared-stack")
+@Tag("slow")
 class BulkheadIT {
     private static final Stack STACK = SharedStack.STACK;
     private static final int FLOOD = 40;

@@ -110,6 +110,7 @@ class PaymentReadIT {
     }
 
     @Test
+    @Tag("slow")
     void forty_refunds_of_one_payment_at_once_do_not_stop_each_other() {
         STRIPE.capture("pi_forty", 10_000, "eur");
         register("forty", "pi_forty", 10_000, "EUR");

@@ -48,6 +48,7 @@ import org.springframework.web.client.RestClient;
 @Tag("service")
 @Tag("shared-stack")
 @TestMethodOrder(OrderAnnotation.class)
+@Tag("slow")
 class ProductionIT {
     private static final Stack STACK = SharedStack.STACK;
     private static final String SCOPE = "sso-shop";

@@ -174,6 +174,7 @@ class RefundSearchTest {
 
     @ParameterizedTest(name = "{1}")
     @MethodSource("filters")
+    @Tag("slow")
     void pages_export_and_sums_have_each_match_once_and_in_order(RefundFilter filter, String condition) {
         String order = filter.givenBack() && filter.text() == null ? "booked_at DESC, id DESC" : "id DESC";
         List<String> expected = store.transactions.read(

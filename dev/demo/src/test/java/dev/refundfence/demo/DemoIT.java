@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DemoIT {
 
     @Test
+    @Tag("slow")
     void the_books_agree_although_replies_are_cut_and_the_application_is_killed() throws Exception {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         boolean clean = new Demo().run(new PrintStream(said, true, StandardCharsets.UTF_8), true);

@@ -20,12 +20,18 @@ import java.util.stream.Stream;
  * @param options for every JVM
  */
 record Plan(String tags, List<String> names, List<LongRun> longRuns, boolean daily, List<String> options) {
-    private static final int ORDINARY_MINUTES = 7;
+    private static final int ORDINARY_MINUTES = 6;
+    private static final int SLOW_MINUTES = 4;
     private static final String NO_LIMIT = "-Dfork.seconds=" + Integer.MAX_VALUE;
 
     // A long test that names no part runs every time, so that none can be forgotten.
     private static final String ORDINARY =
             Stream.of(LongRun.values()).map(LongRun::tag).collect(Collectors.joining(" | ", "!(", ")"));
+
+    // With them a first run on two cores takes over twelve minutes, and it must end within ten.
+    private static final String WITHOUT_SLOW = ORDINARY + " & !slow";
+
+    private static final String FAST = "!long & !slow & !service";
 
     // The slowest modules start first, so that no core is idle at the end.
     private static final List<String> FAST_TO_SLOW =
@@ -43,7 +49,7 @@ record Plan(String tags, List<String> names, List<LongRun> longRuns, boolean dai
     /**
      * Reads the arguments.
      *
-     * @param day 1 for Monday to 7, whose long runs are added to a run without arguments; empty for none
+     * @param day 1 for Monday to 7, for CI: a run without arguments then adds the slow tests and that day's long runs; empty for none
      * @throws IllegalArgumentException with what is wrong and what is allowed
      */
     static Plan of(List<String> arguments, String day) {
@@ -54,10 +60,15 @@ record Plan(String tags, List<String> names, List<LongRun> longRuns, boolean dai
                 .filter(argument -> !options.contains(argument))
                 .toList();
         if (operands.isEmpty()) {
-            return new Plan(ORDINARY, List.of(), day.isEmpty() ? List.of() : ofDay(day), true, options);
+            return day.isEmpty()
+                    ? new Plan(WITHOUT_SLOW, List.of(), List.of(), false, options)
+                    : new Plan(ORDINARY, List.of(), ofDay(day), true, options);
+        }
+        if (operands.equals(List.of("--slow"))) {
+            return new Plan(ORDINARY, List.of(), List.of(), false, options);
         }
         if (operands.equals(List.of("--fast"))) {
-            return new Plan("!long & !service", List.of(), List.of(), false, options);
+            return new Plan(FAST, List.of(), List.of(), false, options);
         }
         if (operands.equals(List.of("--all"))) {
             return new Plan(ORDINARY, List.of(), List.of(LongRun.values()), false, options);
@@ -104,9 +115,15 @@ record Plan(String tags, List<String> names, List<LongRun> longRuns, boolean dai
         }
         List<String> parts = new ArrayList<>();
         int minutes = 0;
-        if (!tags.isEmpty()) {
-            parts.add(tags.equals(ORDINARY) ? "the ordinary tests" : "the tests that need no service");
-            minutes += tags.equals(ORDINARY) ? ORDINARY_MINUTES : 2;
+        if (tags.equals(FAST)) {
+            parts.add("the tests that need no service");
+            minutes += 2;
+        } else if (tags.equals(WITHOUT_SLOW)) {
+            parts.add("the ordinary tests without the slow ones, which --slow adds");
+            minutes += ORDINARY_MINUTES;
+        } else if (tags.equals(ORDINARY)) {
+            parts.add("the ordinary tests");
+            minutes += ORDINARY_MINUTES + SLOW_MINUTES;
         }
         for (LongRun part : longRuns) {
             parts.add(part.tag() + (daily ? " (daily size)" : " (" + part.minutes + " min)"));

@@ -31,7 +31,8 @@ class TestRunTest {
             @Test void waits() { Assumptions.abort("no python"); }
             @Test @Tag("long") @Tag("soak") void soaks() { Assertions.assertEquals(60, Integer.getInteger("soak.seconds")); }
             @Test @Tag("long") @Tag("crashes") void hangs() throws Exception { Thread.currentThread().join(); }
-                @Test @Tag("long") @Tag("typo") void forgotten() {}
+            @Test @Tag("slow") void dawdles() {}
+            @Test @Tag("long") @Tag("typo") void forgotten() {}
         }
         class SetUpTest {
             @BeforeAll static void start() { throw new IllegalStateException("no database"); }
@@ -88,6 +89,14 @@ class TestRunTest {
                         "skipped: SomeTest#waits",
                         "7 s  starting services")
                 .endsWith("3 passed, 3 failed, 1 skipped\nfalse");
+    }
+
+    @Test
+    void slow_test_runs_when_it_is_asked_for_or_named_and_every_day_in_ci() throws Exception {
+        assertThat(run("--slow")).endsWith("4 passed, 3 failed, 1 skipped\nfalse");
+        assertThat(List.of(Plan.of(List.of(), "3"), Plan.of(List.of("--all"), ""), Plan.of(List.of("SomeTest"), "")))
+                .extracting(Plan::tags)
+                .containsOnly(Plan.of(List.of("--slow"), "").tags());
     }
 
     @Test
