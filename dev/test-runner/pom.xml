@@ -22,4 +22,24 @@
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>
 
+  <build>
+    <plugins>
+      <plugin>
+        <!-- Downloads Playwright's driver (200 MB) early, because no module waits for this one. The module app needs it,
+             and is built last, so a first build would otherwise stand still for half a minute there. -->
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>browser-driver</id>
+            <phase>validate</phase>
+            <goals><goal>get</goal></goals>
+            <configuration>
+              <artifact>com.microsoft.playwright:driver-bundle:${playwright.version}</artifact>
+              <transitive>false</transitive>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>
