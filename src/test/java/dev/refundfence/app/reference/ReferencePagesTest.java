@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
@@ -55,6 +56,7 @@ class ReferencePagesTest {
     }
 
     @Test
+    @Tag("slow")
     void every_variable_that_the_application_reads_by_name_is_on_the_page() {
         Pattern read = Pattern.compile("(?:getenv|get|getOrDefault|required)\\(\"(REFUNDS_\\w+)\"");
 

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * runs. The last column has what must hold in either order.
  */
 @Tag("service")
+@Tag("slow")
 class OutflowRaceTest {
 
     @AutoClose
