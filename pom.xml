@@ -13,7 +13,7 @@
 
   <groupId>dev.refundfence</groupId>
   <artifactId>refund-fence</artifactId>
-  <version>0.1.0</version>
+  <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Refund Fence</name>
   <description>A refund processor that cannot pay twice: Temporal workflows, fenced MySQL writes.</description>
@@ -61,7 +61,7 @@
     <maven.compiler.testRelease>21</maven.compiler.testRelease>
     <!-- For the modules that an order service depends on. -->
     <client.release>17</client.release>
-    <!-- False in the modules that others depend on: a release stages them, and ReleasedJavaApiTest guards their API. -->
+    <!-- False in the modules that others depend on, which a release stages. -->
     <internal>true</internal>
     <!-- The modules that are in neither production jar, and so not in the bill of materials. -->
     <not.shipped>test-runner,provider-testkit,stand-ins,refund-fence-testkit,refund-fence-spring-boot-starter,benchmark,services,ledger-faults,demo</not.shipped>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>dev.refundfence</groupId>
     <artifactId>refund-fence</artifactId>
-    <version>0.1.0</version>
+    <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>app</artifactId>
   <description>The application: wiring, sweep, health, command line.</description>
@@ -146,11 +146,6 @@
     <!-- Only so that Maven builds the ledger and its faults first: the tests run them as a process of its own. -->
     <dependency>
       <groupId>dev.refundfence</groupId><artifactId>ledger-faults</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <!-- Likewise the starter, whose classes ReleasedJavaApiTest lists. -->
-    <dependency>
-      <groupId>dev.refundfence</groupId><artifactId>refund-fence-spring-boot-starter</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
   </dependencies>

@@ -1,4 +1,4 @@
--- All tables of the ledger. A released migration never changes; a change of the tables is a new file.
+-- All tables of the ledger. Until the first release, a change of the tables is made in this file.
 -- Every text compares byte by byte (utf8mb4_bin): two keys that differ in case are two keys. Every time is UTC.
 -- The file is read by the server and by the code generator; what the generator cannot read stays out of it
 -- (inline keys, unsigned numbers, comments on columns).

@@ -1,6 +1,6 @@
 package dev.refundfence.app.release;
 
-import static dev.refundfence.app.release.Records.HOME;
+import dev.refundfence.services.Folders;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -24,7 +24,7 @@ class ReleaseCommandTest {
     void create() throws Exception {
         assumeTrue(Processes.onPath("git").isPresent(), "needs git");
         Files.copy(
-                HOME.resolve(".ci/release"),
+                Folders.home().resolve(".ci/release"),
                 Files.createDirectory(project.resolve(".ci")).resolve("release"));
         Files.writeString(project.resolve("pom.xml"), """
                 <artifactId>refund-fence</artifactId>
@@ -44,20 +44,12 @@ class ReleaseCommandTest {
         assertThat(shell("echo '## 1.2.3' >CHANGELOG.md && sh .ci/release"))
                 .contains("not committed")
                 .endsWith("exit 1");
-        assertThat(shell(COMMIT + "sh .ci/release")).contains("is not recorded").endsWith("exit 1");
         assertThat(shell("""
-                mkdir -p bin src/test/resources/released/1.2.3 workflows/src/test/resources/histories/1.2.3
+                mkdir bin
                 echo 'exit 1' | tee bin/docker >bin/podman && chmod +x bin/*
                 """ + COMMIT + "PATH=$PWD/bin:$PATH sh .ci/release"))
                 .contains("--no-image")
                 .endsWith("exit 3");
-    }
-
-    @Test
-    void a_tagged_version_is_not_recorded_again() throws Exception {
-        assertThat(shell("git update-ref refs/tags/v1.2.3 HEAD && sh .ci/release --record"))
-                .contains("is tagged")
-                .endsWith("exit 1");
     }
 
     @Test

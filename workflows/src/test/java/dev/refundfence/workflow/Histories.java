@@ -7,14 +7,17 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The recorded workflow histories, in one folder for each version. See docs/how-to/release.md. */
+/** The recorded workflow histories, which {@link ReplayTest} replays. */
 final class Histories {
     static final Path MODULE = Path.of(System.getProperty("refunds.home"), "workflows");
+    /** How to record them again after a change of a workflow's steps. */
+    static final String RECORD = "./refunds test -pl workflows -am -Dtest=RealServerTest -Dhistories.record=true";
+
     private static final Path FOLDER = MODULE.resolve("src/test/resources/histories");
 
     private Histories() {}
 
-    /** Names such as {@code 0.1.0/cancelled.json}. */
+    /** Names such as {@code cancelled.json}. */
     static List<String> all() throws IOException {
         try (Stream<Path> files = Files.walk(FOLDER)) {
             return files.map(file -> FOLDER.relativize(file).toString())
@@ -28,12 +31,10 @@ final class Histories {
         return Files.readString(FOLDER.resolve(name));
     }
 
-    /** Writes only with {@code -Drelease.record=VERSION}. */
+    /** Writes only with {@code -Dhistories.record=true}. */
     static void recordIfAsked(String file, WorkflowExecutionHistory history) throws IOException {
-        String version = System.getProperty("release.record", "");
-        if (!version.isEmpty()) {
-            Files.writeString(
-                    Files.createDirectories(FOLDER.resolve(version)).resolve(file), history.toJson(true) + "\n");
+        if (Boolean.getBoolean("histories.record")) {
+            Files.writeString(FOLDER.resolve(file), history.toJson(true) + "\n");
         }
     }
 }

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A refund may wait for weeks, so every later version must replay the histories of a released one. */
+/** A refund may wait for weeks, so new code must replay the histories that older code wrote. */
 class ReplayTest {
 
     @AutoClose
@@ -48,7 +48,7 @@ class ReplayTest {
 
     @Test
     void a_history_does_not_replay_with_code_that_does_other_steps() {
-        assertThatThrownBy(() -> replay("0.1.0/" + RecordedScenario.PAID_AT_ONCE.file(), WaitsFirst.class))
+        assertThatThrownBy(() -> replay(RecordedScenario.PAID_AT_ONCE.file(), WaitsFirst.class))
                 .hasStackTraceContaining("NonDeterministicException");
     }
 
@@ -67,11 +67,10 @@ class ReplayTest {
                 .filteredOn(file -> file.endsWith("WorkflowImpl.java"))
                 .isNotEmpty()
                 .filteredOn(file -> all.indexOf('"' + file.replace("Impl.java", "\"")) < 0)
-                .as("add a test to RealServerTest, and run ./refunds release --record")
+                .as("add a test to RealServerTest, and run %s", Histories.RECORD)
                 .isEmpty();
         assertThat(Histories.all())
-                .map(name -> name.substring(name.indexOf('/') + 1))
-                .as("run ./refunds release --record")
+                .as("run %s", Histories.RECORD)
                 .containsAll(Stream.of(RecordedScenario.values())
                         .map(RecordedScenario::file)
                         .toList());
