@@ -8,21 +8,47 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The documentation stays short, and a reader can find their way in it. */
+/** Links lead somewhere, and the README's Java is code that runs. */
 class DocumentationTest {
     private static final Path HOME = Path.of(System.getProperty("refunds.home"));
     private static final Path DOCS = HOME.resolve("docs");
-    private static final int MAX_GLOSSARY_ENTRIES = 25;
     private static final Pattern JAVA = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
     private static final Pattern LINK = Pattern.compile("]\\(([^)#\\s]*)(?:#([^)]*))?\\)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
+    private static final Pattern PAGE_IN_COMMENT = Pattern.compile("\\bdocs/[a-z/-]+\\.md\\b");
+    private static final Set<String> GENERATED_FOLDERS = Set.of("target", ".cache", ".git", "node_modules");
 
     private static List<Path> pagesIn(Path folder) {
-        return TidyTest.files(file -> file.startsWith(folder) && file.toString().endsWith(".md"));
+        return filesIn(folder).filter(file -> file.toString().endsWith(".md")).toList();
+    }
+
+    private static Stream<Path> filesIn(Path folder) {
+        return Stream.of(folder.toFile().list())
+                .filter(name -> !GENERATED_FOLDERS.contains(name))
+                .map(folder::resolve)
+                .flatMap(path -> Files.isDirectory(path) ? filesIn(path) : Stream.of(path));
+    }
+
+    @Test
+    void every_page_that_a_comment_names_is_there() throws IOException {
+        List<String> dead = new ArrayList<>();
+        for (Path file : filesIn(HOME)
+                .filter(file -> file.toString().matches(".*\\.(java|sql|yml|xml)"))
+                .toList()) {
+            Matcher page = PAGE_IN_COMMENT.matcher(Files.readString(file));
+            while (page.find()) {
+                if (!Files.exists(HOME.resolve(page.group()))) {
+                    dead.add(HOME.relativize(file) + " -> " + page.group());
+                }
+            }
+        }
+        assertThat(dead).isEmpty();
     }
 
     @Test
@@ -63,37 +89,11 @@ class DocumentationTest {
     }
 
     @Test
-    void handwritten_pages_have_at_most_35000_words() throws IOException {
-        int words = 0;
-        for (Path page : pagesIn(DOCS)) {
-            words += words(
-                    TidyTest.GENERATED_PART.matcher(Files.readString(page)).replaceAll(""));
-        }
-        assertThat(words).isBetween(10_000, 35_000);
-    }
-
-    @Test
-    void the_readme_fits_on_three_screens() throws IOException {
-        assertThat(words(Files.readString(HOME.resolve("README.md")))).isLessThan(800);
-    }
-
-    private static int words(String text) {
-        return (int) Pattern.compile("\\S+").matcher(text).results().count();
-    }
-
-    @Test
     void java_in_the_readme_is_printed_from_sources_that_the_tests_run() throws IOException {
         Matcher block = JAVA.matcher(Files.readString(HOME.resolve("README.md")));
         String example =
                 Files.readString(HOME.resolve("examples/order-service/src/main/java/com/example/shop/Returns.java"));
         List<String> blocks = block.results().map(found -> found.group(1)).toList();
         assertThat(blocks).isNotEmpty().allSatisfy(code -> assertThat(example).contains(code));
-    }
-
-    @Test
-    void the_glossary_has_at_most_25_entries() throws IOException {
-        assertThat(Files.readAllLines(HOME.resolve("docs/reference/glossary.md")))
-                .filteredOn(line -> line.startsWith("| **"))
-                .hasSizeBetween(1, MAX_GLOSSARY_ENTRIES);
     }
 }

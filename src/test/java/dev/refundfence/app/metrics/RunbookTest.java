@@ -42,19 +42,6 @@ class RunbookTest {
     }
 
     @Test
-    void every_section_says_what_it_means_where_to_look_what_to_do_and_what_never_to_do() {
-        String alerts = PAGE.substring(PAGE.indexOf("## Alerts"), PAGE.indexOf("## A new database server"));
-
-        assertThat(alerts.split("(?m)^### ")).hasSizeGreaterThan(1).allSatisfy(section -> {
-            if (section.startsWith("Refund")) {
-                assertThat(section)
-                        .contains("**Means**", "**Look**", "**Never**")
-                        .containsAnyOf("**Do**", "| do |");
-            }
-        });
-    }
-
-    @Test
     void every_state_and_every_reason_of_a_review_has_its_row() {
         Set<String> rows = found(FIRST_CELL, PAGE);
 

@@ -1,9 +1,9 @@
 package dev.refundfence.app.release;
 
-import dev.refundfence.services.Folders;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.refundfence.services.Folders;
 import dev.refundfence.services.Processes;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -79,7 +79,8 @@ public final class SignedApiDocument implements GlobalOperationCustomizer, Globa
 
     @Override
     public void customise(OpenAPI document) {
-        document.info(new Info().title(title).version("0.1.0-SNAPSHOT").description("Amounts are integers of minor units."));
+        document.info(
+                new Info().title(title).version("0.1.0-SNAPSHOT").description("Amounts are integers of minor units."));
         document.schemaRequirement(
                         "signature",
                         new SecurityScheme()
