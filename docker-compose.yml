@@ -85,8 +85,6 @@ services:
       # Reachable from outside its container; the port mappings below restrict it to this machine.
       SERVER_ADDRESS: 0.0.0.0
       MANAGEMENT_SERVER_PORT: "8091"
-      # For Swagger UI. The production jar has no fault injection.
-      SPRING_PROFILES_ACTIVE: dev
     ports:
       - "127.0.0.1:${STACK_LEDGER_PORT:-8090}:8090"
       - "127.0.0.1:${STACK_LEDGER_MANAGEMENT_PORT:-8091}:8091"

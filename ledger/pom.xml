@@ -23,8 +23,8 @@
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-webmvc</artifactId></dependency>
     <!-- The servlet types. -->
     <dependency><groupId>org.apache.tomcat.embed</groupId><artifactId>tomcat-embed-core</artifactId></dependency>
-    <!-- The OpenAPI document. Swagger UI is served in the profile dev only. -->
-    <dependency><groupId>org.springdoc</groupId><artifactId>springdoc-openapi-starter-webmvc-ui</artifactId><scope>runtime</scope></dependency>
+    <!-- The OpenAPI document. -->
+    <dependency><groupId>org.springdoc</groupId><artifactId>springdoc-openapi-starter-webmvc-api</artifactId><scope>runtime</scope></dependency>
     <!-- The OpenAPI model. -->
     <dependency><groupId>io.swagger.core.v3</groupId><artifactId>swagger-annotations-jakarta</artifactId></dependency>
     <!-- JSON: request bodies read strictly, responses written and stored. -->

@@ -16,8 +16,8 @@
     <dependency><groupId>dev.refundfence</groupId><artifactId>core</artifactId></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>csv</artifactId></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>provider-api</artifactId></dependency>
-    <!-- Encodes requests and verifies webhooks. Its version pins Stripe's API version. -->
-    <dependency><groupId>com.stripe</groupId><artifactId>stripe-java</artifactId></dependency>
+    <!-- The second opinion on our form, our check of signatures and the API version. -->
+    <dependency><groupId>com.stripe</groupId><artifactId>stripe-java</artifactId><scope>test</scope></dependency>
     <!-- Reads its JSON. -->
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>provider-testkit</artifactId><scope>test</scope></dependency>

@@ -48,7 +48,6 @@ springdoc:
   override-with-generic-response: false
   # Else each new Accept-Language builds the document again and keeps it, until the heap is full.
   allowed-locales: en
-  swagger-ui.enabled: false
   # So that the document can be compared with docs/reference/openapi.json.
   writer-with-order-by-keys: true
   writer-with-default-pretty-printer: true
@@ -87,6 +86,3 @@ logging:
     # It repeats why a start failed.
     org.springframework.boot.web.server.servlet.context: error
     dev.refundfence: info
----
-spring.config.activate.on-profile: dev
-springdoc.swagger-ui.enabled: true

@@ -68,7 +68,6 @@ springdoc:
   # Else each new Accept-Language builds the document again and keeps it, until the heap is full.
   allowed-locales: en
   api-docs.enabled: true
-  swagger-ui.enabled: false
 
 logging.level:
   org.jooq.Constants: warn
@@ -78,6 +77,3 @@ logging.level:
   org.springframework.web.servlet.PageNotFound: error
   # Warns at each start that MySQL is newer than Flyway knows; the tests run on that version.
   org.flywaydb.core.internal.database.base.Database: error
----
-spring.config.activate.on-profile: dev
-springdoc.swagger-ui.enabled: true

@@ -135,6 +135,8 @@ record StackSettings(
     private static Instance.Recipe ledger(StackPlan plan, SchemaAccess schema, Peers peers) {
         Map<String, String> environment = ledgerVariables(plan, schema, peers);
         environment.putAll(LOOPBACK);
+        // Enables fault injection.
+        environment.put("SPRING_PROFILES_ACTIVE", "dev");
         // The ledger gets the same JVM options as the application, and none of its other settings.
         environment.put(StackPlan.JAVA_OPTIONS, plan.settings().getOrDefault(StackPlan.JAVA_OPTIONS, ""));
         return new Instance.Recipe(
@@ -146,7 +148,7 @@ record StackSettings(
                 plan.folder().resolve("ledger.log"));
     }
 
-    /** The ledger migrates its own schema with its only user. The profile dev enables fault injection. */
+    /** The ledger migrates its own schema with its only user. */
     static Map<String, String> ledgerVariables(StackPlan plan, SchemaAccess schema, Peers peers) {
         Map<String, String> variables = new HashMap<>(LedgerCommand.environment(schema));
         variables.put("LEDGER_CLIENTS_REFUNDS_SECRETS_0", peers.ledgerSecret());
@@ -156,7 +158,6 @@ record StackSettings(
         variables.put("LEDGER_CLIENTS_REFUNDS_WEBHOOK_SECRET", peers.webhookSecret());
         variables.put("SERVER_PORT", "" + plan.port(StackPort.LEDGER));
         variables.put("MANAGEMENT_SERVER_PORT", "" + plan.port(StackPort.LEDGER_MANAGEMENT));
-        variables.put("SPRING_PROFILES_ACTIVE", "dev");
         return variables;
     }
 

@@ -77,9 +77,4 @@ class ApiDocumentTest {
                 .extracting(JsonNode::asString)
                 .contains("EXCEEDS_REFUNDABLE");
     }
-
-    @Test
-    void page_that_shows_the_document_is_not_there_outside_dev() {
-        assertThat(get(ledger, "/swagger-ui/index.html").code()).isEqualTo("not_found");
-    }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.ledger.TestLedger;
 import dev.refundfence.ledger.http.Caller;
 import dev.refundfence.services.DatabaseServer;
-import java.net.http.HttpRequest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -29,11 +28,5 @@ class FaultsEndpointTest {
     void unknown_query_parameter_is_refused() {
         Caller caller = Caller.fresh(DevLedger.RUNNING);
         assertThat(caller.get("/ledger/_faults/movements?refTx=a").code()).isEqualTo("parameter_invalid");
-    }
-
-    @Test
-    void profile_dev_also_has_the_page_that_shows_the_api_document() {
-        HttpRequest.Builder page = HttpRequest.newBuilder(DevLedger.RUNNING.at("/swagger-ui/index.html"));
-        assertThat(Caller.send(page).status()).isEqualTo(200);
     }
 }

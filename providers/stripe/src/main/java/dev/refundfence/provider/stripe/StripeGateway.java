@@ -1,6 +1,5 @@
 package dev.refundfence.provider.stripe;
 
-import com.stripe.Stripe;
 import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.PaymentQuery;
@@ -104,7 +103,7 @@ final class StripeGateway implements ProviderGateway {
     }
 
     private HttpResult get(String path) {
-        return http.exchange(request(path, Stripe.API_VERSION), "GET", new byte[0]);
+        return http.exchange(request(path, StripeRequest.API_VERSION), "GET", new byte[0]);
     }
 
     private HttpRequest.Builder request(String path, String version) {

@@ -1,9 +1,8 @@
 package dev.refundfence.provider.stripe;
 
-import com.stripe.Stripe;
-import com.stripe.net.FormEncoder;
-import com.stripe.param.RefundCreateParams;
 import dev.refundfence.provider.CallOrder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -11,12 +10,15 @@ import java.util.stream.Stream;
 
 /**
  * A refund request: the API version and the form body. Both are stored before the first send and reused for a resend, even after
- * a library update, because Stripe rejects different parameters under the same key.
+ * an upgrade of ours, because Stripe rejects different parameters under the same key.
  *
  * @param version the API version
  * @param form the body
  */
 record StripeRequest(String version, String form) {
+
+    /** The version of Stripe's API whose replies we read. A test holds it to that of Stripe's own library. */
+    static final String API_VERSION = "2026-07-29.dahlia";
 
     /** The metadata field for our provider key. */
     static final String PROVIDER_KEY = "provider_key";
@@ -32,13 +34,19 @@ record StripeRequest(String version, String form) {
     /** Always sets the amount: without one, Stripe refunds whatever is left. */
     static StripeRequest of(CallOrder order) {
         requirePaymentIntent(order.providerPaymentId());
-        RefundCreateParams.Builder refund = RefundCreateParams.builder()
-                .setPaymentIntent(order.providerPaymentId())
-                .setAmount(StripeAmounts.toWire(order.amount()))
-                .putMetadata(PROVIDER_KEY, order.providerKey().value())
-                .putMetadata(OPERATION_KEY, order.key().operationKey().value());
-        return new StripeRequest(
-                Stripe.API_VERSION, FormEncoder.createQueryString(refund.build().toMap()));
+        String form = String.join(
+                "&",
+                parameter("amount", Long.toString(StripeAmounts.toWire(order.amount()))),
+                parameter(
+                        "metadata[" + OPERATION_KEY + "]",
+                        order.key().operationKey().value()),
+                parameter("metadata[" + PROVIDER_KEY + "]", order.providerKey().value()),
+                parameter("payment_intent", order.providerPaymentId()));
+        return new StripeRequest(API_VERSION, form);
+    }
+
+    private static String parameter(String name, String value) {
+        return name + "=" + URLEncoder.encode(value, StandardCharsets.UTF_8);
     }
 
     /** Reads what {@link #toString} wrote. */
@@ -50,7 +58,7 @@ record StripeRequest(String version, String form) {
         return new StripeRequest(stored.substring(VERSION.length(), end), stored.substring(end + END_OF_HEAD.length()));
     }
 
-    /** Whether {@code stored} has exactly these parameters. Their order and the version may differ between library releases. */
+    /** Whether {@code stored} has exactly these parameters. Their order and the version may differ between our releases. */
     boolean hasSameParameters(String stored) {
         Matcher other = STORED.matcher(stored);
         return other.matches() && parameters(other.group(1)).equals(parameters(form));

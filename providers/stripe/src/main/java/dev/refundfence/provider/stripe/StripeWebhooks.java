@@ -1,9 +1,8 @@
 package dev.refundfence.provider.stripe;
 
-import com.stripe.exception.SignatureVerificationException;
-import com.stripe.net.Webhook;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.Hmac;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderEvent.About;
@@ -12,31 +11,31 @@ import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.provider.WebhookMessage.Authentic;
 import dev.refundfence.provider.WebhookMessage.Forged;
 import dev.refundfence.provider.WebhookReader;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.time.Clock;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/**
- * Reads Stripe's webhooks. Stripe's library only verifies the signature. The event is parsed here, so that an endpoint may use a
- * newer API version than the library.
- */
+/** Verifies and reads Stripe's webhooks (https://docs.stripe.com/webhooks#verify-manually). Thread-safe. */
 public final class StripeWebhooks implements WebhookReader {
 
-    /** How far the signature's time may be from ours, in both directions. */
-    static final long TOLERANCE_SECONDS = Webhook.DEFAULT_TOLERANCE;
+    /** How far the signature's time may be from ours, in both directions. It is the default of Stripe's libraries. */
+    static final long TOLERANCE_SECONDS = 300;
 
     private static final String SIGNATURE = "stripe-signature";
 
-    // The library does not validate the header's format, and throws on some malformed ones.
     // The group is possessive, because a greedy one takes stack for each repetition.
     private static final Pattern SIGNED = Pattern.compile("t=(\\d{1,12})(,[A-Za-z0-9]+=[0-9a-f]+)++");
 
     private static final Pattern SECRET = Pattern.compile("whsec_[A-Za-z0-9+/=_-]{16,}");
 
     private final String account;
-    private final List<String> secrets;
+    private final List<byte[]> secrets;
     private final Clock clock;
 
     /**
@@ -56,7 +55,9 @@ public final class StripeWebhooks implements WebhookReader {
             throw new IllegalArgumentException("must be signing secrets of Stripe's webhook endpoints, whsec_…");
         }
         this.account = account;
-        this.secrets = List.copyOf(secrets);
+        this.secrets = secrets.stream()
+                .map(secret -> secret.getBytes(StandardCharsets.UTF_8))
+                .toList();
         this.clock = clock;
     }
 
@@ -71,21 +72,24 @@ public final class StripeWebhooks implements WebhookReader {
         if (!signed.matches()) {
             return new Forged("no signature");
         }
-        // The library rejects old timestamps, but accepts any in the future.
-        if (Long.parseLong(signed.group(1)) > clock.instant().getEpochSecond() + TOLERANCE_SECONDS) {
+        long age = clock.instant().getEpochSecond() - Long.parseLong(signed.group(1));
+        if (age < -TOLERANCE_SECONDS) {
             return new Forged("signed in the future");
         }
-        return secrets.stream().anyMatch(secret -> isSignedWith(secret, header, text))
+        return age <= TOLERANCE_SECONDS && hasOurSignature(header, signed.group(1) + "." + text)
                 ? StripeEvents.read(account, text)
                 : new Forged("signature or time is wrong");
     }
 
-    private boolean isSignedWith(String secret, String header, String text) {
-        try {
-            return Webhook.Signature.verifyHeader(text, header, secret, TOLERANCE_SECONDS, clock);
-        } catch (SignatureVerificationException wrong) {
-            return false;
-        }
+    /** During the rotation of a secret, the header has one {@code v1} for each secret. Other schemes, such as {@code v0}, do not count. */
+    private boolean hasOurSignature(String header, String signedText) {
+        List<byte[]> expected = secrets.stream()
+                .map(secret -> Hmac.of(secret, signedText.getBytes(StandardCharsets.UTF_8)))
+                .map(signature -> ("v1=" + HexFormat.of().formatHex(signature)).getBytes(StandardCharsets.UTF_8))
+                .toList();
+        return Stream.of(header.split(",", -1))
+                .map(part -> part.getBytes(StandardCharsets.UTF_8))
+                .anyMatch(part -> expected.stream().anyMatch(signature -> MessageDigest.isEqual(signature, part)));
     }
 
     /** Parses an authenticated Stripe event, snapshot or thin. */

@@ -17,7 +17,10 @@ import com.stripe.Stripe;
 import com.stripe.StripeClient;
 import com.stripe.exception.ApiConnectionException;
 import com.stripe.net.ApiResource.RequestMethod;
+import com.stripe.net.FormEncoder;
+import com.stripe.param.RefundCreateParams;
 import dev.refundfence.core.Money;
+import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.ProviderContract.Way;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderOutcome;
@@ -53,6 +56,21 @@ class StripeGatewayTest {
                 .containsExactlyInAnyOrder(FORM.split("&"));
         assertThat(gateway(UNREACHABLE).render(order("pi_1", new Money(2790, "ISK"), null)))
                 .contains("amount=279000");
+    }
+
+    @Test
+    void the_form_has_the_parameters_that_stripes_own_library_writes() {
+        CallOrder order = order(null);
+        RefundCreateParams library = RefundCreateParams.builder()
+                .setPaymentIntent(order.providerPaymentId())
+                .setAmount(order.amount().minor())
+                .putMetadata("provider_key", order.providerKey().value())
+                .putMetadata("operation_key", order.key().operationKey().value())
+                .build();
+
+        assertThat(StripeRequest.of(order).form().split("&"))
+                .containsExactlyInAnyOrder(
+                        FormEncoder.createQueryString(library.toMap()).split("&"));
     }
 
     @ParameterizedTest

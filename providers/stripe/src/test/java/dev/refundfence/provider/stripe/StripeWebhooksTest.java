@@ -68,6 +68,9 @@ class StripeWebhooksTest {
         assertThat(read(signed(OLD, "{}", NOW), "{}")).isInstanceOf(Authentic.class);
         assertThat(read(signed(NEW, "{}", NOW), "{}")).isInstanceOf(Authentic.class);
         assertThat(read(signed(NEW, "{}", NOW) + ",v1=00,v0=00", "{}")).isInstanceOf(Authentic.class);
+        assertThat(read(signed(NEW, "{}", NOW).replace(",v1=", ",v1=00,v1="), "{}"))
+                .isInstanceOf(Authentic.class);
+        assertThat(read(signed(NEW, "{}", NOW).replace(",v1=", ",v0="), "{}")).isInstanceOf(Forged.class);
         assertThat(read(signed("whsec_" + "x".repeat(32), "{}", NOW), "{}")).isInstanceOf(Forged.class);
         assertThat(read(signed(OLD, "{}", NOW), "{ }")).isInstanceOf(Forged.class);
     }
