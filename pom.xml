@@ -27,22 +27,12 @@
   <modules>
     <module>dev/services</module>
     <module>libs/core</module>
-    <module>libs/csv</module>
-    <module>libs/signature</module>
     <module>libs/sql</module>
     <module>libs/http</module>
     <module>providers/api</module>
     <module>providers/testkit</module>
     <module>providers/stand-ins</module>
-    <module>providers/stripe</module>
-    <module>providers/ledger</module>
-    <module>providers/adyen</module>
-    <module>providers/paypal</module>
-    <module>providers/mollie</module>
-    <module>providers/linepay</module>
-    <module>providers/ecpay</module>
-    <module>providers/tappay</module>
-    <module>providers/newebpay</module>
+    <module>providers/built-in</module>
     <module>clients/java</module>
     <module>clients/testkit</module>
     <module>workflows</module>
@@ -51,8 +41,7 @@
     <module>ledger</module>
     <module>dev/ledger-faults</module>
     <module>src</module>
-    <module>dev/demo</module>
-    <module>dev/benchmark</module>
+    <module>dev/cli</module>
   </modules>
 
   <properties>
@@ -64,7 +53,7 @@
     <!-- False in the modules that others depend on, which a release stages. -->
     <internal>true</internal>
     <!-- The modules that are in neither production jar, and so not in the bill of materials. -->
-    <not.shipped>test-runner,provider-testkit,stand-ins,refund-fence-testkit,refund-fence-spring-boot-starter,benchmark,services,ledger-faults,demo</not.shipped>
+    <not.shipped>test-runner,refund-fence-provider-testkit,refund-fence-stand-ins,refund-fence-client-testkit,refund-fence-spring-boot-starter,refund-fence-services,refund-fence-ledger-faults,refund-fence-dev-cli</not.shipped>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-30T00:00:00Z</project.build.outputTimestamp>
     <!-- Boot 4.1.2 names two versions that are not published everywhere; these are. -->
@@ -107,25 +96,15 @@
 
   <dependencyManagement>
     <dependencies>
-      <dependency><groupId>dev.refundfence</groupId><artifactId>services</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.refundfence</groupId><artifactId>signature</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.refundfence</groupId><artifactId>sql</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.refundfence</groupId><artifactId>http</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.refundfence</groupId><artifactId>http</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
-      <dependency><groupId>dev.refundfence</groupId><artifactId>core</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.refundfence</groupId><artifactId>csv</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.refundfence</groupId><artifactId>provider-api</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.refundfence</groupId><artifactId>provider-testkit</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.refundfence</groupId><artifactId>provider-stripe</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.refundfence</groupId><artifactId>stand-ins</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.refundfence</groupId><artifactId>provider-ledger</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.refundfence</groupId><artifactId>provider-adyen</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.refundfence</groupId><artifactId>provider-paypal</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.refundfence</groupId><artifactId>provider-mollie</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.refundfence</groupId><artifactId>provider-linepay</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.refundfence</groupId><artifactId>provider-ecpay</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.refundfence</groupId><artifactId>provider-tappay</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.refundfence</groupId><artifactId>provider-newebpay</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-services</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-sql</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-http</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-http</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-core</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-provider-api</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-provider-testkit</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-providers</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-stand-ins</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.greenbytes.http</groupId><artifactId>structured-fields</artifactId><version>${structured-fields.version}</version></dependency>
       <dependency><groupId>com.standardwebhooks</groupId><artifactId>standardwebhooks</artifactId><version>${standardwebhooks.version}</version></dependency>
       <dependency><groupId>com.stripe</groupId><artifactId>stripe-java</artifactId><version>${stripe.version}</version></dependency>
@@ -134,13 +113,13 @@
       <dependency><groupId>io.swagger.core.v3</groupId><artifactId>swagger-models-jakarta</artifactId><version>${swagger.version}</version></dependency>
       <dependency><groupId>io.swagger.core.v3</groupId><artifactId>swagger-annotations-jakarta</artifactId><version>${swagger.version}</version></dependency>
       <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-client</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-testkit</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.refundfence</groupId><artifactId>workflows</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.refundfence</groupId><artifactId>activities</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.refundfence</groupId><artifactId>activities</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
-      <dependency><groupId>dev.refundfence</groupId><artifactId>ledger</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.refundfence</groupId><artifactId>ledger</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
-      <dependency><groupId>dev.refundfence</groupId><artifactId>app</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-client-testkit</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-workflows</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-activities</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-activities</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-ledger</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-ledger</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-app</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.temporal</groupId><artifactId>temporal-sdk</artifactId><version>${temporal.version}</version></dependency>
       <dependency><groupId>io.temporal</groupId><artifactId>temporal-serviceclient</artifactId><version>${temporal.version}</version></dependency>
       <dependency><groupId>io.temporal</groupId><artifactId>temporal-testing</artifactId><version>${temporal.version}</version></dependency>

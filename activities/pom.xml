@@ -7,17 +7,17 @@
     <artifactId>refund-fence</artifactId>
     <version>0.1.0-SNAPSHOT</version>
   </parent>
-  <artifactId>activities</artifactId>
+  <artifactId>refund-fence-activities</artifactId>
   <description>The engine: the rules, the fenced store and the activities.</description>
 
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
-    <dependency><groupId>dev.refundfence</groupId><artifactId>core</artifactId></dependency>
-    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-api</artifactId></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-core</artifactId></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-provider-api</artifactId></dependency>
     <!-- The vocabulary and the contract that these activities implement. -->
-    <dependency><groupId>dev.refundfence</groupId><artifactId>workflows</artifactId></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-workflows</artifactId></dependency>
     <!-- Transactions and their exceptions. -->
-    <dependency><groupId>dev.refundfence</groupId><artifactId>sql</artifactId></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-sql</artifactId></dependency>
     <!-- Statements that read as SQL and are checked by the compiler. -->
     <dependency><groupId>org.jooq</groupId><artifactId>jooq</artifactId></dependency>
     <!-- jOOQ's types carry its annotations; without them the compiler warns, which fails the build. -->
@@ -36,20 +36,12 @@
     <!-- Runs an activity as Temporal's worker does: its context, its heartbeat, its failures. -->
     <dependency><groupId>io.temporal</groupId><artifactId>temporal-testing</artifactId><scope>test</scope></dependency>
     <!-- The simulator plays against the real adapters and their contracts. -->
-    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-stripe</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-ledger</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-adyen</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-paypal</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-testkit</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.refundfence</groupId><artifactId>stand-ins</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-mollie</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-linepay</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-ecpay</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-tappay</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-newebpay</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-providers</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-provider-testkit</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-stand-ins</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.stripe</groupId><artifactId>stripe-java</artifactId><scope>test</scope></dependency>
     <!-- A real database server for the tests. -->
-    <dependency><groupId>dev.refundfence</groupId><artifactId>services</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-services</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

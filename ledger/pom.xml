@@ -7,18 +7,16 @@
     <artifactId>refund-fence</artifactId>
     <version>0.1.0-SNAPSHOT</version>
   </parent>
-  <artifactId>ledger</artifactId>
+  <artifactId>refund-fence-ledger</artifactId>
   <description>The receiving side of a money movement: a service of its own.</description>
 
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <!-- SHA-256, the form of a key, and the largest amount. -->
-    <dependency><groupId>dev.refundfence</groupId><artifactId>core</artifactId></dependency>
-    <!-- Authenticates and parses signed requests. -->
-    <dependency><groupId>dev.refundfence</groupId><artifactId>signature</artifactId></dependency>
-    <dependency><groupId>dev.refundfence</groupId><artifactId>http</artifactId></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-core</artifactId></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-http</artifactId></dependency>
     <!-- Transactions, their exceptions, and the table of used nonces. -->
-    <dependency><groupId>dev.refundfence</groupId><artifactId>sql</artifactId></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-sql</artifactId></dependency>
     <!-- HTTP: Spring MVC on the embedded Tomcat. -->
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-webmvc</artifactId></dependency>
     <!-- The servlet types. -->
@@ -47,9 +45,9 @@
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <!-- A receiver of webhooks for the tests. -->
-    <dependency><groupId>dev.refundfence</groupId><artifactId>http</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-http</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <!-- A real database server for the tests. -->
-    <dependency><groupId>dev.refundfence</groupId><artifactId>services</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-services</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

@@ -7,35 +7,24 @@
     <artifactId>refund-fence</artifactId>
     <version>0.1.0-SNAPSHOT</version>
   </parent>
-  <artifactId>app</artifactId>
+  <artifactId>refund-fence-app</artifactId>
   <description>The application: wiring, sweep, health, command line.</description>
 
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
-    <dependency><groupId>dev.refundfence</groupId><artifactId>core</artifactId></dependency>
-    <dependency><groupId>dev.refundfence</groupId><artifactId>csv</artifactId></dependency>
-    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-api</artifactId></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-core</artifactId></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-provider-api</artifactId></dependency>
     <!-- Found by ServiceLoader, so no class of the application names one. -->
-    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-stripe</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-ledger</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-adyen</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-paypal</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-mollie</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-linepay</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-ecpay</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-tappay</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-newebpay</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-providers</artifactId><scope>runtime</scope></dependency>
     <!-- The workflow and its activities. -->
-    <dependency><groupId>dev.refundfence</groupId><artifactId>workflows</artifactId></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-workflows</artifactId></dependency>
     <!-- Comes with workflows; only the tests name it. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-client</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>dev.refundfence</groupId><artifactId>activities</artifactId></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-activities</artifactId></dependency>
     <!-- Verifies signed requests and sends webhooks. -->
-    <dependency><groupId>dev.refundfence</groupId><artifactId>http</artifactId></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-http</artifactId></dependency>
     <!-- Transactions, their exceptions, and the table of used nonces. -->
-    <dependency><groupId>dev.refundfence</groupId><artifactId>sql</artifactId></dependency>
-    <!-- Signs requests to the ledger. -->
-    <dependency><groupId>dev.refundfence</groupId><artifactId>signature</artifactId></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-sql</artifactId></dependency>
     <!-- Wiring, configuration, health. -->
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-web</artifactId></dependency>
     <!-- The servlet types: a webhook is verified on its raw bytes. -->
@@ -121,14 +110,14 @@
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <!-- Starts databases, Temporal servers and child processes. -->
-    <dependency><groupId>dev.refundfence</groupId><artifactId>services</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-services</artifactId><scope>test</scope></dependency>
     <!-- A receiver of webhooks for the tests. -->
-    <dependency><groupId>dev.refundfence</groupId><artifactId>http</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-http</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <!-- The store's fixture, for the tests of the desk. -->
-    <dependency><groupId>dev.refundfence</groupId><artifactId>activities</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-activities</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <!-- Stripe's stand-in. -->
-    <dependency><groupId>dev.refundfence</groupId><artifactId>stand-ins</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-testkit</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-stand-ins</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-provider-testkit</artifactId><scope>test</scope></dependency>
     <!-- Validates against the providers' own API descriptions. -->
     <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>3.0.9</version><scope>test</scope></dependency>
     <!-- A real issuer for the single sign-on. -->
@@ -138,14 +127,14 @@
     <!-- SQL queries in tests. -->
     <dependency><groupId>org.springframework</groupId><artifactId>spring-jdbc</artifactId><scope>test</scope></dependency>
     <!-- The fake passes the same suite as the real clients. -->
-    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-testkit</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-client-testkit</artifactId><scope>test</scope></dependency>
     <!-- Tests the dependencies between packages. -->
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
     <!-- Reads the Javadoc that the reference pages are generated from. -->
     <dependency><groupId>com.github.javaparser</groupId><artifactId>javaparser-core</artifactId><scope>test</scope></dependency>
     <!-- Only so that Maven builds the ledger and its faults first: the tests run them as a process of its own. -->
     <dependency>
-      <groupId>dev.refundfence</groupId><artifactId>ledger-faults</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+      <groupId>dev.refundfence</groupId><artifactId>refund-fence-ledger-faults</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
   </dependencies>

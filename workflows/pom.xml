@@ -7,7 +7,7 @@
     <artifactId>refund-fence</artifactId>
     <version>0.1.0-SNAPSHOT</version>
   </parent>
-  <artifactId>workflows</artifactId>
+  <artifactId>refund-fence-workflows</artifactId>
   <description>What crosses Temporal: the workflows, their activities' interface, their payloads and the client that starts them.</description>
 
   <properties>
@@ -17,7 +17,7 @@
 
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
-    <dependency><groupId>dev.refundfence</groupId><artifactId>core</artifactId></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-core</artifactId></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-client</artifactId></dependency>
     <!-- The workflow engine's client and workflow interfaces. -->
     <dependency><groupId>io.temporal</groupId><artifactId>temporal-sdk</artifactId></dependency>
@@ -29,7 +29,7 @@
     <!-- Runs the workflow in memory, with time that skips, and replays recorded histories. -->
     <dependency><groupId>io.temporal</groupId><artifactId>temporal-testing</artifactId><scope>test</scope></dependency>
     <!-- Finds a real Temporal server for the paths that are also run there. -->
-    <dependency><groupId>dev.refundfence</groupId><artifactId>services</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-services</artifactId><scope>test</scope></dependency>
     <!-- Temporal's SDK logs by SLF4J: without this it complains, and its errors are lost. -->
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -18,8 +18,7 @@
 
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
-    <dependency><groupId>dev.refundfence</groupId><artifactId>core</artifactId></dependency>
-    <dependency><groupId>dev.refundfence</groupId><artifactId>signature</artifactId></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-core</artifactId></dependency>
     <!-- Reads and writes JSON. It is small, and works beside Jackson 2 and Jackson 3. -->
     <dependency><groupId>com.fasterxml.jackson.jr</groupId><artifactId>jackson-jr-objects</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>

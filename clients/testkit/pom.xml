@@ -8,7 +8,7 @@
     <version>0.1.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>refund-fence-testkit</artifactId>
+  <artifactId>refund-fence-client-testkit</artifactId>
   <description>A RefundClient in memory, for an order service's own tests.</description>
 
   <properties>
@@ -18,7 +18,7 @@
 
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
-    <dependency><groupId>dev.refundfence</groupId><artifactId>core</artifactId></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-core</artifactId></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-client</artifactId></dependency>
   </dependencies>
 </project>

@@ -8,14 +8,14 @@
     <version>0.1.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>ledger-faults</artifactId>
+  <artifactId>refund-fence-ledger-faults</artifactId>
   <description>Fault injection for the ledger, for demos and tests. The ledger finds it on its class path.</description>
 
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
-    <dependency><groupId>dev.refundfence</groupId><artifactId>ledger</artifactId></dependency>
-    <dependency><groupId>dev.refundfence</groupId><artifactId>http</artifactId></dependency>
-    <dependency><groupId>dev.refundfence</groupId><artifactId>sql</artifactId></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-ledger</artifactId></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-http</artifactId></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-sql</artifactId></dependency>
     <dependency><groupId>org.apache.tomcat.embed</groupId><artifactId>tomcat-embed-core</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId></dependency>
@@ -26,9 +26,9 @@
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <!-- Test fixtures: a running ledger, a webhook receiver, a database server. -->
-    <dependency><groupId>dev.refundfence</groupId><artifactId>ledger</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>dev.refundfence</groupId><artifactId>http</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>dev.refundfence</groupId><artifactId>services</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-ledger</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-http</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-services</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

@@ -8,7 +8,7 @@
     <version>0.1.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>services</artifactId>
+  <artifactId>refund-fence-services</artifactId>
   <description>Finds or starts the databases and Temporal servers that a demo, a test or a local stack needs.</description>
 
   <dependencies>

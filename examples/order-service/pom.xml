@@ -38,7 +38,7 @@
       <!-- With -Ptemporal and the setting refund-fence.temporal.target, refunds go through Temporal and not over HTTP. -->
       <id>temporal</id>
       <dependencies>
-        <dependency><groupId>dev.refundfence</groupId><artifactId>workflows</artifactId><version>${refundfence.version}</version></dependency>
+        <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-workflows</artifactId><version>${refundfence.version}</version></dependency>
       </dependencies>
     </profile>
   </profiles>

@@ -8,8 +8,8 @@
     <version>0.1.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>core</artifactId>
-  <description>Amounts, keys and hashes that every other module uses; only the JDK.</description>
+  <artifactId>refund-fence-core</artifactId>
+  <description>Amounts, keys, hashes and signed HTTP requests (RFC 9421), which the service and its clients share.</description>
 
   <properties>
     <maven.compiler.release>${client.release}</maven.compiler.release>
@@ -18,6 +18,8 @@
 
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
+    <!-- Reads and writes structured fields (RFC 9651), which both headers of a signature are made of. -->
+    <dependency><groupId>org.greenbytes.http</groupId><artifactId>structured-fields</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -8,18 +8,16 @@
     <version>0.1.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>http</artifactId>
+  <artifactId>refund-fence-http</artifactId>
   <description>HTTP code shared by the ledger and the application: signed requests in, webhooks out.</description>
 
   <dependencies>
     <!-- Read by NullAway, and at run time by the parser of request bodies. -->
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <!-- The form of a key. -->
-    <dependency><groupId>dev.refundfence</groupId><artifactId>core</artifactId></dependency>
-    <!-- Authenticates signed requests. -->
-    <dependency><groupId>dev.refundfence</groupId><artifactId>signature</artifactId></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-core</artifactId></dependency>
     <!-- The table of used nonces, which NoncePruning keeps small. -->
-    <dependency><groupId>dev.refundfence</groupId><artifactId>sql</artifactId></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-sql</artifactId></dependency>
     <!-- Signs webhooks (Standard Webhooks), so that receivers can verify them with a library in any language. -->
     <dependency><groupId>com.standardwebhooks</groupId><artifactId>standardwebhooks</artifactId></dependency>
     <!-- HTTP: Spring MVC, and the servlet types under it. -->

@@ -8,7 +8,7 @@
     <version>0.1.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>sql</artifactId>
+  <artifactId>refund-fence-sql</artifactId>
   <description>Explicit MySQL transactions and the table of used nonces, shared by the ledger and the application.</description>
 
   <dependencies>

@@ -8,7 +8,7 @@
     <version>0.1.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>stand-ins</artifactId>
+  <artifactId>refund-fence-stand-ins</artifactId>
   <description>Stand-ins for the providers, for tests and the demo. Not part of production.</description>
 
   <dependencies>

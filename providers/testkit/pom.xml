@@ -8,7 +8,7 @@
     <version>0.1.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>provider-testkit</artifactId>
+  <artifactId>refund-fence-provider-testkit</artifactId>
   <description>The tests that every provider must pass, chosen by its contract.</description>
 
   <properties>
@@ -17,8 +17,8 @@
 
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
-    <dependency><groupId>dev.refundfence</groupId><artifactId>core</artifactId></dependency>
-    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-api</artifactId></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-core</artifactId></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-provider-api</artifactId></dependency>
     <!-- The kit is a JUnit test class that a provider extends. -->
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId></dependency>

@@ -81,7 +81,7 @@ public final class ContractsPage {
             """.formatted(
                         REWRITE,
                         SHIPPED.keySet().stream()
-                                .map(type -> "[" + type + "](../../providers/" + type + "/README.md)")
+                                .map(type -> "[" + type + "](../providers/" + type + ".md)")
                                 .collect(Collectors.joining(", ")),
                         table(),
                         SHIPPED.entrySet().stream()

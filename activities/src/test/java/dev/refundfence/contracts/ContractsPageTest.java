@@ -41,7 +41,7 @@ class ContractsPageTest {
     @ParameterizedTest
     @MethodSource("shipped")
     void the_providers_own_page_has_the_contracts_values_and_a_source_for_each(String type) throws IOException {
-        Path own = DOCS.resolve("../providers/" + type + "/README.md");
+        Path own = DOCS.resolve("providers/" + type + ".md");
         String renewed = ContractsPage.withValues(Files.readString(own), ContractsPage.SHIPPED.get(type));
         if (Boolean.getBoolean("refunds.rewrite-docs")) {
             Files.writeString(own, renewed);
@@ -52,8 +52,7 @@ class ContractsPageTest {
 
     @Test
     void the_page_of_stripe_names_the_version_that_is_asked_for() throws IOException {
-        assertThat(Files.readString(DOCS.resolve("../providers/stripe/README.md")))
-                .contains("`" + Stripe.API_VERSION + "`");
+        assertThat(Files.readString(DOCS.resolve("providers/stripe.md"))).contains("`" + Stripe.API_VERSION + "`");
     }
 
     @Test

@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "Needs REFUNDS_DB_URL (jdbc:mysql://host:port/schema), REFUNDS_DB_USER and REFUNDS_DB_PASSWORD;",
             "tables made by ./refunds migrate (the launcher runs it first if REFUNDS_DB_MIGRATION_USER is set); TEMPORAL_ADDRESS",
-            "(127.0.0.1:7233), TEMPORAL_NAMESPACE (default); at least one provider (providers/*/README.md);",
+            "(127.0.0.1:7233), TEMPORAL_NAMESPACE (default); at least one provider (docs/providers);",
             "SERVER_PORT (8080), MANAGEMENT_SERVER_PORT (8081).",
             "Any --key=value is a setting of the application too, e.g. --server.port=8080."
         })

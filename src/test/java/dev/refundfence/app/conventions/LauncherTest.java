@@ -65,9 +65,9 @@ class LauncherTest {
     @Test
     void builds_again_only_after_a_change_and_a_deleted_file_is_one(@TempDir Path home) throws Exception {
         Path source = project(home, """
-        mkdir -p src/target ledger/target dev/ledger-faults/target dev/demo/target
-        touch src/target/refunds-exec.jar ledger/target/ledger-exec.jar dev/ledger-faults/target/ledger-faults.jar dev/demo/target/demo.jar
-        echo "$(pwd -P)/src/target/refunds.jar" >dev/demo/target/classpath.txt
+        mkdir -p src/target ledger/target dev/ledger-faults/target dev/cli/target
+        touch src/target/refunds-exec.jar ledger/target/ledger-exec.jar dev/ledger-faults/target/ledger-faults.jar dev/cli/target/dev-cli.jar
+        echo "$(pwd -P)/src/target/refunds.jar" >dev/cli/target/classpath.txt
         """);
 
         assertThat(in(home, "build")).contains("building").endsWith("exit 0");

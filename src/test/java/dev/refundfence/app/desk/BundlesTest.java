@@ -69,7 +69,7 @@ class BundlesTest {
                         "libs/core",
                         "libs/http",
                         "providers/api",
-                        "providers/stripe",
+                        "providers/built-in",
                         "providers/stand-ins")
                 .map(module -> text(HOME.resolve(module + "/src/main/java"), ".java"))
                 .collect(Collectors.joining());

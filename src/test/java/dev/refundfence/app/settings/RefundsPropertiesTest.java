@@ -176,8 +176,8 @@ class RefundsPropertiesTest {
         Map<String, Object> variables =
                 new HashMap<>(Map.of("REFUNDS_DB_URL", "jdbc:mysql://h/refunds", "REFUNDS_DB_USER", "app"));
         Pattern.compile("export (REFUNDS_PROVIDERS_\\w+)=(\\S+)")
-                .matcher(Files.readString(
-                        Path.of(System.getProperty("refunds.home", ".."), "providers/stripe/README.md")))
+                .matcher(
+                        Files.readString(Path.of(System.getProperty("refunds.home", ".."), "docs/providers/stripe.md")))
                 .results()
                 .forEach(line -> variables.put(line.group(1), line.group(2).replace("…", "hidden".repeat(6))));
         RefundsProperties properties = new Binder(ConfigurationPropertySources.from(List.of(

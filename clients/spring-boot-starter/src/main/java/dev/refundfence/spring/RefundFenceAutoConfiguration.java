@@ -42,7 +42,7 @@ public final class RefundFenceAutoConfiguration {
     RefundClient refundFenceClient(RefundFenceProperties settings) {
         if (settings.temporal().target() != null) {
             throw new IllegalStateException(
-                    "refund-fence.temporal.target needs the dependency dev.refundfence:workflows");
+                    "refund-fence.temporal.target needs the dependency dev.refundfence:refund-fence-workflows");
         }
         try {
             return new HttpRefundClient(

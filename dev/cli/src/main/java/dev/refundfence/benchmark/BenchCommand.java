@@ -1,0 +1,92 @@
+package dev.refundfence.benchmark;
+
+import dev.refundfence.services.Folders;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** The options of {@code ./refunds bench}. */
+@Command(
+        name = "bench",
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        showDefaultValues = true,
+        usageHelpWidth = 120,
+        description = "Measures the product against three simpler designs; docs/explanation/benchmark.md says how.",
+        footer = {
+            "%nTo profile (a killed JVM writes no recording):",
+            "  ./refunds bench --only product --skip crash --product-jvm=-XX:StartFlightRecording=filename=product.jfr"
+        })
+public final class BenchCommand implements Callable<Integer> {
+
+    enum Leg {
+        THROUGHPUT,
+        LATENCY,
+        CRASH
+    }
+
+    @Option(names = "--only", split = ",", paramLabel = "NAME", description = "The contenders to run.")
+    Set<Design> only = EnumSet.allOf(Design.class);
+
+    @Option(names = "--skip", split = ",", paramLabel = "LEG", description = "Any of throughput, latency, crash.")
+    Set<Leg> skip = EnumSet.noneOf(Leg.class);
+
+    @Option(names = "--warm-up", paramLabel = "SECONDS", description = "For all contenders together.")
+    int warmUp = 90;
+
+    @Option(names = "--rounds", paramLabel = "N", description = "Rounds of throughput and latency.")
+    int rounds = 3;
+
+    @Option(names = "--seconds", paramLabel = "SECONDS", description = "Of full load, for each contender and round.")
+    int seconds = 8;
+
+    @Option(names = "--clients", paramLabel = "N", description = "The backlog: refunds asked for and not yet paid.")
+    int clients = 32;
+
+    @Option(names = "--samples", paramLabel = "N", description = "Of latency, for each contender and round.")
+    int samples = 17;
+
+    @Option(names = "--in-flight", paramLabel = "N", description = "Calls in flight at the kill.")
+    int inFlight = 32;
+
+    @Option(names = "--default-compilers", description = "Leave the JIT compilers as they are in production.")
+    boolean defaultCompilers;
+
+    @Option(names = "--production-server", description = "Use Temporal's production server on MySQL; needs Go.")
+    boolean productionServer;
+
+    @Option(names = "--database-delay", paramLabel = "MS", description = "Added to each round trip to the database.")
+    int databaseDelay;
+
+    @Option(names = "--jvm", paramLabel = "OPTION", description = "One more JVM option for every contender.")
+    List<String> jvm = new ArrayList<>();
+
+    @Option(names = "--product-jvm", paramLabel = "OPTION", description = "One more JVM option for the product.")
+    List<String> productJvm = new ArrayList<>();
+
+    @Option(names = "--product-jar", paramLabel = "FILE", description = "The build of the product to measure.")
+    Path productJar = Folders.home().resolve("src/target/refunds-exec.jar");
+
+    @Option(names = "--write", description = "Put the table and its picture into docs/explanation/benchmark.md.")
+    boolean write;
+
+    @Override
+    public Integer call() throws Exception {
+        if (Math.min(warmUp, databaseDelay) < 0
+                || IntStream.of(rounds, seconds, clients, samples, inFlight).anyMatch(size -> size < 1)) {
+            throw new IllegalArgumentException(
+                    "--warm-up and --database-delay must be at least 0, and every other number at least 1");
+        }
+        Report report = new Benchmark(this).run();
+        if (write) {
+            report.write(Folders.home().resolve("docs"));
+        }
+        return report.median(Figure.DUPLICATES, Design.PRODUCT) > 0 ? 1 : 0;
+    }
+}

@@ -1,0 +1,78 @@
+package dev.refundfence.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.cli.ExitStatus;
+import dev.refundfence.services.Ports;
+import dev.refundfence.services.StackState;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+
+class DevMainTest {
+    @TempDir
+    Path home;
+
+    private final String before = System.getProperty("refunds.home", "");
+    private final StringWriter out = new StringWriter();
+    private final StringWriter err = new StringWriter();
+
+    @AfterEach
+    void restoreHome() {
+        System.setProperty("refunds.home", before);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"demo", "up", "down", "test-payment", "bench", "ledger"})
+    void every_command_explains_itself_and_is_routed_here_by_the_launcher(String command) throws IOException {
+        assertThat(run(command, "--help")).isEqualTo(ExitStatus.DONE);
+        assertThat(out.toString()).contains("refunds " + command);
+        assertThat(Files.readAllLines(Path.of(before, "refunds")))
+                .anyMatch(line -> line.contains(" " + command + " |") && line.contains(") develop "));
+    }
+
+    @Test
+    void nothing_to_stop_is_not_an_error() {
+        assertThat(run("down")).isEqualTo(ExitStatus.DONE);
+    }
+
+    @Test
+    void stack_whose_application_has_ended_is_a_missing_service_with_the_remedy() throws IOException {
+        StackState.ofThisProcess(Map.of("application", "http://127.0.0.1:" + Ports.free()))
+                .save(Files.createDirectories(home.resolve(".cache/stack")));
+
+        assertThat(run("up")).isEqualTo(ExitStatus.SERVICE_MISSING);
+        assertThat(err.toString()).contains("its application has ended", "./refunds down");
+    }
+
+    @Test
+    void ledger_that_is_not_built_is_a_missing_service_with_the_remedy() {
+        assertThat(run("ledger", "verify", "--server.port=1")).isEqualTo(ExitStatus.SERVICE_MISSING);
+        assertThat(err.toString()).contains("./refunds build");
+    }
+
+    @Test
+    void help_and_shell_completion_know_these_commands_and_the_production_ones() {
+        assertThat(DevMain.commandLine().getSubcommands().keySet())
+                .startsWith("demo", "up", "down", "test-payment", "bench", "migrate", "serve", "ledger", "submit");
+        assertThat(run("generate-completion")).isEqualTo(ExitStatus.DONE);
+        assertThat(out.toString()).contains("complete", "ledger", "serve");
+    }
+
+    private int run(String... arguments) {
+        System.setProperty("refunds.home", home.toString());
+        CommandLine line = DevMain.commandLine();
+        line.setOut(new PrintWriter(out));
+        line.setErr(new PrintWriter(err));
+        return line.execute(arguments);
+    }
+}

@@ -1,0 +1,226 @@
+package dev.refundfence.provider.adyen;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.Json;
+import dev.refundfence.provider.PaymentHint;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.provider.ShownRefund;
+import dev.refundfence.provider.WebhookMessage;
+import dev.refundfence.provider.WebhookMessage.Authentic;
+import dev.refundfence.provider.WebhookMessage.Ignored;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** One authentic item of a webhook. {@code docs/providers/adyen.md} lists what each event code means. */
+record AdyenEvent(Json item) {
+
+    /** Ends the id of a refund that Adyen has paid after its failure. That failure is final for the id that it named. */
+    private static final String AGAIN = "again";
+
+    WebhookMessage message() {
+        String code = item.string("eventCode");
+        String success = item.scalar("success");
+        boolean happened = success.equals("true");
+        return switch (code) {
+            case "REFUND", "REFUND_WITH_DATA" ->
+                refund(happened ? Status.SUCCEEDED : success.equals("false") ? Status.FAILED : Status.UNKNOWN);
+            case "REFUND_FAILED" -> happened ? doubtfulFailure() : refund(Status.UNKNOWN);
+            case "REFUNDED_REVERSED" -> happened ? reversal() : unreadable();
+            case "POSTPONED_REFUND" -> refund(happened ? Status.PENDING : Status.UNKNOWN);
+            case "CANCEL_OR_REFUND", "REVERSAL" -> happened ? cancelOrRefund(code) : new Ignored();
+            // The customer has the money; only Adyen's own settlement is open.
+            case "REFUND_NOT_CLEARED" -> new Ignored();
+            // Which refund it names is not documented. That refund goes on counting, which is the safe side.
+            case "VOID_PENDING_REFUND", "" -> unreadable();
+            default -> {
+                Dispute.Status status = disputeStatus(code);
+                if (status != null && (happened || status == Dispute.Status.OPEN)) {
+                    yield dispute(status);
+                }
+                if (status != null || code.contains("CHARGEBACK") || code.contains("ARBITRATION")) {
+                    yield unreadable();
+                }
+                yield code.contains("REFUND") ? refund(Status.UNKNOWN) : new Ignored();
+            }
+        };
+    }
+
+    /** Null unless the code is a known stage of a dispute. Adyen's own word for the dispute's status is the more exact of the two. */
+    private Dispute.@Nullable Status disputeStatus(String code) {
+        Dispute.Status usual = switch (code) {
+            case "NOTIFICATION_OF_CHARGEBACK",
+                    "CHARGEBACK",
+                    "PREARBITRATION_OPEN",
+                    "PREARBITRATION_ACCEPTED",
+                    "PREARBITRATION_DECLINED",
+                    "PREARBITRATION_ISSUER_WITHDRAWN",
+                    "SCHEME_ARBITRATION" -> Dispute.Status.OPEN;
+            case "CHARGEBACK_REVERSED",
+                    "PREARBITRATION_WON",
+                    "SCHEME_ARBITRATION_WON",
+                    "ISSUER_RESPONSE_TIMEFRAME_EXPIRED" -> Dispute.Status.WON;
+            case "SECOND_CHARGEBACK",
+                    "PREARBITRATION_LOST",
+                    "SCHEME_ARBITRATION_LOST",
+                    "DISPUTE_DEFENSE_PERIOD_ENDED" -> Dispute.Status.LOST;
+            default -> null;
+        };
+        if (usual == null || usual == Dispute.Status.LOST) {
+            return usual;
+        }
+        return switch (item.string("additionalData", "disputeStatus")) {
+            case "Lost", "Accepted" -> Dispute.Status.LOST;
+            case "Pending" -> Dispute.Status.OPEN;
+            case "Won" -> Dispute.Status.WON;
+            case "" -> usual;
+            default -> Dispute.Status.OPEN;
+        };
+    }
+
+    private WebhookMessage cancelOrRefund(String code) {
+        return switch (item.string("additionalData", "modification.action")) {
+            case "refund" -> refund(Status.SUCCEEDED);
+            // A REVERSAL may also have cancelled a refund.
+            case "cancel" -> code.equals("REVERSAL") ? unreadable() : new Ignored();
+            default -> refund(Status.UNKNOWN);
+        };
+    }
+
+    /**
+     * A failure with a hint that counts as no money, and stops the payment's sends and transfers until two operators have looked. After a
+     * card scheme's rejection, for example, Adyen often fixes the cause and pays after all.
+     */
+    private WebhookMessage doubtfulFailure() {
+        ShownRefund refund = shown(item.string("pspReference"), Status.FAILED);
+        if (refund == null) {
+            return refund(Status.UNKNOWN);
+        }
+        ProviderEvent event = refund.event(id(), evidence());
+        Money amount = Objects.requireNonNull(refund.amount());
+        var doubt = new PaymentHint(List.of(refund.providerPaymentId()), new Money(0, amount.currency()));
+        var reply = new Reply(event.reply().statusWord(), amount, evidence(), refund.id(), null, doubt);
+        return new Authentic(new ProviderEvent(id(), event.about(), event.meaning(), reply, event.refund()));
+    }
+
+    private WebhookMessage refund(Status status) {
+        ShownRefund refund = shown(item.string("pspReference") + (isPaidAfterAll() ? AGAIN : ""), status);
+        if (refund != null) {
+            // The date of the first event about a refund is a time by which it was made.
+            return new Authentic(
+                    refund.event(id(), evidence(), status == Status.FAILED ? null : item.time("eventDate")));
+        }
+        // Money may have left, although we cannot tell how much.
+        return isReference(item.string("pspReference")) && isReference(item.string("originalReference"))
+                ? new Authentic(new ProviderEvent(
+                        id(),
+                        new ProviderEvent.About(key(), item.string("pspReference")),
+                        order -> new Unknown("unreadable_event"),
+                        new Reply("unreadable_event", null, evidence()),
+                        new ReportedRefund(
+                                item.string("pspReference"),
+                                List.of(item.string("originalReference")),
+                                null,
+                                Status.UNKNOWN)))
+                : unreadable();
+    }
+
+    /** A reversal may have a reference of its own. Our key then says which refund has come back. */
+    private WebhookMessage reversal() {
+        ShownRefund named = shown(item.string("pspReference"), Status.FAILED);
+        if (named == null || key() == null) {
+            // Its reference may be that of no refund that we know, and its amount only a part.
+            return doubtfulFailure();
+        }
+        ProviderEvent event = named.event(id(), evidence());
+        return new Authentic(new ProviderEvent(
+                id(),
+                event.about(),
+                order -> {
+                    String ours = order.providerRefundId();
+                    ShownRefund returned = ours == null ? null : shown(ours, Status.FAILED);
+                    ProviderOutcome outcome =
+                            Objects.requireNonNullElse(returned, named).comparedWith(order);
+                    // A mismatch would read as money on its way, which a booked refund takes for a late event.
+                    return outcome instanceof ProviderOutcome.Mismatch ? new Unknown("reversal_differs") : outcome;
+                },
+                event.reply()));
+    }
+
+    private boolean isPaidAfterAll() {
+        return item.scalar("success").equals("true")
+                && item.string("eventCode").equals("REFUND")
+                && item.string("reason").toLowerCase(Locale.ROOT).contains("recaptured");
+    }
+
+    private @Nullable ShownRefund shown(String id, Status status) {
+        Money amount = AdyenAmounts.fromWire(item);
+        String payment = item.string("originalReference");
+        return amount == null || !isReference(id) || !isReference(payment)
+                ? null
+                : new ShownRefund(id, key(), payment, amount, status, reason());
+    }
+
+    // The reason is prose and is not signed, so it only selects a code.
+    private String reason() {
+        String prose = item.string("reason").toLowerCase(Locale.ROOT);
+        String code = item.string("eventCode").toLowerCase(Locale.ROOT);
+        if (!code.equals("refund")) {
+            return code;
+        }
+        return prose.contains("insufficient in-process funds") ? "insufficient_balance" : "refund_refused";
+    }
+
+    /** Later events of a dispute may not name the payment. The store then takes it from the dispute's other events. */
+    private WebhookMessage dispute(Dispute.Status status) {
+        String payment = item.string("originalReference");
+        return isReference(item.string("pspReference"))
+                ? new WebhookMessage.Disputed(new Dispute(
+                        item.string("pspReference"),
+                        isReference(payment) ? List.of(payment) : List.of(),
+                        status,
+                        AdyenAmounts.fromWire(item),
+                        item.time("eventDate")))
+                : unreadable();
+    }
+
+    WebhookMessage unreadable() {
+        return new Authentic(ProviderEvent.unreadable(id(), evidence()));
+    }
+
+    /** Events have no id. The date is a part of ours, because a refund can fail and be paid more than once; a repeat with a new date does no harm. */
+    private String id() {
+        return Stream.of("eventCode", "pspReference", "success", "eventDate")
+                        .map(item::scalar)
+                        .collect(Collectors.joining("/"))
+                + (isPaidAfterAll() ? AGAIN : "");
+    }
+
+    private @Nullable String key() {
+        return AdyenGateway.key(item.string("merchantReference"));
+    }
+
+    private String evidence() {
+        return item.keeping(
+                "eventCode",
+                "success",
+                "pspReference",
+                "originalReference",
+                "amount.value",
+                "amount.currency",
+                "eventDate");
+    }
+
+    private static boolean isReference(String text) {
+        return AdyenGateway.REFERENCE.matcher(text).matches();
+    }
+}

@@ -1,0 +1,376 @@
+package dev.refundfence.provider.stripe;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.refundfence.core.Bounded;
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.BankDetailsWait;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.PaymentHint;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ShownRefund;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The body of a Stripe reply or event: a refund, a list, an error, or something unreadable. The model classes of Stripe's library are not
+ * used, because they fill in missing fields and are tied to one API version.
+ */
+final class StripeBody {
+
+    // A duplicate field or trailing content is ambiguous, so the whole body counts as unreadable.
+    private static final ObjectReader JSON = JsonMapper.builder()
+            .enable(DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY, DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .build()
+            .reader();
+
+    // The fields stored as evidence. The recipient and error messages are left out, because they may contain personal
+    // data.
+    private static final List<String> KEPT = List.of(
+            "id",
+            "object",
+            "amount",
+            "currency",
+            "payment_intent",
+            "charge",
+            "created",
+            "status",
+            "pending_reason",
+            "failure_reason",
+            "metadata");
+    private static final List<String> KEPT_OF_METADATA =
+            List.of(StripeRequest.PROVIDER_KEY, StripeRequest.OPERATION_KEY);
+    private static final List<String> KEPT_OF_ERROR =
+            List.of("type", "code", "message_code", "decline_code", "param", "request_log_url");
+
+    /** A refund id is used in URLs, and must fit its column: a truncated id could be another refund's. */
+    static final Pattern ID = Pattern.compile("[A-Za-z0-9_-]{1,255}");
+
+    /** The last epoch second of the year 9999. */
+    private static final long LAST_SECOND = 253_402_300_799L;
+
+    private final JsonNode json;
+    private final String text;
+
+    private StripeBody(JsonNode json, String text) {
+        this.json = json;
+        this.text = text;
+    }
+
+    static StripeBody of(String text) {
+        try {
+            JsonNode json = JSON.readTree(text);
+            return new StripeBody(json.isObject() ? json : MissingNode.getInstance(), text);
+        } catch (IOException unreadable) {
+            // Not JSON, such as a proxy's error page or a truncated reply. The text is kept as evidence but not
+            // interpreted.
+            return new StripeBody(MissingNode.getInstance(), text);
+        }
+    }
+
+    /** The object in an event. */
+    StripeBody ofEvent() {
+        return object("data").object("object");
+    }
+
+    /** For a charge, its newest refund, which has no fields if it lists none. Any other object is returned as it is. */
+    StripeBody refund() {
+        JsonNode newest = at("refunds", "data").path(0);
+        return isCharge() ? new StripeBody(newest, newest.toString()) : this;
+    }
+
+    private boolean isCharge() {
+        return string("object").equals("charge");
+    }
+
+    /** The valid ids of the payment that this refund, dispute or charge belongs to. */
+    List<String> paymentIds() {
+        return Stream.of(idIn("payment_intent"), idIn(isCharge() ? "id" : "charge"))
+                .filter(ID.asMatchPredicate())
+                .toList();
+    }
+
+    /** Of a charge: what was authorised and not captured, in Stripe's unit; zero if it does not say. */
+    long uncaptured() {
+        Long authorised = number("amount");
+        Long captured = number("amount_captured");
+        return authorised == null || captured == null ? 0 : Math.max(0, authorised - captured);
+    }
+
+    /** What this refund or charge says about other money of its payment; null if nothing. */
+    @Nullable
+    PaymentHint hint() {
+        if (refund().string("failure_reason").equals("charge_for_pending_refund_disputed")) {
+            return new PaymentHint(paymentIds(), null);
+        }
+        Long refunded = number("amount_refunded");
+        if (!isCharge() || refunded == null || refunded == 0 || paymentIds().isEmpty()) {
+            return null;
+        }
+        // After a partial capture the total may or may not include the released rest, so only the read can tell.
+        long total = uncaptured() == 0 ? refunded : 0;
+        return new PaymentHint(paymentIds(), StripeAmounts.fromWire(total, string("currency")));
+    }
+
+    /** A text field, at any depth; empty if there is none. */
+    String string(String... path) {
+        JsonNode field = at(path);
+        return field.isTextual() ? field.textValue() : "";
+    }
+
+    private JsonNode at(String... path) {
+        JsonNode field = json;
+        for (String name : path) {
+            field = field.path(name);
+        }
+        return field;
+    }
+
+    /** The refund, if every field that matters is there and has the right type; else null. */
+    @Nullable
+    StripeEntry entry() {
+        JsonNode amount = json.path("amount");
+        boolean complete = string("object").equals("refund")
+                && ID.matcher(string("id")).matches()
+                && !string("currency").isEmpty()
+                && amount.isIntegralNumber()
+                && amount.canConvertToLong();
+        if (!complete) {
+            return null;
+        }
+        String ourKey = string("metadata", StripeRequest.PROVIDER_KEY);
+        return new StripeEntry(
+                string("id"),
+                string("status"),
+                amount.asLong(),
+                string("currency"),
+                idIn("payment_intent"),
+                ourKey.isEmpty() ? null : ourKey,
+                madeAt(),
+                reason(),
+                idIn("balance_transaction"));
+    }
+
+    private String reason() {
+        String action = string("next_action", "type");
+        if (string("status").equals("requires_action") && (action.isEmpty() || action.equals("display_details"))) {
+            return new BankDetailsWait(time("next_action", "display_details", "expires_at")).reason();
+        }
+        String code = string("failure_reason").isEmpty() ? string("pending_reason") : string("failure_reason");
+        return Bounded.code(code.isEmpty() ? string("status") : code);
+    }
+
+    /** The object's amount; null unless it is above zero and valid in a known currency. */
+    @Nullable
+    Money amount() {
+        JsonNode amount = json.path("amount");
+        return amount.isIntegralNumber() && amount.canConvertToLong() && amount.longValue() > 0
+                ? StripeAmounts.fromWire(amount.longValue(), string("currency"))
+                : null;
+    }
+
+    /** When the object or event was created, by Stripe's clock; null if missing. */
+    @Nullable
+    Instant madeAt() {
+        return time("created");
+    }
+
+    private @Nullable Instant time(String... path) {
+        JsonNode seconds = at(path);
+        // Not every number is a valid time.
+        boolean isTime = seconds.isIntegralNumber()
+                && seconds.canConvertToLong()
+                && seconds.longValue() > 0
+                && seconds.longValue() <= LAST_SECOND;
+        return isTime ? Instant.ofEpochSecond(seconds.longValue()) : null;
+    }
+
+    // The id in a field, which may hold the expanded object instead.
+    String idIn(String... path) {
+        JsonNode field = at(path);
+        JsonNode id = field.isObject() ? field.path("id") : field;
+        return id.isTextual() ? id.textValue() : "";
+    }
+
+    /** The expanded object in a field; it has no fields if there is none. */
+    StripeBody object(String field) {
+        return new StripeBody(json.path(field), json.path(field).toString());
+    }
+
+    /** A field that holds a whole number of zero or more; else null. */
+    @Nullable
+    Long number(String field) {
+        JsonNode number = json.path(field);
+        return number.isIntegralNumber() && number.canConvertToLong() && number.longValue() >= 0
+                ? number.longValue()
+                : null;
+    }
+
+    /** A field that holds true or false; else null. */
+    @Nullable
+    Boolean flag(String field) {
+        return json.path(field).isBoolean() ? json.path(field).booleanValue() : null;
+    }
+
+    /** This object as a dispute; null if it lacks its id or names no payment, as in a thin event. */
+    @Nullable
+    Dispute dispute(@Nullable Instant reportedAt) {
+        return isCharge() || paymentIds().isEmpty() || !ID.matcher(string("id")).matches()
+                ? null
+                : new Dispute(string("id"), paymentIds(), disputeStatus(), disputedAmount(), reportedAt);
+    }
+
+    /**
+     * A dispute that is partly won ends as lost, and a further balance transaction gives that part back. Those are in the account's
+     * currency, so only their ratio is used.
+     */
+    private @Nullable Money disputedAmount() {
+        Money disputed = amount();
+        BigDecimal taken = BigDecimal.ZERO;
+        BigDecimal kept = BigDecimal.ZERO;
+        // Counted, because a second chargeback of the whole may have another exchange rate than the first.
+        int unreversed = 0;
+        for (JsonNode move : json.path("balance_transactions")) {
+            BigDecimal out = BigDecimal.valueOf(move.path("amount").longValue()).negate();
+            taken = taken.max(out);
+            kept = kept.add(out);
+            unreversed += out.signum();
+        }
+        if (disputed == null
+                || disputeStatus() != Dispute.Status.LOST
+                || unreversed > 0
+                || kept.signum() <= 0
+                || kept.compareTo(taken) >= 0) {
+            return disputed;
+        }
+        BigDecimal lost = BigDecimal.valueOf(disputed.minor()).multiply(kept);
+        return new Money(lost.divide(taken, 0, RoundingMode.UP).longValueExact(), disputed.currency());
+    }
+
+    /** Whether this dispute is only an inquiry. That takes no money, and a refund is the usual way to end it. */
+    boolean isInquiry() {
+        return string("status").startsWith("warning_");
+    }
+
+    // A prevented dispute was either blocked, or resolved by giving the cardholder the money. Old API versions
+    // say charge_refunded when a refund has ended an inquiry. An unknown status
+    // counts as open, which stops refunds.
+    private Dispute.Status disputeStatus() {
+        return switch (string("status")) {
+            case "won", "charge_refunded" -> Dispute.Status.WON;
+            case "lost" -> Dispute.Status.LOST;
+            case "prevented" ->
+                string("payment_method_details", "card", "case_type").equals("block")
+                        ? Dispute.Status.WON
+                        : Dispute.Status.LOST;
+            default -> Dispute.Status.OPEN;
+        };
+    }
+
+    /** The items of a list page; null if this is not a list. */
+    @Nullable
+    List<StripeBody> items() {
+        return string("object").equals("list") && json.path("data") instanceof ArrayNode items
+                ? StreamSupport.stream(items.spliterator(), false)
+                        .map(item -> new StripeBody(item, item.toString()))
+                        .toList()
+                : null;
+    }
+
+    /** Whether this is certainly the last page. */
+    boolean isLastPage() {
+        return Objects.equals(flag("has_more"), false);
+    }
+
+    Reply reply(String defaultStatus) {
+        return reply(defaultStatus, hint());
+    }
+
+    Reply reply(String defaultStatus, @Nullable PaymentHint hint) {
+        StripeEntry refund = entry();
+        String status = refund == null || refund.status().isEmpty() ? defaultStatus : refund.status();
+        return refund == null
+                ? new Reply(status, null, payload(), null, null, hint)
+                : new Reply(Bounded.code(status), refund.amount(), payload(), refund.id(), bankReference(), hint);
+    }
+
+    private @Nullable String bankReference() {
+        String reference = string("destination_details", string("destination_details", "type"), "reference");
+        return reference.matches("[ -~]{1,255}") ? reference : null;
+    }
+
+    private String payload() {
+        if (!(json instanceof ObjectNode object)) {
+            return Bounded.excerpt(text);
+        }
+        ObjectNode kept = object.deepCopy();
+        if (kept.path("error") instanceof ObjectNode error) {
+            return Bounded.excerpt(error.retain(KEPT_OF_ERROR).toString());
+        }
+        kept.retain(KEPT);
+        if (kept.path("metadata") instanceof ObjectNode metadata) {
+            metadata.retain(KEPT_OF_METADATA);
+        }
+        return Bounded.excerpt(kept.toString());
+    }
+
+    /**
+     * A Stripe refund object.
+     *
+     * @param id Stripe's id, {@code re_…}
+     * @param status its status; empty if missing
+     * @param wireAmount in Stripe's smallest unit
+     * @param currency in lower case
+     * @param paymentIntent the payment intent; empty if the charge has none
+     * @param providerKey our key in its metadata; null if it has none, as when it was created in the Dashboard
+     * @param madeAt when it was created, by Stripe's clock; null if missing
+     * @param reason why it is pending or failed; its status if Stripe gives no reason
+     * @param balanceTransaction the id of its balance transaction; empty if it names none
+     */
+    record StripeEntry(
+            String id,
+            String status,
+            long wireAmount,
+            String currency,
+            String paymentIntent,
+            @Nullable String providerKey,
+            @Nullable Instant madeAt,
+            String reason,
+            String balanceTransaction) {
+
+        /** The words of old API versions are unknown. A look-up gets the refund in our version. */
+        ReportedRefund.Status state() {
+            return switch (status) {
+                case "succeeded" -> ReportedRefund.Status.SUCCEEDED;
+                case "pending", "requires_action" -> ReportedRefund.Status.PENDING;
+                case "failed", "canceled" -> ReportedRefund.Status.FAILED;
+                default -> ReportedRefund.Status.UNKNOWN;
+            };
+        }
+
+        /** The amount; null if it is not valid in a known currency. */
+        @Nullable
+        Money amount() {
+            return StripeAmounts.fromWire(wireAmount, currency);
+        }
+
+        ShownRefund shown() {
+            String why = state() == ReportedRefund.Status.UNKNOWN ? status : reason;
+            return new ShownRefund(id, providerKey, paymentIntent, amount(), state(), why);
+        }
+    }
+}

@@ -1,0 +1,276 @@
+package dev.refundfence.provider.stripe;
+
+import dev.refundfence.core.Bounded;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.HttpResult;
+import dev.refundfence.provider.HttpResult.Replied;
+import dev.refundfence.provider.Listing;
+import dev.refundfence.provider.Listing.ListedRefund;
+import dev.refundfence.provider.PaymentHint;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.Declined;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.StopReason;
+import dev.refundfence.provider.stripe.StripeBody.StripeEntry;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Maps Stripe's replies to outcomes.
+ *
+ * <p><b>"Already refunded" and "more than is left"</b> are {@code Declined}. Our own earlier send may be the cause, so under
+ * Stripe's contract a refusal applies to one send only, and after a lost reply the refund is looked up first.
+ *
+ * <p><b>A missing payment</b> is a temporary refusal. Stripe replies the same if the API key belongs to another account or mode,
+ * and one wrong key must not fail every refund.
+ *
+ * <p><b>A 5xx</b> is stored under the idempotency key and replayed for every resend, whatever happened to the refund. So it is
+ * {@code Unknown}, and the refund is looked up.
+ */
+final class StripeReplies {
+
+    // The error types in Stripe's documentation, including older API versions.
+    private static final Set<String> ERRORS = Set.of(
+            "api_error",
+            "card_error",
+            "idempotency_error",
+            "invalid_request_error",
+            "authentication_error",
+            "rate_limit_error");
+
+    private static final String LISTED = "listed";
+
+    private final CallOrder order;
+    private final NextAction action;
+
+    private StripeReplies(CallOrder order, NextAction action) {
+        this.order = order;
+        this.action = action;
+    }
+
+    static ProviderResult toSend(CallOrder order, HttpResult http) {
+        return new StripeReplies(order, NextAction.SEND).read(http);
+    }
+
+    static ProviderResult toLookUp(CallOrder order, HttpResult http) {
+        return new StripeReplies(order, NextAction.RECONCILE).read(http);
+    }
+
+    /** The refund in {@code object} as an event with that id; null if it is no readable refund. */
+    static @Nullable ProviderEvent report(String id, StripeBody object) {
+        return report(id, object, object.hint());
+    }
+
+    /** The same, with this hint in place of the refund's own. */
+    static @Nullable ProviderEvent report(String id, StripeBody object, @Nullable PaymentHint hint) {
+        StripeEntry refund = object.entry();
+        if (refund == null) {
+            return null;
+        }
+        // Stripe tells only the second. Its start is taken, so that a refund in the second of our booking is a case.
+        Instant madeBy = refund.madeAt();
+        return new ProviderEvent(
+                id,
+                new ProviderEvent.About(refund.providerKey(), refund.id()),
+                refund.shown()::comparedWith,
+                object.reply("no_status", hint),
+                new ReportedRefund(refund.id(), object.paymentIds(), refund.amount(), refund.state(), madeBy));
+    }
+
+    /** Interprets the reply to a request for any refund by its id. */
+    static ProviderResult toFind(String id, HttpResult http) {
+        if (!(http instanceof Replied reply)) {
+            return new ProviderResult(new Unknown("no_reply"), null);
+        }
+        StripeBody body = StripeBody.of(reply.body());
+        String code = StripeRefusals.ownCode(body);
+        return switch (reply.status()) {
+            case 200 -> ProviderResult.found(id, report(id, body));
+            case 429 -> new ProviderResult(new NotSent("rate_limited", reply.retryAfter()), null);
+            default ->
+                new ProviderResult(
+                        reply.status() == 404 && code.equals("resource_missing")
+                                ? new ProviderOutcome.NotFound("by its id")
+                                : unexplained(reply, code),
+                        null);
+        };
+    }
+
+    /** Looks the refund up in a list. {@code fetch} requests the page after a refund id, or the first page. */
+    static ProviderResult fromList(CallOrder order, int maxRequests, Function<Optional<String>, HttpResult> fetch) {
+        return Listing.read(
+                order, maxRequests, fetch, body -> page(order, StripeBody.of(body)), http -> toLookUp(order, http));
+    }
+
+    private static Listing.Page page(CallOrder order, StripeBody body) {
+        List<StripeBody> items = body.items();
+        if (items == null) {
+            return Listing.Page.unreadable(body.reply(LISTED));
+        }
+        List<ListedRefund> refunds = new ArrayList<>();
+        for (StripeBody item : items) {
+            StripeEntry refund = item.entry();
+            Money amount = refund == null ? null : refund.amount();
+            if (refund == null || amount == null) {
+                return Listing.Page.unreadable(body.reply(LISTED));
+            }
+            refunds.add(new ListedRefund(
+                    refund.id(),
+                    refund.providerKey(),
+                    amount,
+                    refund.madeAt(),
+                    refund.shown().comparedWith(order),
+                    item.reply(LISTED),
+                    report(refund.id(), item)));
+        }
+        Optional<String> lastId = refunds.isEmpty()
+                ? Optional.empty()
+                : Optional.of(refunds.getLast().id());
+        return new Listing.Page(body.reply(LISTED), refunds, body.isLastPage(), lastId);
+    }
+
+    private ProviderResult read(HttpResult http) {
+        return ProviderResult.of(http, reply -> {
+            StripeBody body = StripeBody.of(reply.body());
+            ProviderOutcome outcome = outcome(reply, body);
+            PaymentHint hint = outcome instanceof Declined && StripeRefusals.saysMoneyLeft(body)
+                    ? new PaymentHint(List.of(order.providerPaymentId()), null)
+                    : body.hint();
+            return new ProviderResult(outcome, body.reply("http_" + reply.status(), hint));
+        });
+    }
+
+    private ProviderOutcome outcome(Replied reply, StripeBody body) {
+        String code = StripeRefusals.ownCode(body);
+        return switch (reply.status()) {
+            case 200, 201 -> {
+                StripeEntry refund = body.entry();
+                yield refund == null
+                        ? new Unknown("unreadable_answer")
+                        : refund.shown().comparedWith(order);
+            }
+            case 401, 403 ->
+                isFromStripe(body) ? new NotSent(StopReason.CREDENTIALS_REFUSED) : unexplained(reply, code);
+            // A rate limit rejects before processing. A lock time-out is also a 429, but has its own code and occurs
+            // later.
+            case 429 ->
+                isFromStripe(body) && (code.isEmpty() || code.equals("rate_limit"))
+                        ? new NotSent("rate_limited", reply.retryAfter())
+                        : unexplained(reply, code);
+            case 400, 402, 404 -> {
+                // Older API versions report a rate limit as 400.
+                if (isFromStripe(body) && code.equals("rate_limit")) {
+                    yield new NotSent("rate_limited", reply.retryAfter());
+                }
+                yield StripeRefusals.of(reply, body)
+                        .filter(refusal -> action == NextAction.SEND)
+                        .orElse(unexplained(reply, code));
+            }
+            default -> unexplained(reply, code);
+        };
+    }
+
+    /** Whether the error is Stripe's. A proxy may forward a request and then reject the reply. */
+    static boolean isFromStripe(StripeBody body) {
+        return ERRORS.contains(body.string("error", "type"));
+    }
+
+    private static Unknown unexplained(Replied reply, String code) {
+        return new Unknown("http_" + reply.status() + (code.isEmpty() ? "" : "_" + Bounded.code(code)));
+    }
+
+    /** Decides which Stripe errors decline a refund, and with what code. docs/providers/stripe.md lists them. */
+    private static final class StripeRefusals {
+        private static final Set<String> REFUSING_TYPES = Set.of("invalid_request_error", "card_error");
+
+        // Another request is working on the payment, or Stripe does not know how this one ended.
+        private static final Pattern UNDECIDED = Pattern.compile("idempotency_.*|.*timeout|processing_error");
+
+        private static final Pattern NO_MONEY = Pattern.compile("insufficient_(balance|funds).*|balance_insufficient");
+
+        // Errors about our account or request format. If they were final, one wrong setting would fail every refund.
+        private static final Pattern FIXABLE = Pattern.compile(
+                "resource_missing|livemode_mismatch|testmode_charges_only|secret_key_required|tls_version_unsupported"
+                        + "|.*api_key_expired|account_.*|platform_.*|parameters?_.*|payment_intent_unexpected_state|payment_not_completed|payment_method_not_available");
+
+        // Names errors without a code by a part of their message; the first match counts. The wording may change, so it
+        // only selects the refusal's code and whether it goes to review.
+        private static final List<Map.Entry<String, String>> BY_MESSAGE = List.of(
+                Map.entry("insufficient", "insufficient_balance"),
+                Map.entry("api version", "parameter_invalid"),
+                Map.entry("your account", "account_restricted"),
+                Map.entry("refund window", "refund_window_expired"),
+                Map.entry("too old", "refund_window_expired"),
+                Map.entry("already been refunded", "charge_already_refunded"),
+                Map.entry("charged back", "charge_disputed"),
+                Map.entry("greater than", "amount_refused"),
+                Map.entry("partial", "partial_refund_refused"),
+                Map.entry("uncaptured", "charge_not_captured"),
+                Map.entry("successful charge", "payment_not_completed"));
+
+        private static final Set<String> MONEY_LEFT_CODES =
+                Set.of("charge_already_refunded", "charge_disputed", "refund_disputed_payment", "amount_too_large");
+        private static final Pattern MONEY_LEFT_WORDS = Pattern.compile(
+                "already (been )?(fully )?refunded|charged back|disputed|greater than.*(unrefunded|remaining|refundable)");
+
+        private StripeRefusals() {}
+
+        /** Whether a refusal says that the payment was refunded or disputed before, in whole or in part. */
+        static boolean saysMoneyLeft(StripeBody body) {
+            return MONEY_LEFT_CODES.contains(ownCode(body))
+                    || MONEY_LEFT_WORDS.matcher(message(body)).find();
+        }
+
+        /** Stripe's error code; empty if there is none. */
+        static String ownCode(StripeBody body) {
+            String code = body.string("error", "code");
+            return Bounded.code(code.isEmpty() ? body.string("error", "message_code") : code)
+                    .replaceAll("[^\\w.-]", "_");
+        }
+
+        /** The outcome of a 400, 402 or 404 in reply to a send; empty if it is not a refusal by Stripe. */
+        static Optional<ProviderOutcome> of(Replied reply, StripeBody body) {
+            String code = ownCode(body).isEmpty() ? nameWithoutCode(body) : ownCode(body);
+            if (!REFUSING_TYPES.contains(body.string("error", "type"))
+                    || UNDECIDED.matcher(code).matches()
+                    || message(body).contains("idempoten")) {
+                return Optional.empty();
+            }
+            boolean replayed = "true".equals(reply.headers().get("idempotent-replayed"));
+            if (NO_MONEY.matcher(code).matches()) {
+                return Optional.of(new Declined(code, ReviewReason.INSUFFICIENT_BALANCE, replayed));
+            }
+            return Optional.of(
+                    reply.status() == 404 || FIXABLE.matcher(code).matches()
+                            ? new Declined(code, ReviewReason.REFUSED_FOR_NOW, replayed)
+                            : new Declined(code));
+        }
+
+        private static String nameWithoutCode(StripeBody body) {
+            return BY_MESSAGE.stream()
+                    .filter(known -> message(body).contains(known.getKey()))
+                    .map(Map.Entry::getValue)
+                    .findFirst()
+                    .orElse(body.string("error", "param").equals("amount") ? "amount_refused" : "refused_without_code");
+        }
+
+        private static String message(StripeBody body) {
+            return body.string("error", "message").toLowerCase(Locale.ROOT);
+        }
+    }
+}
