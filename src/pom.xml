@@ -132,6 +132,19 @@
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
     <!-- Reads the Javadoc that the reference pages are generated from. -->
     <dependency><groupId>com.github.javaparser</groupId><artifactId>javaparser-core</artifactId><scope>test</scope></dependency>
+    <!-- Starts the application once for all end-to-end tests. -->
+    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-test</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.springframework</groupId><artifactId>spring-test</artifactId><scope>test</scope></dependency>
+    <!-- Drives Chromium in the desk's tests. They are slow tests, so the ordinary suite spares the 200 MB of its driver. -->
+    <dependency>
+      <groupId>com.microsoft.playwright</groupId><artifactId>playwright</artifactId><version>${playwright.version}</version><scope>test</scope>
+      <exclusions><exclusion><groupId>com.microsoft.playwright</groupId><artifactId>driver-bundle</artifactId></exclusion></exclusions>
+    </dependency>
+    <!-- Checks the desk's pages for accessibility. Only its script is used. -->
+    <dependency>
+      <groupId>com.deque.html.axe-core</groupId><artifactId>playwright</artifactId><version>${axe.version}</version><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <!-- Only so that Maven builds the ledger and its faults first: the tests run them as a process of its own. -->
     <dependency>
       <groupId>dev.refundfence</groupId><artifactId>refund-fence-ledger-faults</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
@@ -174,23 +187,26 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration><forkCount>${large.module.forks}</forkCount></configuration>
+      </plugin>
       <plugin><artifactId>maven-failsafe-plugin</artifactId></plugin>
     </plugins>
   </build>
 
+  <!-- The two tiers that have browser tests. -->
   <profiles>
     <profile>
-      <!-- Not in the quick build, which would download Playwright's large driver for nothing. -->
-      <id>browser</id>
-      <activation><property><name>!quick</name></property></activation>
+      <id>slow</id>
       <dependencies>
-        <!-- Drives Chromium in the desk's tests. -->
-        <dependency><groupId>com.microsoft.playwright</groupId><artifactId>playwright</artifactId><version>${playwright.version}</version><scope>test</scope></dependency>
-        <!-- Checks the desk's pages for accessibility. Only its script is used. -->
-        <dependency>
-          <groupId>com.deque.html.axe-core</groupId><artifactId>playwright</artifactId><version>${axe.version}</version><scope>test</scope>
-          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-        </dependency>
+        <dependency><groupId>com.microsoft.playwright</groupId><artifactId>driver-bundle</artifactId><version>${playwright.version}</version><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>long</id>
+      <dependencies>
+        <dependency><groupId>com.microsoft.playwright</groupId><artifactId>driver-bundle</artifactId><version>${playwright.version}</version><scope>test</scope></dependency>
       </dependencies>
     </profile>
   </profiles>

@@ -5,9 +5,6 @@ on:
   push:
     branches: [main]
   pull_request:
-  # Each day of the week has another long run.
-  schedule:
-    - cron: "17 3 * * *"
 
 permissions:
   contents: read
@@ -31,13 +28,12 @@ jobs:
           init-shell: none
       - run: .ci/run
         env:
-          # The runner has Chrome, and Ubuntu lacks the Debian package that .ci/run would install.
+          # The runner has Chrome, and Ubuntu lacks the Debian package that .ci/prepare would install.
           CHROMIUM: /usr/bin/google-chrome
       - if: failure()
         uses: actions/upload-artifact@v6
         with:
           name: logs
           path: |
-            .cache/build.log
-            .cache/test/*.log
-          include-hidden-files: true
+            **/target/surefire-reports
+            **/target/failsafe-reports

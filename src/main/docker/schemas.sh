@@ -1,5 +1,5 @@
 #!/bin/sh
-# Run once, when the container makes its data folder. `./refunds up` makes the same over JDBC (SchemaMaker).
+# Run once, when the container makes its data folder. `./refunds up` makes the same over JDBC.
 # The passwords must have no quote or backslash; those of make-secrets have none.
 MYSQL_PWD=$MYSQL_ROOT_PASSWORD mysql --protocol=socket --user=root <<SQL
 CREATE DATABASE IF NOT EXISTS refunds CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;

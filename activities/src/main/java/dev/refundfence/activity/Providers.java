@@ -45,7 +45,8 @@ public final class Providers {
     /** Why that configured provider cannot have captured this amount, beginning with the field; null if it can. */
     public @Nullable String amountFault(String name, Money captured) {
         if (!get(name).takes(captured.currency())) {
-            return "currency: " + name + " is not supported in " + captured.currency() + "; see its page in providers/";
+            return "currency: " + name + " is not supported in " + captured.currency()
+                    + "; see its page in docs/providers";
         }
         String fault = get(name).contract().terms().fault(captured);
         return fault == null ? null : "captured_minor: " + fault;

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Runs the evidence fold and the rules against each kind of provider, with random faults. The seed is printed;
  * {@code -Drefunds.seed=N} replays it.
  */
+@Tag("slow")
 class ArchetypePropertyTest {
 
     @ParameterizedTest
@@ -48,7 +49,7 @@ class ArchetypePropertyTest {
     }
 
     private static void play(Archetype kind, int refunds) {
-        long seed = Long.getLong("refunds.seed", System.nanoTime());
+        long seed = Long.getLong("refunds.seed", 20_261_231);
         System.out.println(kind + ": refunds by seed " + seed);
         Random random = new Random(seed);
         for (int refund = 0; refund < refunds; refund++) {

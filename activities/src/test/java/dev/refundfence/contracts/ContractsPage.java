@@ -25,7 +25,8 @@ import java.util.stream.Stream;
 /** The text of {@code docs/reference/provider-contracts.md}: the shipped contracts, and what each kind of provider does after a lost reply. */
 public final class ContractsPage {
 
-    static final String REWRITE = "./refunds test ContractsPageTest -Drefunds.rewrite-docs=true";
+    static final String REWRITE =
+            "./refunds test -pl activities -am -Dtest=ContractsPageTest -Drefunds.rewrite-docs=true";
 
     private ContractsPage() {}
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.stripe.Stripe;
 import dev.refundfence.provider.AccountTerms;
 import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.services.Folders;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
@@ -17,8 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class ContractsPageTest {
 
-    // Tests run in their module's folder; the build also says where the project is.
-    private static final Path DOCS = Path.of(System.getProperty("refunds.home", ".."), "docs");
+    private static final Path DOCS = Folders.home().resolve("docs");
     private static final Path PAGE = DOCS.resolve("reference/provider-contracts.md");
 
     @Test

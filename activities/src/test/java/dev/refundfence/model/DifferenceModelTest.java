@@ -7,10 +7,12 @@ import dev.refundfence.model.DifferenceModel.Rule;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Tag("slow")
 class DifferenceModelTest {
 
     private static SearchResult search(Set<Rule> rules, Declaration declaration, int captured) {

@@ -34,7 +34,6 @@ class FullProtocolTest {
     @Test
     @Tag("long")
     @Tag("model")
-    @Tag("full-size-only")
     void nothing_forbidden_happens_when_a_refused_refund_is_sent_again_after_its_key_is_forgotten() throws Exception {
         search(Stream.of(Contract.values())
                 .map(contract -> new Configurations.Group(
@@ -50,7 +49,6 @@ class FullProtocolTest {
     @Test
     @Tag("long")
     @Tag("model")
-    @Tag("full-size-only")
     void no_counterexample_of_a_guard_occurs_while_the_guard_is_in_place() {
         for (Guard guard : Guard.values()) {
             if (guard.scenario.captured() == 0) {

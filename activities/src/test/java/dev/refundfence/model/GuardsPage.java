@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /** Generates docs/reference/fencing-guards.md from {@link Guard} and the counterexamples that the search finds. */
 final class GuardsPage {
-    static final String REWRITE = "./refunds test GuardsPageTest -Drefunds.rewrite-docs=true";
+    static final String REWRITE = "./refunds test -pl activities -am -Dtest=GuardsPageTest -Drefunds.rewrite-docs=true";
 
     private GuardsPage() {}
 

@@ -2,6 +2,7 @@ package dev.refundfence.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.services.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,9 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class GuardsPageTest {
 
-    // Tests run in their module's folder, unless the build passes the project root.
-    private static final Path PAGE =
-            Path.of(System.getProperty("refunds.home", ".."), "docs/reference/fencing-guards.md");
+    private static final Path PAGE = Folders.home().resolve("docs/reference/fencing-guards.md");
 
     @Test
     void the_checked_in_page_is_what_the_search_finds() throws IOException {

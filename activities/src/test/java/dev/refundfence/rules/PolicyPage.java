@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 /** The text of {@code docs/reference/refund-policy.md}: the rows of {@link PolicyRow} and the names of their tests. */
 final class PolicyPage {
 
-    static final String REWRITE = "./refunds test PolicyPageTest -Drefunds.rewrite-docs=true";
+    static final String REWRITE = "./refunds test -pl activities -am -Dtest=PolicyPageTest -Drefunds.rewrite-docs=true";
 
     private PolicyPage() {}
 

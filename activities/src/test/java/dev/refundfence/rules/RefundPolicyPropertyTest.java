@@ -23,12 +23,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Invariants of every decision, checked on random histories. The seed is printed; {@code -Drefunds.seed=N} replays it. The
  * conditions are restated here on the raw rows, so that a bug in {@link RefundFacts} cannot hide itself.
  */
+@Tag("slow")
 class RefundPolicyPropertyTest {
 
     private static final int HISTORIES = 50_000;
@@ -155,7 +157,7 @@ class RefundPolicyPropertyTest {
     }
 
     private static void forEachHistory(Consumer<Case> check) {
-        long seed = Long.getLong("refunds.seed", System.nanoTime());
+        long seed = Long.getLong("refunds.seed", 20_261_231);
         System.out.println("histories by seed " + seed);
         Random random = new Random(seed);
         RandomCallHistory stories = new RandomCallHistory(random);

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 /** The text of {@code docs/reference/state-machine.md}: the picture and the table of {@link RefundTransitions}. */
 final class StateMachinePage {
 
-    static final String REWRITE = "./refunds test StateMachinePageTest -Drefunds.rewrite-docs=true";
+    static final String REWRITE =
+            "./refunds test -pl activities -am -Dtest=StateMachinePageTest -Drefunds.rewrite-docs=true";
 
     private StateMachinePage() {}
 

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs the simulator (docs/how-to/test.md). */
 @Tag("service")
+@Tag("slow")
 class SimulatorTest {
 
     private static final Story STALLED_FOR_DAYS = Story.parse("stripe,stall:after_claim,ask:30,wait:2d");
@@ -44,7 +45,6 @@ class SimulatorTest {
     }
 
     @Test
-    @Tag("slow")
     void random_stories_break_no_invariant() {
         search(0, 100, 1);
     }

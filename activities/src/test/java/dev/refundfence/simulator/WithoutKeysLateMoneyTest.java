@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Money that shows only after operators have decided, at providers without keys. The payment is NT$1,000. */
 @Tag("service")
+@Tag("slow")
 class WithoutKeysLateMoneyTest extends OnePaymentWithoutKeys {
 
     private void carryOutHoursAfter(String provider, Resolution decision) {

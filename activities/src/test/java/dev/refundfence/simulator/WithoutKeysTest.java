@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** One story for each rule of docs/explanation/providers-without-keys.md. The payment is NT$1,000. */
 @Tag("service")
+@Tag("slow")
 class WithoutKeysTest extends OnePaymentWithoutKeys {
 
     private void byHandJustBeforeTheSend(long dollars) {

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Batches, lock-outs, failovers and late reports at providers without keys. The payment is NT$1,000. */
 @Tag("service")
+@Tag("slow")
 class WithoutKeysTroubleTest extends OnePaymentWithoutKeys {
 
     private void loseCommits() {

@@ -10,6 +10,7 @@ import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.rules.CallResult;
 import dev.refundfence.services.DatabaseServer;
+import dev.refundfence.services.Folders;
 import dev.refundfence.sql.SeenNonces;
 import dev.refundfence.store.job.RateLimitedClaims;
 import dev.refundfence.store.job.RefundHistory;
@@ -39,7 +40,7 @@ class CostTest {
     private static final String WITH_SIGNS =
             "refund_jobs, outflows, review_resolutions, " + HISTORY.replace("outflows, ", "");
 
-    private static final Path PAGE = Path.of(System.getProperty("refunds.home", ".."), "docs/reference/sql.md");
+    private static final Path PAGE = Folders.home().resolve("docs/reference/sql.md");
     private static final Pattern ROW = Pattern.compile("(?m)^\\| ([a-z-]+) \\| `(.+)` \\|");
 
     static StoreFixture store;

@@ -40,6 +40,7 @@ import org.junit.jupiter.api.Test;
 
 /** What one refund costs does not grow with the number of refunds that the database has seen. */
 @Tag("service")
+@Tag("slow")
 class ScaleTest {
     /** Far fewer than all, and more than one refund has rows. */
     private static final long FEW = 100;

@@ -50,7 +50,7 @@ import picocli.CommandLine.Spec;
         },
         footerHeading = "%nDone by the launcher itself:%n",
         footer = {
-            "  test [--fast|--all]  the tests, in about ten minutes; --fast: only those without services; --all: long ones too",
+            "  test [MAVEN-OPTION]  the tests, by ./mvnw verify",
             "  build                builds what changed",
             "  mvn ARGUMENT...      runs Maven on the JDK that the launcher found",
             "",

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class SubmitTest {
 
     private static final String HEAD = "operation_key,payment_id,amount_minor,currency,reason\n";

@@ -10,6 +10,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.SingleAttemptHttpClient;
+import dev.refundfence.services.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -202,8 +203,7 @@ class ArchitectureTest {
     // Reads the sources, because ArchUnit sees neither SQL text nor arguments.
     @Test
     void only_the_job_package_writes_refund_jobs() throws IOException {
-        Path store =
-                Path.of(System.getProperty("refunds.home", ".."), "activities/src/main/java", STORE.replace('.', '/'));
+        Path store = Folders.home().resolve("activities/src/main/java/" + STORE.replace('.', '/'));
         List<Path> writers = new ArrayList<>();
         try (Stream<Path> files = Files.walk(store)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {

@@ -2,6 +2,7 @@ package dev.refundfence.app.conventions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.services.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** Links lead somewhere, and the README's Java is code that runs. */
 class DocumentationTest {
-    private static final Path HOME = Path.of(System.getProperty("refunds.home"));
+    private static final Path HOME = Folders.home();
     private static final Path DOCS = HOME.resolve("docs");
     private static final Pattern JAVA = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
     private static final Pattern LINK = Pattern.compile("]\\(([^)#\\s]*)(?:#([^)]*))?\\)");

@@ -1,10 +1,9 @@
 package dev.refundfence.app.conventions;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.refundfence.app.cli.Main;
-import dev.refundfence.services.Processes;
+import dev.refundfence.services.Folders;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LauncherTest {
-    private static final Path LAUNCHER = Path.of(System.getProperty("refunds.home"), "refunds");
+    private static final Path LAUNCHER = Folders.home().resolve("refunds");
 
     @Test
     void command_that_does_not_exist_is_refused_before_anything_is_built() throws Exception {
@@ -26,16 +25,6 @@ class LauncherTest {
         assertThat(text(launcher))
                 .contains("there is no command refund-everything", "usage: ./refunds")
                 .doesNotContain("JDK", "building");
-        assertThat(launcher.waitFor()).isEqualTo(2);
-    }
-
-    @Test
-    void long_run_that_does_not_exist_is_refused_before_anything_is_built() throws Exception {
-        Process launcher = run("test", "--all", "soak", "-Dsoak.seconds=1", "chrashes");
-
-        assertThat(text(launcher))
-                .contains("there is no long run chrashes", "crashes")
-                .doesNotContain("building");
         assertThat(launcher.waitFor()).isEqualTo(2);
     }
 
@@ -77,45 +66,17 @@ class LauncherTest {
     }
 
     @Test
-    void classes_of_a_users_build_are_compiled_again_with_the_checkers_and_a_finding_fails_the_run(@TempDir Path home)
-            throws Exception {
-        project(home, """
-        case "$*" in
-          *-Dquick*) mkdir -p src/target/classes ;;
-          *) [ -d src/target/classes ] || { echo '[ERROR] NullAway'; exit 1; } ;;
-        esac
-        """);
+    void test_is_mavens_verify_and_fails_with_it(@TempDir Path home) throws Exception {
+        project(home, "echo maven $*; exit 1");
 
-        assertThat(in(home, "build")).endsWith("exit 0");
-        assertThat(in(home, "test")).contains("NullAway").endsWith("0 passed, 1 failed, 0 skipped\nexit 1");
+        assertThat(in(home, "test")).endsWith(" verify\nexit 1");
     }
 
     @Test
-    void checkers_skip_only_an_unchanged_clone_outside_ci(@TempDir Path home) throws Exception {
-        Path source = project(home, """
-        case "$*" in *'!checkers'*) echo '[ERROR] without checkers' ;; *) echo '[ERROR] with checkers' ;; esac
-        exit 1
-        """);
-        Files.writeString(home.resolve(".gitignore"), ".cache");
-        String commit = "git -c user.name=a -c user.email=a@example.com -c commit.gpgsign=false commit -qam a";
-        assumeTrue(Processes.onPath("git").isPresent(), "needs git");
-        shell(home, "git init -q && git add . && " + commit + " && git update-ref refs/remotes/origin/HEAD HEAD");
+    void failed_build_shows_mavens_errors_and_starts_nothing(@TempDir Path home) throws Exception {
+        project(home, "echo '[ERROR] A.java'; exit 1");
 
-        assertThat(in(home, "test", Map.of("CHECKERS_REQUIRED", ""))).contains("without checkers");
-        assertThat(in(home, "test", Map.of("CHECKERS_REQUIRED", "1"))).contains("with checkers");
-        Files.writeString(source, "class A {}");
-        assertThat(in(home, "test", Map.of("CHECKERS_REQUIRED", ""))).contains("with checkers");
-        shell(home, commit);
-        assertThat(in(home, "test", Map.of("CHECKERS_REQUIRED", ""))).contains("with checkers");
-    }
-
-    private static void shell(Path folder, String command) throws Exception {
-        Process shell = new ProcessBuilder("sh", "-c", command)
-                .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .start();
-        String said = text(shell);
-        assertThat(shell.waitFor()).as(said).isZero();
+        assertThat(in(home, "demo")).contains("[ERROR] A.java").endsWith("build.log\nexit 1");
     }
 
     @Test

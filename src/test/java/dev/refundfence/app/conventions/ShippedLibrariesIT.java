@@ -2,6 +2,7 @@ package dev.refundfence.app.conventions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.services.Folders;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,16 +13,18 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the two production jars contain. Checksums are pinned here because Maven 3.8 checks a download only against the repository's own. */
 class ShippedLibrariesIT {
 
-    private static final Path HOME = Path.of(System.getProperty("refunds.home"));
+    private static final Path HOME = Folders.home();
 
     @ParameterizedTest
     @ValueSource(strings = {"src/target/refunds-exec.jar", "ledger/target/ledger-exec.jar"})
+    @Tag("slow")
     void every_library_in_the_jar_has_its_pinned_checksum(String file) throws Exception {
         List<String> shipped = new ArrayList<>();
         try (ZipFile jar = new ZipFile(HOME.resolve(file).toFile())) {

@@ -3,6 +3,7 @@ package dev.refundfence.app.desk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.rules.Hold;
+import dev.refundfence.services.Folders;
 import dev.refundfence.store.query.WorkList;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /** The bundles have the same keys, and exactly those that the code and the templates use. */
 class BundlesTest {
 
-    private static final Path HOME = Path.of(System.getProperty("refunds.home"));
+    private static final Path HOME = Folders.home();
     private static final Path RESOURCES = HOME.resolve("src/main/resources/desk");
     private static final Map<String, String> ENGLISH = bundle("words.properties");
     private static final Map<String, String> CHINESE = bundle("words_zh_TW.properties");

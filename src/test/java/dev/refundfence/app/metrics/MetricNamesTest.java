@@ -10,6 +10,7 @@ import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.rules.BeginAnswer;
+import dev.refundfence.services.Folders;
 import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.operations.BacklogCounts.Backlog;
 import io.micrometer.core.instrument.Meter;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.Test;
 /** The documentation, dashboard and alert rules name only metrics that exist. */
 class MetricNamesTest {
 
-    static final Path HOME = Path.of(System.getProperty("refunds.home"));
+    static final Path HOME = Folders.home();
     private static final Path DOCKER = HOME.resolve("src/main/docker");
     static final Path ALERTS = DOCKER.resolve("prometheus/alerts.yml");
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** Concurrent requests never refund more than was captured, and none fails on a lock. */
 @Tag("service")
+@Tag("slow")
 class IntakeRaceTest {
 
     private static final int ROUNDS = 4;

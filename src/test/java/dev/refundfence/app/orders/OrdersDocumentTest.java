@@ -3,6 +3,7 @@ package dev.refundfence.app.orders;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.orders.OrdersCaller.Response;
+import dev.refundfence.services.Folders;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -46,7 +47,7 @@ class OrdersDocumentTest {
 
     @Test
     void the_committed_document_is_the_one_that_is_served() throws IOException {
-        Path home = Path.of(System.getProperty("refunds.home"));
+        Path home = Folders.home();
         String served = fixture.as(IntakeFixture.SHOP).get("/v3/api-docs").raw().body() + "\n";
         Files.writeString(home.resolve("src/target/openapi.json"), served);
 

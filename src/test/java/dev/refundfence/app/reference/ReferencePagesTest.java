@@ -22,7 +22,8 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 /** The pages of settings, errors and endpoints say what the code says. Their fixed text is in the test resources. */
 class ReferencePagesTest {
 
-    private static final String REWRITE = "./refunds test ReferencePagesTest -Drefunds.rewrite-docs=true";
+    private static final String REWRITE =
+            "./refunds test -pl src -am -Dtest=ReferencePagesTest -Drefunds.rewrite-docs=true";
 
     @Test
     void the_page_of_settings_is_what_the_code_says() throws IOException {

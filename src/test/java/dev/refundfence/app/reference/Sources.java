@@ -7,6 +7,7 @@ import com.github.javaparser.ast.Node;
 import com.github.javaparser.ast.body.TypeDeclaration;
 import com.github.javaparser.ast.expr.AnnotationExpr;
 import com.github.javaparser.ast.expr.StringLiteralExpr;
+import dev.refundfence.services.Folders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
 /** The product's sources with their Javadoc, which compiled classes lack. */
 final class Sources {
 
-    static final Path HOME = Path.of(System.getProperty("refunds.home", ".."));
+    static final Path HOME = Folders.home();
 
     private static final List<Path> FILES = Stream.of(
                     "", "activities/", "libs/http/", "ledger/", "clients/spring-boot-starter/")

@@ -17,6 +17,7 @@ import tools.jackson.databind.JsonNode;
 
 /** What a statement says about chargebacks, and what they do to our records. Nothing is looked up here. */
 @Tag("service")
+@Tag("slow")
 class ChargebackStatementTest {
 
     private static final String ACCOUNT = "acct_2/test";

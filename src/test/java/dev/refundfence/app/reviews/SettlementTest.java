@@ -31,6 +31,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** Bringing a settlement file: who may, what is refused, and which lines become evidence. */
 @Tag("service")
+@Tag("slow")
 class SettlementTest {
 
     private static final String PATH = "/operator/v1/settlements/ledger";

@@ -35,6 +35,7 @@ import tools.jackson.databind.JsonNode;
 
 /** What a statement says. The hand-written tests share the provider {@code cards}, and each reads only its own refunds. */
 @Tag("service")
+@Tag("slow")
 class StatementTest {
 
     private static final String ACCOUNT = "acct_2/test";

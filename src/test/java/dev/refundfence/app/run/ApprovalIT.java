@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The shared stack needs an approval above 50.00 CHF. */
-@Tag("service")
-@Tag("shared-stack")
+@EndToEndTest
+@Tag("slow")
 class ApprovalIT {
     private static final Stack STACK = SharedStack.STACK;
     private static final StandInStripe STRIPE = SharedStack.STRIPE;

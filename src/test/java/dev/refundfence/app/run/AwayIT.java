@@ -4,13 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.orders.OrdersCaller;
 import dev.refundfence.app.orders.OrdersCaller.Response;
-import dev.refundfence.services.DatabasePlace;
-import dev.refundfence.services.DatabaseServer;
-import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
-import dev.refundfence.services.TemporalPlace;
-import dev.refundfence.services.TemporalPlace.Keeping;
-import dev.refundfence.services.TemporalServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
@@ -18,13 +12,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A caller requests a refund over HTTP while Temporal or the database is down, and again when it is back. */
-@Tag("service")
-@Tag("shared-stack")
-// Runs last, because it replaces the stack's database and Temporal server.
+@EndToEndTest
+// Runs last, because Temporal loses all workflows.
 @Order(Integer.MAX_VALUE)
+@Tag("slow")
 class AwayIT {
-
-    private static final Progress PROGRESS = Progress.to(System.out);
 
     private static Stack stack;
     private static Shop shop;
@@ -47,20 +39,13 @@ class AwayIT {
     @Test
     void refund_is_accepted_without_temporal_and_carried_out_when_it_is_back() {
         shop.capture("pay-away-1", 1500, "TWD");
-        stack.temporal().close();
+        stack.temporal().kill();
 
         assertThat(caller.refund("away-1", "pay-away-1", 600).brief()).isEqualTo("201 ready");
         assertThat(caller.refund("away-1", "pay-away-1", 600).brief()).isEqualTo("200 ready");
 
-        // The new server has none of the old workflows.
-        TemporalServer temporal = TemporalServer.find(
-                PROGRESS,
-                new TemporalPlace(
-                        SharedStack.FOLDER.resolve("back"),
-                        port(stack.temporal().address()),
-                        0,
-                        Keeping.MEMORY));
-        assertThat(temporal.address()).isEqualTo(stack.temporal().address());
+        // The restarted server has none of the old workflows.
+        stack.temporal().restart();
         shop.awaitState("away-1", "succeeded");
         assertThat(shop.movedAtLedger("pay-away-1")).containsExactly(600L);
     }
@@ -68,7 +53,7 @@ class AwayIT {
     @Test
     void nothing_is_half_taken_while_the_database_is_away() {
         shop.capture("pay-away-2", 1500, "TWD");
-        stack.database().close();
+        stack.database().kill();
 
         Response refused = caller.refund("away-2", "pay-away-2", 600);
 
@@ -76,13 +61,7 @@ class AwayIT {
         assertThat(refused.text("detail")).startsWith("nobody knows");
         assertThat(refused.raw().headers().firstValueAsLong("Retry-After").orElse(0))
                 .isPositive();
-        DatabaseServer database = DatabaseServer.find(
-                PROGRESS,
-                new DatabasePlace(
-                        SharedStack.FOLDER.resolve("database"),
-                        port(stack.database().where()),
-                        true));
-        assertThat(database.where()).isEqualTo(stack.database().where());
+        stack.database().restart();
         assertThat(shop.storedRefunds("away-2")).isZero();
         // The pools reconnect with a delay, so a caller may get another 503 first.
         shop.await(
@@ -91,9 +70,5 @@ class AwayIT {
                 () -> !caller.refund("away-2", "pay-away-2", 600).brief().startsWith("503"));
         shop.awaitState("away-2", "succeeded");
         assertThat(shop.movedAtLedger("pay-away-2")).containsExactly(600L);
-    }
-
-    private static int port(String address) {
-        return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
     }
 }

@@ -1,7 +1,6 @@
 package dev.refundfence.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.refundfence.app.orders.OrdersCaller;
 import dev.refundfence.services.Instance;
@@ -36,7 +35,6 @@ class BacklogFailoverIT {
 
     @Test
     void backlog_is_paid_once_at_the_rate_limit() throws IOException {
-        assumeFalse(Boolean.getBoolean("cluster.small"), "not at the daily size");
         try (MysqlGroup group = MysqlGroup.start();
                 FailoverScene started = new FailoverScene(group.members().getFirst(), MysqlGroup.GRANT);
                 ExecutorService threads = Executors.newFixedThreadPool(12)) {

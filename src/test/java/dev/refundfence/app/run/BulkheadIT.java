@@ -28,8 +28,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** One principal sends 40 requests that wait for a lock of the test's. The others are served meanwhile. */
-@Tag("service")
-@Tag("shared-stack")
+@EndToEndTest
 @Tag("slow")
 class BulkheadIT {
     private static final Stack STACK = SharedStack.STACK;

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What Stripe's report, which has no column for our key, sets off on a running stack. */
-@Tag("service")
-@Tag("shared-stack")
+@EndToEndTest
+@Tag("slow")
 class ClosingTheDayIT {
 
     private static final StandInStripe STRIPE = SharedStack.STRIPE;

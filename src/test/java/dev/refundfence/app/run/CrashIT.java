@@ -46,7 +46,6 @@ class CrashIT {
     private Stack stack;
     private Shop shop;
     private RefundProbe watch;
-    private Outages outages;
     private CrashRunner runner;
 
     @BeforeEach
@@ -64,11 +63,11 @@ class CrashIT {
                 DatabaseStart::migrate);
         shop = Shop.at(stack, stack.client().scope());
         watch = new RefundProbe(stack);
-        outages = new Outages(stack, folder);
         List<Instance> instances = List.of(stack.application(), stack.addApplication());
         instances.forEach(Instance::start);
         ProcessLogs logs = new ProcessLogs(folder);
-        runner = new CrashRunner(shop, watch, logs, instances, observer, new FaultInjector(watch, outages, logs));
+        runner = new CrashRunner(
+                shop, watch, logs, instances, observer, new FaultInjector(watch, stack.database(), logs));
     }
 
     @AfterEach
@@ -76,7 +75,6 @@ class CrashIT {
         watch.close();
         shop.close();
         stack.close();
-        outages.close();
         observer.close();
     }
 

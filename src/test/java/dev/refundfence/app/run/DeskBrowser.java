@@ -12,6 +12,7 @@ import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
+import dev.refundfence.services.Folders;
 import dev.refundfence.services.Processes;
 import dev.refundfence.services.StackOperators.Operator;
 import java.io.IOException;
@@ -112,6 +113,9 @@ final class DeskBrowser implements AutoCloseable {
                 .as(missing)
                 .isTrue();
         assumeTrue(found.isPresent(), missing);
+        assumeTrue(
+                DeskBrowser.class.getResource("/driver/linux") != null,
+                "needs Playwright's driver, which the Maven profiles slow and long bring");
         return found.orElseThrow();
     }
 
@@ -286,7 +290,7 @@ final class DeskBrowser implements AutoCloseable {
             page.evaluate("document.activeElement.blur()");
             page.screenshot(new Page.ScreenshotOptions()
                     .setFullPage(true)
-                    .setPath(Path.of(System.getProperty("refunds.home"), "docs/images/" + name + ".png")));
+                    .setPath(Folders.home().resolve("docs/images/" + name + ".png")));
         }
         return this;
     }

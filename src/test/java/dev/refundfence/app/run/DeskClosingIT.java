@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An accountant closes the day in the browser. */
-@Tag("service")
-@Tag("shared-stack")
+@EndToEndTest
+@Tag("slow")
 class DeskClosingIT {
 
     private static final Stack STACK = SharedStack.STACK;

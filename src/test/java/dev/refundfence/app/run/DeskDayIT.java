@@ -25,8 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /** A day at the desk, from an empty list to an empty list. It takes the pictures of docs/how-to/desk.md. */
-@Tag("service")
-@Tag("shared-stack")
+@EndToEndTest
 @Tag("long")
 @Tag("desk")
 @Order(1)

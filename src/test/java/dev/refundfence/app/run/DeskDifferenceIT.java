@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A reply of a provider without keys is lost. One operator decides in Chinese, and another approves in English. */
-@Tag("service")
-@Tag("shared-stack")
+@EndToEndTest
+@Tag("slow")
 class DeskDifferenceIT {
 
     private static final String KEY = "ticket-20377";

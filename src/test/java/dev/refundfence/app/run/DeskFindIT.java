@@ -29,8 +29,8 @@ import org.springframework.http.MediaType;
 import org.springframework.web.client.RestClient;
 
 /** Find, a payment and who did what, in a real browser whose zone is Taipei's. */
-@Tag("service")
-@Tag("shared-stack")
+@EndToEndTest
+@Tag("slow")
 class DeskFindIT {
 
     private static final String SCOPE = "boutique";

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The desk's pages and decisions in a real browser, by keyboard only. Bob's browser has no JavaScript. */
-@Tag("service")
-@Tag("shared-stack")
+@EndToEndTest
+@Tag("slow")
 class DeskIT {
 
     private static final Money AMOUNT = new Money(1500, "EUR");

@@ -48,7 +48,7 @@ class DeskScaleIT {
     private static final int REFUNDS = Integer.getInteger("desk.refunds", 1_000_000);
     private static final int LARGEST_PAGE_BYTES = 150_000;
 
-    // A window of the search has 10,000 refunds, each read in up to six indexes. The daily size is above this too.
+    // A window of the search has 10,000 refunds, each read in up to six indexes.
     private static final long MOST_ROWS_READ = 70_000;
     private static final int TRIES = 5;
 

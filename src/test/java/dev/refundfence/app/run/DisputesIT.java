@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Stripe's signed events open and close disputes of payments of 100.00 EUR. The stand-in would refund a disputed one. */
-@Tag("service")
-@Tag("shared-stack")
+@EndToEndTest
+@Tag("slow")
 class DisputesIT {
     private static final Stack STACK = SharedStack.STACK;
     private static final StandInStripe STRIPE = SharedStack.STRIPE;

@@ -10,19 +10,15 @@ import dev.refundfence.core.Money;
 import dev.refundfence.http.webhook.Receiver;
 import dev.refundfence.services.Stack;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Delivery of events from a running application, when the receiver fails and when the application is killed. */
-@Tag("service")
-@Tag("shared-stack")
-// Runs late, because the restarted application is slow until it has warmed up.
-@Order(Integer.MAX_VALUE - 1)
+/** Delivery of events from a running application, when the receiver fails. */
+@EndToEndTest
+@Tag("slow")
 class EventsIT {
 
     private static final String SCOPE = "told-shop";
@@ -56,25 +52,6 @@ class EventsIT {
     }
 
     @Test
-    @Tag("long")
-    @Tag("crashes")
-    void event_that_was_on_its_way_when_the_application_was_killed_comes_again_before_the_next_one() {
-        CompletableFuture<Void> killed = new CompletableFuture<>();
-        receiver.behaviour = Receiver.after(killed);
-        asksFor("killed-1");
-        awaitsHeard("killed-1", "refund.accepted");
-        shop.awaitState("killed-1", "succeeded");
-
-        stack.application().kill();
-        receiver.behaviour = Receiver.status(204);
-        killed.complete(null);
-        shop.backdateEvents("30 SECOND");
-        stack.application().start();
-
-        awaitsHeard("killed-1", "refund.accepted", "refund.accepted", "refund.succeeded");
-    }
-
-    @Test
     void event_that_was_given_up_is_listed_and_sent_once_more_by_the_command_line() {
         receiver.behaviour = Receiver.status(503);
         asksFor("dead-1");
@@ -93,7 +70,9 @@ class EventsIT {
                 "dead-1",
                 () -> !refunds("events", "--state", "waiting").contains("dead-1"));
         assertThat(refunds("events")).doesNotContain("dead-1");
-        assertThat(heard("dead-1").subList(2, heard("dead-1").size())).contains("refund.accepted", "refund.succeeded");
+        assertThat(heard(receiver, "dead-1")
+                        .subList(2, heard(receiver, "dead-1").size()))
+                .contains("refund.accepted", "refund.succeeded");
     }
 
     private static void asksFor(String key) {
@@ -102,11 +81,11 @@ class EventsIT {
     }
 
     private static void awaitsHeard(String key, String... types) {
-        shop.await(List.of(types) + " heard", key, () -> heard(key).equals(List.of(types)));
+        shop.await(List.of(types) + " heard", key, () -> heard(receiver, key).equals(List.of(types)));
     }
 
     /** The types of the events received for this refund, including duplicates. */
-    private static List<String> heard(String key) {
+    static List<String> heard(Receiver receiver, String key) {
         return receiver.arrivals.stream()
                 .map(Receiver.Arrival::json)
                 .filter(event ->

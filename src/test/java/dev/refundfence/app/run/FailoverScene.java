@@ -19,13 +19,16 @@ import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackPlan;
 import dev.refundfence.services.TemporalCluster;
+import dev.refundfence.services.TemporalServer;
 import dev.refundfence.standin.StandInStripe;
+import io.temporal.client.schedules.ScheduleClient;
+import io.temporal.serviceclient.WorkflowServiceStubs;
+import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -43,7 +46,7 @@ final class FailoverScene implements AutoCloseable {
     final StandInStripe stripe = new StandInStripe();
     final Router router;
 
-    /** Two nodes behind {@link #balancer}. Both are null at the daily size, which uses the stack's development server. */
+    /** Two nodes behind {@link #balancer}. */
     final TemporalCluster temporal;
 
     final Router balancer;
@@ -56,8 +59,8 @@ final class FailoverScene implements AutoCloseable {
     FailoverScene(MysqlNode primary, String... grants) throws IOException {
         this.primary = primary;
         router = new Router(primary.port(), Duration.ZERO);
-        temporal = Boolean.getBoolean("cluster.small") ? null : TemporalCluster.start(Progress.to(System.out), 2);
-        balancer = temporal == null ? null : new Router(temporal.port(0), Duration.ZERO);
+        temporal = TemporalCluster.start(Progress.to(System.out), 2);
+        balancer = new Router(temporal.port(0), Duration.ZERO);
         schema = primary.createSchema("refunds", router.port());
         schema.migrate(DatabaseStart::migrate);
         primary.run(grants);
@@ -65,7 +68,7 @@ final class FailoverScene implements AutoCloseable {
         stack = Stack.start(
                 Progress.to(System.out),
                 StripeAccount.at(stripe, StackPlan.passing(Folders.temporary("refunds-failover")))
-                        .with(balancer == null ? Map.of() : Map.of("TEMPORAL_ADDRESS", "127.0.0.1:" + balancer.port()))
+                        .with("TEMPORAL_ADDRESS", "127.0.0.1:" + balancer.port())
                         .with("REFUNDS_DB_URL", schema.url())
                         .with("REFUNDS_DB_USER", schema.user())
                         .with("REFUNDS_DB_PASSWORD", schema.password())
@@ -184,14 +187,26 @@ final class FailoverScene implements AutoCloseable {
                 + " WHERE state <> 'succeeded'");
     }
 
+    /** Makes Temporal forget which database it has seen, as an emptied Temporal does. */
+    void deleteDatabaseRecordInTemporal() {
+        var stubs = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
+                .setTarget(stack.applicationVariables().get("TEMPORAL_ADDRESS"))
+                .build());
+        try {
+            ScheduleClient.newInstance(stubs)
+                    .getHandle(TemporalServer.OWNER_SCHEDULE)
+                    .delete();
+        } finally {
+            stubs.shutdownNow();
+        }
+    }
+
     @Override
     public void close() throws IOException {
         stack.close();
         router.close();
         stripe.close();
-        if (temporal != null) {
-            balancer.close();
-            temporal.close();
-        }
+        balancer.close();
+        temporal.close();
     }
 }

@@ -1,5 +1,6 @@
 package dev.refundfence.app.run;
 
+import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.Instance;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -8,13 +9,13 @@ import java.util.function.Consumer;
 final class FaultInjector {
 
     private final RefundProbe probe;
-    private final Outages outages;
+    private final DatabaseServer database;
     private final ProcessLogs logs;
     private CompletableFuture<Void> repaired = CompletableFuture.completedFuture(null);
 
-    FaultInjector(RefundProbe probe, Outages outages, ProcessLogs logs) {
+    FaultInjector(RefundProbe probe, DatabaseServer database, ProcessLogs logs) {
         this.probe = probe;
-        this.outages = outages;
+        this.database = database;
         this.logs = logs;
     }
 
@@ -42,7 +43,8 @@ final class FaultInjector {
             }
             case STALL -> stall(victim, held);
             case DATABASE -> {
-                outages.killDatabase();
+                database.kill();
+                database.restart();
                 held.release().accept("go");
             }
         }

@@ -1,7 +1,6 @@
 package dev.refundfence.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.refundfence.client.RefundClient;
 import dev.refundfence.services.Instance;
@@ -58,7 +57,6 @@ class GroupFailoverIT {
 
     @BeforeAll
     static void start() throws IOException {
-        assumeFalse(Boolean.getBoolean("cluster.small"), "not at the daily size");
         group = MysqlGroup.start();
         scene = new FailoverScene(group.members().getFirst(), MysqlGroup.GRANT);
         stubs = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()

@@ -71,7 +71,6 @@ class LargeSettlementIT {
     }
 
     @Test
-    @Tag("full-size-only")
     void half_a_million_lines_are_compared_with_progress_in_bounded_memory() throws Exception {
         assertThat(reconcile(SampleFormat.STRIPE, "large", 500_000)).contains("storing: ", "comparing: ");
     }

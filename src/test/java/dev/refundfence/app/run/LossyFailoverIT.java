@@ -3,13 +3,11 @@ package dev.refundfence.app.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.abort;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.refundfence.client.Cancellation;
 import dev.refundfence.services.Instance;
 import dev.refundfence.services.MysqlNode;
 import dev.refundfence.services.Progress;
-import dev.refundfence.services.TemporalProbe;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
@@ -83,7 +81,6 @@ class LossyFailoverIT {
     @Test
     @Order(2)
     void old_primary_that_comes_back_stops_its_instance_and_lets_none_start() {
-        assumeFalse(scene.stack.temporal().isEmbedded(), "needs the temporal CLI on the PATH");
         Instance instance = scene.stack.application();
         source.start();
         source.run("UPDATE refunds.provider_controls SET sends_paused = FALSE");
@@ -106,7 +103,6 @@ class LossyFailoverIT {
     @Test
     @Order(3)
     void data_folder_that_is_restored_under_a_running_instance_pays_nothing_twice() {
-        assumeFalse(Boolean.getBoolean("cluster.small"), "not at the daily size");
         // Or else the refunds would spend this test on their look-ups.
         scene.query("UPDATE database_identity SET lost_until = NULL, doubt_until = NULL");
         Lost lost = waitingRefunds("rewound");
@@ -123,7 +119,6 @@ class LossyFailoverIT {
     @Test
     @Order(4)
     void failover_while_no_instance_runs_lets_one_start_and_accept() {
-        assumeFalse(Boolean.getBoolean("cluster.small"), "not at the daily size");
         scene.stack.application().stop();
         replica.close();
         replica.forgetIdentity();
@@ -143,7 +138,6 @@ class LossyFailoverIT {
     @Test
     @Order(5)
     void data_folder_that_is_restored_beside_an_emptied_temporal_pays_nothing_twice() {
-        assumeFalse(Boolean.getBoolean("cluster.small"), "not at the daily size");
         scene.query("UPDATE database_identity SET lost_until = NULL, doubt_until = NULL");
         Instance instance = scene.stack.application();
         Lost lost = waitingRefunds("emptied");
@@ -153,8 +147,7 @@ class LossyFailoverIT {
 
         instance.kill();
         restore.run();
-        var temporal = scene.stack.temporal();
-        new TemporalProbe(temporal.address(), temporal.namespace()).releaseNamespace(Progress.to(System.out));
+        scene.deleteDatabaseRecordInTemporal();
         replica.start();
         instance.start();
 

@@ -30,12 +30,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** End-to-end refunds, with the application and the ledger as separate processes, a real database and Temporal. */
-@Tag("service")
-@Tag("shared-stack")
+@EndToEndTest
 class LostReplyIT {
 
     private static final String SCOPE = "it-shop";
@@ -74,7 +72,7 @@ class LostReplyIT {
 
     @Test
     void a_refund_asked_over_http_starts_eagerly() {
-        assumeFalse(stack.temporal().isEmbedded(), "needs the temporal CLI on the PATH");
+        assumeFalse(stack.temporal().isEmbedded(), "needs a real Temporal server");
         shop.capture("pay-lean", 100, "TWD");
         shop.ledger().inject("lean-1", "webhook_never");
         shop.awaitIdle();

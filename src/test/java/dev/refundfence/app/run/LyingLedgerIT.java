@@ -17,8 +17,7 @@ import org.junit.jupiter.api.Test;
  * End-to-end refunds against a faulty ledger. Each ends either in review with a reason, or with three amounts that agree: the requested
  * one, the one that moved at the ledger, and the one in our records.
  */
-@Tag("service")
-@Tag("shared-stack")
+@EndToEndTest
 class LyingLedgerIT {
 
     private static final String SCOPE = "it-misled";
@@ -155,6 +154,7 @@ class LyingLedgerIT {
     }
 
     @Test
+    @Tag("slow")
     void a_resend_whose_debit_was_settled_meanwhile_is_refused_for_good_because_the_ledger_keeps_refusals() {
         asked("settled", "delay_before ms=60000 times=1");
         shop.settle("misled-settled");
@@ -179,6 +179,7 @@ class LyingLedgerIT {
     }
 
     @Test
+    @Tag("slow")
     void a_pending_refund_whose_reply_was_cut_and_that_fails_has_failed_and_moved_nothing() {
         asked("pends-cut", "webhook_never", "cut_reply times=1", "pend");
         shop.awaitAttempt("pends-cut", "reconcile pending");
@@ -200,6 +201,7 @@ class LyingLedgerIT {
     }
 
     @Test
+    @Tag("slow")
     void a_webhook_that_comes_when_the_refund_is_closed_changes_nothing() {
         asked("late", "webhook_late", "cut_reply times=1");
         succeeds("late");

@@ -65,9 +65,8 @@ final class ManyRefunds {
             FROM (SELECT 'ann' AS who, 'propose_resolution' AS did UNION SELECT 'bob', 'approve_resolution') steps,
                 (SELECT scope, operation_key, amount_minor, currency, created_at @jobs AND id % 100 = 50) reviewed""");
 
-    // File n has the ledger's bookings of n days ago. It lacks one refund in 500. One in 100 has another amount, so
-    // that
-    // every day has one at the daily size too.
+    // File n has the ledger's bookings of n days ago. It lacks one refund in 500. One in 100 has another amount,
+    // so that every day has one in a smaller run too.
     private static final List<String> FILES = List.of("""
             INSERT INTO settlement_files (id, provider, provider_account, sha256, format, name, refund_lines, period_from,
                 period_until, brought_by, brought_at, progress_at, stored_at, compared_at)

@@ -26,8 +26,8 @@ import tools.jackson.databind.JsonNode;
  * Stories that once paid one debt twice or lost money from our records, although no key was paid twice. Each is judged by the
  * stand-in's own count, and prints one line. {@link PaymentReadIT} has those of payments that were registered wrongly.
  */
-@Tag("service")
-@Tag("shared-stack")
+@EndToEndTest
+@Tag("slow")
 class MoneyBetweenKeysIT {
 
     private static final Stack STACK = SharedStack.STACK;

@@ -35,8 +35,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A workflow in another namespace refunds through the Nexus service. */
-@Tag("service")
-@Tag("shared-stack")
+@EndToEndTest
+@Tag("slow")
 public class NexusIT {
 
     private static final String SCOPE = "nexus";

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The effect of operators' commands, ours and Temporal's, on refunds. */
-@Tag("service")
-@Tag("shared-stack")
+@EndToEndTest
+@Tag("slow")
 class OperateIT {
 
     private static Stack stack;
@@ -60,7 +60,7 @@ class OperateIT {
 
     @Test
     void rate_limit_holds_at_once_for_what_waits() {
-        assumeFalse(stack.temporal().isEmbedded(), "needs the temporal CLI on the PATH");
+        assumeFalse(stack.temporal().isEmbedded(), "needs a real Temporal server");
         int many = 20;
         shop.capture("pay-slow", many, "TWD");
         assertThat(refunds("rate-limit", "ledger", 2, "--reason", "their new limit"))
@@ -79,7 +79,7 @@ class OperateIT {
 
     @Test
     void refund_whose_run_is_reset_while_it_waits_is_sent_once() throws Exception {
-        assumeFalse(stack.temporal().isEmbedded(), "needs the temporal CLI on the PATH");
+        assumeFalse(stack.temporal().isEmbedded(), "needs a real Temporal server");
         shop.capture("pay-waits", 900, "TWD");
         shop.allowSends(false);
         try {
@@ -94,7 +94,7 @@ class OperateIT {
 
     @Test
     void refund_whose_run_is_reset_to_before_its_send_moves_money_once() throws Exception {
-        assumeFalse(stack.temporal().isEmbedded(), "needs the temporal CLI on the PATH");
+        assumeFalse(stack.temporal().isEmbedded(), "needs a real Temporal server");
         shop.capture("pay-sent", 1500, "TWD");
         // The call is still open when the new run repeats it, and the key would not prevent a second refund.
         shop.ledger().inject("sent-1", "webhook_never", "delay_after ms=60000 times=1", "forget_key");

@@ -30,8 +30,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What Adyen, PayPal and Mollie ask of the engine, through the running application. The stand-ins judge, and webhooks are sent by hand. */
-@Tag("service")
-@Tag("shared-stack")
+@EndToEndTest
+@Tag("slow")
 class OtherProvidersIT {
 
     private static final String SCOPE = "others";

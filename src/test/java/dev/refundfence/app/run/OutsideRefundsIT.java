@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /** Somebody refunds a part of 100.00 EUR in Stripe's dashboard. */
-@Tag("service")
-@Tag("shared-stack")
+@EndToEndTest
+@Tag("slow")
 class OutsideRefundsIT {
     private static final Stack STACK = SharedStack.STACK;
     private static final StandInStripe STRIPE = SharedStack.STRIPE;

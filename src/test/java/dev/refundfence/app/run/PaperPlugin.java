@@ -2,6 +2,7 @@ package dev.refundfence.app.run;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.refundfence.services.Folders;
 import dev.refundfence.services.StackPlan;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -42,7 +43,7 @@ final class PaperPlugin {
     }
 
     private static Path build(Path folder) throws IOException {
-        Path main = Path.of(System.getProperty("refunds.home"), "examples/provider/src/main");
+        Path main = Folders.home().resolve("examples/provider/src/main");
         String classes = "" + folder.resolve("paper-classes");
         Path jar = Files.createDirectories(folder.resolve("plugins")).resolve("paper.jar");
         run(

@@ -17,8 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a caller registers is not what Stripe knows of the payment. The stand-in would pay each of these refunds. */
-@Tag("service")
-@Tag("shared-stack")
+@EndToEndTest
+@Tag("slow")
 class PaymentReadIT {
     private static final Stack STACK = SharedStack.STACK;
     private static final StandInStripe STRIPE = SharedStack.STRIPE;
@@ -110,7 +110,6 @@ class PaymentReadIT {
     }
 
     @Test
-    @Tag("slow")
     void forty_refunds_of_one_payment_at_once_do_not_stop_each_other() {
         STRIPE.capture("pi_forty", 10_000, "eur");
         register("forty", "pi_forty", 10_000, "EUR");

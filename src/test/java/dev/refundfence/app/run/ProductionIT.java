@@ -1,7 +1,6 @@
 package dev.refundfence.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.microsoft.playwright.options.RequestOptions;
 import com.nimbusds.jose.JOSEException;
@@ -45,8 +44,7 @@ import org.springframework.security.oauth2.jwt.JwtClaimsSet;
 import org.springframework.web.client.RestClient;
 
 /** An instance as a larger shop runs it: just started, under a sub-path, with single sign-on and traces. */
-@Tag("service")
-@Tag("shared-stack")
+@EndToEndTest
 @TestMethodOrder(OrderAnnotation.class)
 @Tag("slow")
 class ProductionIT {
@@ -113,7 +111,6 @@ class ProductionIT {
     @Tag("long")
     @Tag("cluster")
     void cold_instance_accepts_forty_refunds_of_one_payment_at_once() {
-        assumeFalse(Boolean.getBoolean("cluster.small"), "the request time-out needs a machine that runs nothing else");
         SHOP.capture("busy", 4_000, "TWD");
 
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {

@@ -122,7 +122,7 @@ class RateLimitIT {
 
     @Test
     void backlog_that_is_let_go_reaches_the_ledger_at_its_rate_limit_and_no_faster() {
-        assumeFalse(stack.temporal().isEmbedded(), "needs the temporal CLI on the PATH");
+        assumeFalse(stack.temporal().isEmbedded(), "needs a real Temporal server");
         backlog("many", BACKLOG);
         shop.awaitIdle();
 
@@ -140,7 +140,7 @@ class RateLimitIT {
 
     @Test
     void fast_lanes_and_gates_of_two_instances_share_one_rate_limit() {
-        assumeFalse(stack.temporal().isEmbedded(), "needs the temporal CLI on the PATH");
+        assumeFalse(stack.temporal().isEmbedded(), "needs a real Temporal server");
         ask("lanes", BACKLOG);
         shop.awaitIdle();
 

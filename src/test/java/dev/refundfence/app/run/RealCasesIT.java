@@ -30,8 +30,8 @@ import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** Cases that shops and operators have reported, reproduced on a running stack. */
-@Tag("service")
-@Tag("shared-stack")
+@EndToEndTest
+@Tag("slow")
 class RealCasesIT {
     private static final Stack STACK = SharedStack.STACK;
     private static final StandInStripe STRIPE = SharedStack.STRIPE;
@@ -106,7 +106,7 @@ class RealCasesIT {
 
     @Test
     void review_keeps_a_run_when_it_is_terminated_or_cancelled_and_no_run_ends_as_cancelled() throws Exception {
-        assumeFalse(STACK.temporal().isEmbedded(), "needs the temporal CLI on the PATH");
+        assumeFalse(STACK.temporal().isEmbedded(), "needs a real Temporal server");
         STRIPE.refuseNext("pi_button", NO_MONEY);
         refund("button", "manual_review");
         run("button").terminate("a mistake");
@@ -194,7 +194,7 @@ class RealCasesIT {
 
     @Test
     void application_has_recorded_its_database_in_the_namespace() {
-        assumeFalse(STACK.temporal().isEmbedded(), "needs the temporal CLI on the PATH");
+        assumeFalse(STACK.temporal().isEmbedded(), "needs a real Temporal server");
         assertThat(ScheduleClient.newInstance(SHOP.temporal.getWorkflowServiceStubs())
                         .getHandle(TemporalServer.OWNER_SCHEDULE)
                         .describe()

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
 /** Both transports pass the suite, against the running application and the ledger. */
-@Tag("service")
-@Tag("shared-stack")
+@EndToEndTest
+@Tag("slow")
 class RefundClientsIT {
 
     private static final String SCOPE = "clients";

@@ -17,8 +17,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is refused before it costs anything: long headers, uploads without the role, and too many requests at once. */
-@Tag("service")
-@Tag("shared-stack")
+@EndToEndTest
+@Tag("slow")
 class RequestLimitsIT {
     private static final Stack STACK = SharedStack.STACK;
     private static final String URL = STACK.applicationUrl();

@@ -14,14 +14,12 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.http.MediaType;
 import org.springframework.web.client.RestClient;
 
 /** A refund goes from review to booking through the command line and two operators. */
-@Tag("service")
-@Tag("shared-stack")
+@EndToEndTest
 class ReviewIT {
 
     private static final String SCOPE = "review-shop";

@@ -11,10 +11,8 @@ import dev.refundfence.services.StackOperators.Operator;
 import dev.refundfence.services.StackPlan;
 import dev.refundfence.standin.StandIn;
 import dev.refundfence.standin.StandInStripe;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -23,8 +21,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * One stack for all tests tagged {@code shared-stack}; started on first use and stopped with the JVM. A class that restarts part of it
- * needs a late {@code @Order}.
+ * The servers, the ledger and the fake providers of every {@link EndToEndTest}; started on first use and stopped with the JVM. A class
+ * that restarts a server needs a late {@code @Order}.
  */
 final class SharedStack {
     /** Where commands look for {@code .cache/stack}. */
@@ -37,9 +35,6 @@ final class SharedStack {
 
     /** The other providers that have a stand-in, by name. */
     static final Map<String, StandIn> OTHERS = new HashMap<>();
-
-    /** The provider {@code paper}. */
-    static final PaperPlugin PAPER = new PaperPlugin();
 
     /** Receives the events of all refunds. */
     static final Receiver RECEIVER;
@@ -66,9 +61,9 @@ final class SharedStack {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        STACK = Stack.start(
+        STACK = Stack.startWithoutApplication(
                 Progress.to(System.out),
-                StripeAccount.at(STRIPE, PAPER.install(HOME, StackPlan.passing(FOLDER)))
+                StripeAccount.at(STRIPE, StackPlan.passing(FOLDER))
                         .with(others)
                         .with(
                                 "SPRING_APPLICATION_JSON",
@@ -87,7 +82,6 @@ final class SharedStack {
                                         "approvals",
                                         "between",
                                         "limited",
-                                        "plugin",
                                         "clients",
                                         "nexus",
                                         "desk-shop",
@@ -100,6 +94,9 @@ final class SharedStack {
                         .with("REFUNDS_OPERATORS_2_ROLES_0", "viewer")
                         .with("SPRING_MAIN_CLOUD_PLATFORM", "kubernetes")
                         .with("LOGGING_LEVEL_ORG_SPRINGDOC", "info")
+                        .with("LOGGING_FILE_NAME", "" + FOLDER.resolve("application.log"))
+                        // The application would wait for its servers, which stop at the same time.
+                        .with("SPRING_MAIN_REGISTER_SHUTDOWN_HOOK", "false")
                         // With one approval limit, every currency needs one. Only that of CHF is ever reached.
                         .with("REFUNDS_APPROVAL_ABOVE_CHF", "5000")
                         .with("REFUNDS_APPROVAL_ABOVE_EUR", "" + Money.MAX_MINOR)
@@ -120,20 +117,6 @@ final class SharedStack {
                         .with("REFUNDS_CLIENTS_SHOP_EVENTS_URL", "" + RECEIVER.address())
                         .with("REFUNDS_CLIENTS_SHOP_EVENTS_SECRET", Receiver.SECRET),
                 DatabaseStart::migrate);
-        printErrorsAtExit(FOLDER.resolve("application.log"));
-    }
-
-    // The folder is deleted at exit, and the cause of a 500 is only in this log. An open file stays readable.
-    private static void printErrorsAtExit(Path log) {
-        try {
-            BufferedReader lines = Files.newBufferedReader(log);
-            Runtime.getRuntime()
-                    .addShutdownHook(new Thread(() -> lines.lines()
-                            .filter(line -> line.contains("\"level\":\"ERROR\""))
-                            .forEach(System.err::println)));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     private SharedStack() {}

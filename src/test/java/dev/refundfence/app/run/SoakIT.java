@@ -20,10 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Combines all faults for {@code -Dsoak.seconds=360}, then prints and checks the records. The daily size runs only the test with all faults
- * together.
- */
+/** Combines all faults for {@code -Dsoak.seconds=360}, then prints and checks the records. */
 @Tag("service")
 @Tag("long")
 @Tag("soak")
@@ -46,7 +43,6 @@ class SoakIT {
     private Stack stack;
     private Shop shop;
     private RefundProbe watch;
-    private Outages outages;
     private Soak soak;
 
     @BeforeEach
@@ -67,7 +63,6 @@ class SoakIT {
                         .running(PausePointServer.program()),
                 DatabaseStart::migrate);
         shop = Shop.at(stack, stack.client().scope());
-        outages = new Outages(stack, folder);
         List<Instance> killed = List.of(stack.application(), stack.addApplication());
         Instance stalled = stack.addApplication();
         killed.forEach(Instance::start);
@@ -89,12 +84,10 @@ class SoakIT {
         watch.close();
         shop.close();
         stack.close();
-        outages.close();
         observer.close();
     }
 
     @Test
-    @Tag("full-size-only")
     void processes_are_killed_and_stalled_and_the_ledger_does_its_worst() {
         survives(LENGTH, () -> {});
 
@@ -104,24 +97,22 @@ class SoakIT {
     }
 
     @Test
-    @Tag("full-size-only")
     void temporal_forgets_everything_meanwhile() {
-        survives(LENGTH, outages::forgetWorkflows);
+        survives(LENGTH, this::forgetWorkflows);
     }
 
     @Test
-    @Tag("full-size-only")
     void database_is_killed_meanwhile() {
-        survives(LENGTH, outages::killDatabase);
+        survives(LENGTH, this::killDatabase);
     }
 
     @Test
     void temporal_forgets_everything_and_the_database_is_killed_meanwhile() {
         survives(LENGTH, () -> {
-            outages.forgetWorkflows();
+            forgetWorkflows();
             // Both at once look like a restored backup and pause the sends, which LossyFailoverIT tests.
             shop.awaitZero("missing record of the database", () -> watch.databaseIsRecorded() ? 0 : 1);
-            outages.killDatabase();
+            killDatabase();
         });
     }
 
@@ -145,5 +136,17 @@ class SoakIT {
         assertThat(shop.takeovers() + shop.lateReplies() + logs.blockedWrites() + logs.refusedCalls())
                 .as("a run in which no fence was needed proves nothing")
                 .isPositive();
+    }
+
+    /** Kills Temporal and starts it again without any workflow. */
+    private void forgetWorkflows() {
+        stack.temporal().kill();
+        stack.temporal().restart();
+    }
+
+    /** Kills the database and restarts it on the same files. */
+    private void killDatabase() {
+        stack.database().kill();
+        stack.database().restart();
     }
 }

@@ -14,7 +14,6 @@ import dev.refundfence.store.payment.Payment;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Random;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -24,8 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** End-to-end refunds against {@link StandInStripe}. */
-@Tag("service")
-@Tag("shared-stack")
+@EndToEndTest
 class StripeIT {
 
     private static final long AMOUNT = 1500;
@@ -63,9 +61,8 @@ class StripeIT {
 
         // A wrong amount goes to review instead.
         Fault[] all = EnumSet.complementOf(EnumSet.of(Fault.WRONG_AMOUNT)).toArray(Fault[]::new);
-        // Each fault occurs once first and once second. The pairing changes from run to run.
-        int shift = Integer.getInteger("stripe.shift", new Random().nextInt(all.length));
-        System.out.println("-Dstripe.shift=" + shift);
+        // Each fault occurs once first and once second. -Dstripe.shift=2 gives other pairs.
+        int shift = Integer.getInteger("stripe.shift", 1);
         List<String> keys =
                 IntStream.range(0, all.length).mapToObj(i -> "troubled" + i).toList();
         for (int i = 0; i < keys.size(); i++) {
@@ -85,6 +82,7 @@ class StripeIT {
     }
 
     @Test
+    @Tag("slow")
     void already_refunded_on_a_resend_is_our_own_refund_and_is_found() {
         takes("resent");
         stripe.injectFaults("pi_resent", Fault.REPLY_IS_LOST);
@@ -101,6 +99,7 @@ class StripeIT {
     }
 
     @Test
+    @Tag("slow")
     void more_than_is_left_on_a_resend_is_our_own_refund_too() {
         takes("most", AMOUNT + 500);
         stripe.injectFaults("pi_most", Fault.REPLY_IS_LOST);
@@ -124,6 +123,7 @@ class StripeIT {
     }
 
     @Test
+    @Tag("slow")
     void the_read_before_a_resend_finds_our_own_refund_although_stripe_would_pay_it_again() {
         takes("reread", 3 * AMOUNT);
         stripe.injectFaults("pi_reread", Fault.REPLY_IS_LOST);
@@ -178,6 +178,7 @@ class StripeIT {
     }
 
     @Test
+    @Tag("slow")
     void a_key_that_grew_old_after_the_decision_is_not_used_again_either() {
         takes("older");
         stripe.injectFaults("pi_older", Fault.REQUEST_IS_LOST);

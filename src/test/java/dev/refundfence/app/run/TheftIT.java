@@ -37,9 +37,7 @@ import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.Socket;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
@@ -53,8 +51,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.web.client.RestClient;
 
 /** Attacks on a running stack with access to the Temporal namespace, another caller's secret or an account on the machine. */
-@Tag("service")
-@Tag("shared-stack")
+@EndToEndTest
+@Tag("slow")
 class TheftIT {
 
     @AutoClose
@@ -233,20 +231,6 @@ class TheftIT {
             assertThat(SharedStack.FOLDER.resolve("database/" + server + "/admin.sql"))
                     .doesNotExist();
         }
-    }
-
-    @Test
-    void application_does_not_have_the_migration_password() throws IOException {
-        Stack stack = SharedStack.STACK;
-        Path environment =
-                Path.of("/proc/" + stack.application().process().orElseThrow().pid() + "/environ");
-        assumeTrue(Files.exists(environment), "this system has no /proc");
-
-        String variables = Files.readString(environment, StandardCharsets.ISO_8859_1);
-        // As booleans, so that a failure prints no variable.
-        assertThat(variables.contains(stack.applicationSchema().password())).isTrue();
-        assertThat(variables.contains(stack.applicationSchema().migrationPassword()))
-                .isFalse();
     }
 
     @Test

@@ -7,9 +7,9 @@ import dev.refundfence.http.webhook.Webhook;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ledger.LedgerContract;
 import dev.refundfence.provider.stripe.StripeContract;
+import dev.refundfence.services.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -176,8 +176,7 @@ class RefundsPropertiesTest {
         Map<String, Object> variables =
                 new HashMap<>(Map.of("REFUNDS_DB_URL", "jdbc:mysql://h/refunds", "REFUNDS_DB_USER", "app"));
         Pattern.compile("export (REFUNDS_PROVIDERS_\\w+)=(\\S+)")
-                .matcher(
-                        Files.readString(Path.of(System.getProperty("refunds.home", ".."), "docs/providers/stripe.md")))
+                .matcher(Files.readString(Folders.home().resolve("docs/providers/stripe.md")))
                 .results()
                 .forEach(line -> variables.put(line.group(1), line.group(2).replace("…", "hidden".repeat(6))));
         RefundsProperties properties = new Binder(ConfigurationPropertySources.from(List.of(

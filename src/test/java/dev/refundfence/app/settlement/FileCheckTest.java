@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dev.refundfence.csv.CsvFile;
 import dev.refundfence.csv.TextFiles;
+import dev.refundfence.services.Folders;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -269,7 +269,7 @@ class FileCheckTest {
 
     @Test
     void example_of_the_documentation_is_a_settlement_file() throws IOException {
-        String example = Files.readString(Path.of(System.getProperty("refunds.home"), "examples/settlement.csv"));
+        String example = Files.readString(Folders.home().resolve("examples/settlement.csv"));
 
         assertThat(check(SampleFormat.PLAIN, example).sample()).hasSize(58);
     }

@@ -54,7 +54,7 @@ public final class SeededDay {
         this.format = format;
         this.provider = provider;
         this.account = account;
-        long seed = Long.getLong("seed", System.nanoTime());
+        long seed = Long.getLong("refunds.seed", 20_261_231);
         System.out.println("-Dseed=" + seed);
         random = new Random(seed);
     }

@@ -59,7 +59,7 @@ class StuckRunTest {
     @BeforeAll
     static void connect() {
         TemporalServer server = TemporalServer.shared();
-        assumeFalse(server.isEmbedded(), "needs the temporal CLI on the PATH");
+        assumeFalse(server.isEmbedded(), "needs a real Temporal server");
         stubs = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
                 .setTarget(server.address())
                 .build());

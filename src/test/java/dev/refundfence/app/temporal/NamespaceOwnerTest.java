@@ -36,7 +36,7 @@ class NamespaceOwnerTest {
 
     @BeforeAll
     static void needsSchedules() {
-        assumeFalse(TemporalServer.shared().isEmbedded(), "needs the temporal CLI on the PATH");
+        assumeFalse(TemporalServer.shared().isEmbedded(), "needs a real Temporal server");
     }
 
     @AfterEach

@@ -78,7 +78,7 @@ class TemporalCheckTest {
     @Test
     @Tag("service")
     void search_attributes_that_the_server_does_not_know_are_added_while_we_run() {
-        assumeFalse(TemporalServer.shared().isEmbedded(), "needs the temporal CLI on the PATH");
+        assumeFalse(TemporalServer.shared().isEmbedded(), "needs a real Temporal server");
         WorkflowServiceStubs stubs = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
                 .setTarget(TemporalServer.shared().address())
                 .build());
@@ -95,7 +95,7 @@ class TemporalCheckTest {
     @Tag("service")
     void operator_service_is_needed_only_to_add_search_attributes(Status.Code refusal) {
         TemporalServer server = TemporalServer.shared();
-        assumeFalse(server.isEmbedded(), "needs the temporal CLI on the PATH");
+        assumeFalse(server.isEmbedded(), "needs a real Temporal server");
         WorkflowServiceStubs stubs = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
                 .setTarget(server.address())
                 .setChannelInitializer(channel -> channel.intercept(new NoOperatorService(refusal)))

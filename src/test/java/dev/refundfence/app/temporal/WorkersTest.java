@@ -83,7 +83,7 @@ class WorkersTest {
     @BeforeAll
     static void connect() {
         TemporalServer server = TemporalServer.shared();
-        assumeFalse(server.isEmbedded(), "needs the temporal CLI on the PATH");
+        assumeFalse(server.isEmbedded(), "needs a real Temporal server");
         stubs = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
                 .setTarget(server.address())
                 .build());

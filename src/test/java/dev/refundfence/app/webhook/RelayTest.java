@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /** The events that a receiver gets, from a real database and over real HTTP. */
 @Tag("service")
+@Tag("slow")
 class RelayTest {
 
     private final OutboxScene scene = new OutboxScene();

@@ -1,5 +1,6 @@
 package dev.refundfence.workflow;
 
+import dev.refundfence.services.Folders;
 import io.temporal.common.WorkflowExecutionHistory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,7 +10,7 @@ import java.util.stream.Stream;
 
 /** The recorded workflow histories, which {@link ReplayTest} replays. */
 final class Histories {
-    static final Path MODULE = Path.of(System.getProperty("refunds.home"), "workflows");
+    static final Path MODULE = Folders.home().resolve("workflows");
     /** How to record them again after a change of a workflow's steps. */
     static final String RECORD = "./refunds test -pl workflows -am -Dtest=RealServerTest -Dhistories.record=true";
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Every recorded path on a real Temporal server. {@code ./refunds release --record} keeps the histories. */
+/** Every recorded path on a real Temporal server. {@code -Dhistories.record=true} records the histories again. */
 @Tag("service")
 @Timeout(60)
 class RealServerTest {

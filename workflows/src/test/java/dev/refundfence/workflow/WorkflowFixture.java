@@ -92,7 +92,7 @@ final class WorkflowFixture implements AutoCloseable {
     }
 
     static void needsRealServer() {
-        assumeFalse(TemporalServer.shared().isEmbedded(), "needs the temporal CLI on the PATH");
+        assumeFalse(TemporalServer.shared().isEmbedded(), "needs a real Temporal server");
     }
 
     static void skip(Duration time) {

@@ -94,7 +94,7 @@ class WorkflowTaskTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("slow")
     void updates_that_arrive_during_a_long_call_are_answered_before_it_ends_and_replay() throws Exception {
         WorkflowFixture.needsRealServer();
         script.stored(due()).on("accept", conflict()).block("send");

@@ -2,6 +2,7 @@ package dev.refundfence.store.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.services.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** Compares the code that writes a refund's row with the list in {@code docs/reference/sql.md}. */
 class RowWritersTest {
 
-    private static final Path HOME = Path.of(System.getProperty("refunds.home", ".."));
+    private static final Path HOME = Folders.home();
     private static final Pattern STATEMENT =
             Pattern.compile("(update|insertInto|mergeInto|deleteFrom|delete|truncate)\\s*\\(\\s*REFUND_JOBS\\b"
                     + "|(?i:\\b(update|insert\\s+into|replace\\s+into|delete\\s+from)\\s+refund_jobs\\b)");
@@ -59,13 +60,14 @@ class RowWritersTest {
                 .matcher(Files.readString(HOME.resolve("pom.xml")))
                 .results()
                 .map(module -> module.group(1))
-                // The benchmark's other contenders have tables of their own.
-                .filter(module -> !module.endsWith("benchmark"))
                 .toList();
         for (String module : modules) {
             try (Stream<Path> all =
                     Files.walk(HOME.resolve(module.equals("src") ? "src/main" : module + "/src/main"))) {
-                all.filter(file -> file.toString().endsWith(".java")).forEach(files::add);
+                all.filter(file -> file.toString().endsWith(".java"))
+                        // The benchmark's other contenders have tables of their own.
+                        .filter(file -> !file.getParent().endsWith("benchmark"))
+                        .forEach(files::add);
             }
         }
         return files;

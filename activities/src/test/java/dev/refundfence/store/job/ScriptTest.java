@@ -37,9 +37,10 @@ import org.junit.jupiter.api.Test;
  * The code does what the model does: random stories of the model are played against the database, and after every operation the answer
  * and the rows are what the model says. A run prints where its seeds begin, and of its differences the one that takes the fewest lines.
  * {@code -Dscripts.seed=N} plays only the story of that seed, in each test; {@code -Dscripts.from=N} plays a run again, and
- * {@code -Dscripts.count=N} plays so many. Only the long run at its full size draws new seeds, so that a commit's checks are repeatable.
+ * {@code -Dscripts.count=N} plays so many. Only the long run draws new seeds, so that a commit's checks are repeatable.
  */
 @Tag("service")
+@Tag("slow")
 class ScriptTest {
     private static final int THREADS = 4;
     private static final Long ONE = Long.getLong("scripts.seed");
@@ -70,7 +71,6 @@ class ScriptTest {
     @Test
     @Tag("long")
     @Tag("model")
-    @Tag("mariadb")
     void database_answers_as_the_model_does_in_thousands_of_stories() {
         play(seeds(System.currentTimeMillis(), 2_200), Script::of);
         play(seeds(System.currentTimeMillis(), 400), Script::concurrent);

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** The cost of a sweep while twelve thousand refunds are waiting and none of them is overdue. */
 @Tag("service")
+@Tag("slow")
 class SweepCostTest {
 
     private static StoreFixture store;

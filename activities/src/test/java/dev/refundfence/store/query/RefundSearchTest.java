@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Searches more refunds than one window holds, and compares with what a plain statement selects. */
 @Tag("service")
+@Tag("slow")
 class RefundSearchTest {
     private static final Instant SECOND_DAY = Instant.parse("2026-03-02T00:00:00Z");
     private static final Instant THIRD_DAY = Instant.parse("2026-03-03T00:00:00Z");
@@ -174,7 +175,6 @@ class RefundSearchTest {
 
     @ParameterizedTest(name = "{1}")
     @MethodSource("filters")
-    @Tag("slow")
     void pages_export_and_sums_have_each_match_once_and_in_order(RefundFilter filter, String condition) {
         String order = filter.givenBack() && filter.text() == null ? "booked_at DESC, id DESC" : "id DESC";
         List<String> expected = store.transactions.read(

@@ -19,6 +19,7 @@ import org.springframework.util.FileSystemUtils;
 
 /** Runs where PostgreSQL's programs are on the {@code PATH}, or where Debian puts them. */
 @Tag("service")
+@Tag("slow")
 class OutboxOnPostgresTest extends OutboxSuite {
 
     // PostgreSQL refuses to run as root.

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Help.Visibility;
 import picocli.CommandLine.Option;
 
 /** The options of {@code ./refunds bench}. */
@@ -70,7 +71,11 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(names = "--product-jvm", paramLabel = "OPTION", description = "One more JVM option for the product.")
     List<String> productJvm = new ArrayList<>();
 
-    @Option(names = "--product-jar", paramLabel = "FILE", description = "The build of the product to measure.")
+    @Option(
+            names = "--product-jar",
+            paramLabel = "FILE",
+            showDefaultValue = Visibility.NEVER,
+            description = "The build of the product to measure; by default this one.")
     Path productJar = Folders.home().resolve("src/target/refunds-exec.jar");
 
     @Option(names = "--write", description = "Put the table and its picture into docs/explanation/benchmark.md.")

@@ -31,7 +31,7 @@ final class Servers {
     final String databaseAddress;
 
     Servers(Progress progress, Duration databaseDelay) throws IOException, SQLException {
-        mysql = DatabaseServer.find(progress, DatabasePlace.kept(folder));
+        mysql = DatabaseServer.start(progress, DatabasePlace.durable(folder));
         mysqlProcess = Cpu.serverAt(mysql.where());
         database = new Database(mysql.connectAsAdministrator());
         databaseAddress = databaseDelay.isZero()

@@ -31,7 +31,7 @@ final class Temporal {
             processes = cluster.processes().stream().map(Optional::of).toList();
         } else {
             TemporalServer server =
-                    TemporalServer.find(progress, new TemporalPlace(folder, 0, 0, TemporalPlace.Keeping.MEMORY));
+                    TemporalServer.start(progress, new TemporalPlace(folder, 0, 0, TemporalPlace.Keeping.MEMORY));
             if (server.isEmbedded()) {
                 throw new ServiceMissingException(
                         "Temporal's test server cannot be measured; put temporal on the PATH");

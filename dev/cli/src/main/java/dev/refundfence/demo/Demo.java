@@ -18,7 +18,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -75,19 +74,7 @@ final class Demo implements Callable<Integer> {
         if (refunds < 1) {
             throw new IllegalArgumentException("--refunds must be at least 1, but is " + refunds);
         }
-        refuseOthers(System.getenv());
         return run(System.out, keep) ? ExitStatus.DONE : ExitStatus.WRONG;
-    }
-
-    /**
-     * The demo uses a database and a Temporal server that the environment names. In a real application's shell these hold real
-     * refunds.
-     */
-    static void refuseOthers(Map<String, String> environment) {
-        if (environment.containsKey("REFUNDS_DB_USER")) {
-            throw new IllegalArgumentException("REFUNDS_DB_USER is set, so this shell belongs to an application:"
-                    + " the demo's ledger would answer for its refunds. Unset it, or take another shell");
-        }
     }
 
     /** Runs it; returns whether the records agree and nothing is left open. {@code forPeople} adds two refunds for the desk. */

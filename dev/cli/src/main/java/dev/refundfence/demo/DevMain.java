@@ -3,8 +3,10 @@ package dev.refundfence.demo;
 import dev.refundfence.app.cli.ExitStatus;
 import dev.refundfence.app.cli.Main;
 import dev.refundfence.benchmark.BenchCommand;
+import dev.refundfence.services.ProductionVariables;
 import dev.refundfence.services.ServiceMissingException;
 import java.util.List;
+import java.util.Set;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import picocli.CommandLine;
@@ -15,10 +17,19 @@ public final class DevMain {
     // MySQL's driver makes it print a notice about tracing. A logger keeps its level only while it is referenced.
     private static final Logger TRACING = Logger.getLogger("io.opentelemetry");
 
+    private static final Set<String> ON_THEIR_OWN_SERVERS = Set.of("demo", "up", "bench");
+
     private DevMain() {}
 
     public static void main(String[] arguments) {
         TRACING.setLevel(Level.WARNING);
+        if (arguments.length > 0 && ON_THEIR_OWN_SERVERS.contains(arguments[0])) {
+            List<String> ignored = ProductionVariables.removeFromThisJvm();
+            if (!ignored.isEmpty()) {
+                System.err.println("refunds: " + arguments[0] + " starts servers of its own, and ignores "
+                        + String.join(", ", ignored) + ". Other commands in this shell still use them.");
+            }
+        }
         Main.execute(DevMain::commandLine, arguments);
     }
 

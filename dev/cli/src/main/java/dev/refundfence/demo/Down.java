@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "down",
         mixinStandardHelpOptions = true,
-        description = "Stops the stack that `up` started. Its data stay in .cache/stack.")
+        description = "Stops the stack that `up` started. Its data are kept.")
 final class Down implements Callable<Integer> {
     @Override
     public Integer call() {

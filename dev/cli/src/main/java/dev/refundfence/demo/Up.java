@@ -28,6 +28,8 @@ import picocli.CommandLine.Option;
                 "Starts database, Temporal with UI, ledger and application on this machine, and leaves them running.",
         footer = {
             "Everything is kept in .cache/stack. Calling it again prints the addresses.",
+            "It ignores the variables that configure a real installation. To give the application a setting, put TEST_",
+            "before its name, as in TEST_REFUNDS_PROVIDERS_STRIPE_API_KEY.",
             "A port that is taken: set STACK_APPLICATION_PORT, STACK_LEDGER_PORT, STACK_TEMPORAL_PORT,",
             "STACK_TEMPORAL_UI_PORT or STACK_DATABASE_PORT."
         })

@@ -2,6 +2,7 @@ package dev.refundfence.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.services.Folders;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,7 +16,8 @@ import picocli.CommandLine;
 /** The page of commands is their own help. */
 class CommandsPageTest {
 
-    private static final String REWRITE = "./refunds test CommandsPageTest -Drefunds.rewrite-docs=true";
+    private static final String REWRITE =
+            "./refunds test -pl dev/cli -am -Dtest=CommandsPageTest -Drefunds.rewrite-docs=true";
     private static final int WIDTH = 120;
     private static final String PAGE = """
             # Commands
@@ -44,7 +46,7 @@ class CommandsPageTest {
             %s```
             """;
 
-    private final Path home = Path.of(System.getProperty("refunds.home", "../.."));
+    private final Path home = Folders.home();
 
     @Test
     void the_checked_in_page_is_what_the_commands_say() throws IOException {

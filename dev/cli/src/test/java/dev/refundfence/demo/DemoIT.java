@@ -1,8 +1,8 @@
 package dev.refundfence.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.refundfence.services.Folders;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +30,7 @@ class DemoIT {
                 .contains("differences: 0   duplicates: 0", "2 more refunds are left waiting for a person")
                 .contains("attempt 2: look-up, succeeded", "kept as evidence", "as attempt 1: REFUSED")
                 .containsPattern("EUR +1,179.61 \\(9\\)")
-                .doesNotContain(System.getProperty("refunds.home"))
+                .doesNotContain(Folders.home().toString())
                 // Records that agree prove nothing where nothing went wrong.
                 .containsPattern("[1-9]\\d* +replies cut after the money moved")
                 .containsPattern("[1-9]\\d* +answers that came too late")
@@ -43,14 +43,14 @@ class DemoIT {
                 .containsPattern("1 +reply cut, and the money back at once");
     }
 
-    /** With an empty cache and a bare PATH, which leaves most machines only the embedded servers. */
+    /** With an empty cache and the embedded servers, as on a machine that has only a JDK. */
     @Test
     @Tag("long")
     @Tag("crashes")
     @Timeout(600)
     void the_demo_ends_with_nothing_installed(@TempDir Path bare) throws Exception {
         for (String folder : List.of("src", "ledger", "dev", "examples", ".mvn")) {
-            Files.createSymbolicLink(bare.resolve(folder), Path.of(System.getProperty("refunds.home"), folder));
+            Files.createSymbolicLink(bare.resolve(folder), Folders.home().resolve(folder));
         }
         Path log = bare.resolve("demo.log");
         ProcessBuilder command = new ProcessBuilder(
@@ -63,8 +63,7 @@ class DemoIT {
                 .directory(bare.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
-        command.environment().clear();
-        command.environment().put("PATH", "/usr/bin:/bin");
+        command.environment().put("TEST_SERVERS", "embedded");
 
         Process demo = command.start();
         try {
@@ -72,6 +71,6 @@ class DemoIT {
         } finally {
             demo.destroy();
         }
-        assumeTrue(Files.readString(log).contains("the test server inside this JVM"), "a temporal CLI was found");
+        assertThat(log).content().contains("MariaDB", "Temporal's test server");
     }
 }

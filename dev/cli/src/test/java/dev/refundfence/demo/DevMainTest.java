@@ -3,6 +3,7 @@ package dev.refundfence.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.cli.ExitStatus;
+import dev.refundfence.services.Folders;
 import dev.refundfence.services.Ports;
 import dev.refundfence.services.StackState;
 import java.io.IOException;
@@ -36,7 +37,7 @@ class DevMainTest {
     void every_command_explains_itself_and_is_routed_here_by_the_launcher(String command) throws IOException {
         assertThat(run(command, "--help")).isEqualTo(ExitStatus.DONE);
         assertThat(out.toString()).contains("refunds " + command);
-        assertThat(Files.readAllLines(Path.of(before, "refunds")))
+        assertThat(Files.readAllLines(Folders.home().resolve("refunds")))
                 .anyMatch(line -> line.contains(" " + command + " |") && line.contains(") develop "));
     }
 
@@ -52,12 +53,6 @@ class DevMainTest {
 
         assertThat(run("up")).isEqualTo(ExitStatus.SERVICE_MISSING);
         assertThat(err.toString()).contains("its application has ended", "./refunds down");
-    }
-
-    @Test
-    void ledger_that_is_not_built_is_a_missing_service_with_the_remedy() {
-        assertThat(run("ledger", "verify", "--server.port=1")).isEqualTo(ExitStatus.SERVICE_MISSING);
-        assertThat(err.toString()).contains("./refunds build");
     }
 
     @Test

@@ -31,10 +31,11 @@ record ProjectCopy(Path folder, int shopPort) {
     /** Not started yet. The script ends at the first command that fails. */
     ProcessBuilder shell(String script) {
         ProcessBuilder shell = new ProcessBuilder("sh", "-ec", script).directory(folder.toFile());
-        shell.environment().keySet().removeIf(name -> name.startsWith("REFUNDS_") || name.startsWith("TEMPORAL_"));
         for (StackPort port : StackPort.values()) {
             shell.environment().put(port.setting(), "0");
         }
+        // With Docker, up would leave volumes behind.
+        shell.environment().put("TEST_SERVERS", "path,conda-forge,embedded");
         shell.environment().put("SHOP_PORT", "" + shopPort);
         shell.environment()
                 .merge(

@@ -28,7 +28,7 @@ public final class Child {
      *
      * @param name for messages
      * @param arguments the program and its arguments
-     * @param environment variables added to our own
+     * @param environment variables added to our own, of which it inherits none of the {@link ProductionVariables}
      * @param log gets its standard output and error; appended to
      */
     public record Command(String name, List<String> arguments, Map<String, String> environment, Path log) {
@@ -67,8 +67,7 @@ public final class Child {
         ProcessBuilder builder = new ProcessBuilder(line)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(command.log().toFile()));
-        // It can drop every table, and no child needs it.
-        builder.environment().remove("REFUNDS_DB_MIGRATION_PASSWORD");
+        ProductionVariables.removeFrom(builder.environment());
         builder.environment().putAll(command.environment());
         try {
             Files.createDirectories(command.log().toAbsolutePath().getParent());

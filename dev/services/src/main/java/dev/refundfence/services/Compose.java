@@ -1,5 +1,6 @@
 package dev.refundfence.services;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -9,60 +10,79 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Runs the database and Temporal of docker-compose.yml for {@code ./refunds up}, if Docker is available. */
-public final class Compose {
+final class Compose {
     /** The first time both images are pulled. */
     private static final Duration UP = Duration.ofMinutes(10);
 
     private static final Duration DOWN = Duration.ofMinutes(2);
+    private static final String STARTED = "compose-has-data";
 
-    // Differs from the file's project name, so that a stack started with docker compose keeps its containers and
-    // passwords.
-    private static final String PROJECT = "refund-fence-up";
+    /** The two servers. Closing either removes its container; its volume stays. */
+    record Servers(DatabaseServer database, TemporalServer temporal) {}
 
-    private Compose() {}
+    private final StackPlan plan;
+    private final Path log;
+    private final String project;
+    private final Map<String, String> variables;
 
-    /**
-     * Starts both and returns the environment variables with their addresses. Empty if the environment already names a server, or if
-     * Docker or compose is missing or fails.
-     */
-    public static Optional<Map<String, String>> up(Progress progress, Path folder) {
-        Map<String, String> given = System.getenv();
-        if (given.containsKey("REFUNDS_DB_URL") || given.containsKey("TEMPORAL_ADDRESS") || !DockerEngine.answers()) {
+    private Compose(StackPlan plan) {
+        this.plan = plan;
+        log = plan.folder().resolve("compose.log");
+        // Each folder has its own passwords, so it needs its own containers and volumes.
+        Path name = plan.folder().resolve("compose-project");
+        if (!Files.exists(name)) {
+            Folders.write(name, "refund-fence-up-" + Randoms.letters(8));
+        }
+        project = Folders.lines(name).getFirst();
+        // Not the project's .env, whose secrets belong to the stack that docker compose starts.
+        variables = secrets(plan.folder().resolve("compose.env"), log);
+        plan.ports().forEach((port, number) -> variables.put(port.setting(), "" + number));
+    }
+
+    /** Removes the containers that a killed stack has left, so that they hold no port. Empty without Docker or Compose. */
+    static Optional<Compose> prepare(Progress progress, StackPlan plan) {
+        if (!ServerSource.allowed().contains(ServerSource.DOCKER) || !Containers.dockerRuns(progress)) {
             return Optional.empty();
         }
-        Path log = folder.resolve("compose.log");
-        if (start(log, "version").await(DOWN) != 0) {
-            progress.say("docker: an engine answers, but there is no docker compose: skipped");
+        Compose compose = new Compose(plan);
+        Child down = compose.start("down");
+        if (down.await(DOWN) != 0) {
+            progress.say("docker: skipped, compose says: " + down.errors());
             return Optional.empty();
         }
+        return Optional.of(compose);
+    }
+
+    /** Whether the stack in this folder has kept its data in Docker's volumes. */
+    static boolean hasData(Path folder) {
+        return Files.exists(folder.resolve(STARTED));
+    }
+
+    /** Starts both; empty if that fails. */
+    Optional<Servers> up(Progress progress) {
         progress.say("docker: compose brings up database and temporal (log " + log + ")");
-        Child up = start(log, "up", "--detach", "--wait", "database", "temporal");
+        // For a start that fails or is interrupted, and has no server to close.
+        AtExit.add(() -> start("down").await(DOWN));
+        Child up = start("up", "--detach", "--wait", "database", "temporal");
         if (up.await(UP) != 0) {
             progress.say("docker: skipped, compose says: " + up.errors());
-            down(folder);
+            start("down").await(DOWN);
             return Optional.empty();
         }
-        return Optional.of(addresses(variables(log)));
+        Folders.write(plan.folder().resolve(STARTED), "");
+        DatabaseAddress address = DatabaseAddress.loopback(
+                plan.port(StackPort.DATABASE), "root", variables.getOrDefault("STACK_DATABASE_PASSWORD", ""));
+        return Optional.of(new Servers(
+                new DatabaseServer(address, ServerSource.DOCKER, control("database")),
+                new TemporalServer(
+                        "127.0.0.1:" + plan.port(StackPort.TEMPORAL),
+                        "http://127.0.0.1:" + plan.port(StackPort.TEMPORAL_UI),
+                        ServerSource.DOCKER,
+                        control("temporal"))));
     }
 
-    /** Stops both; their volumes stay. */
-    public static void down(Path folder) {
-        start(folder.resolve("compose.log"), "down").await(DOWN);
-    }
-
-    static Map<String, String> addresses(Map<String, String> environment) {
-        Map<StackPort, Integer> ports = StackPort.fromEnvironment(environment);
-        return Map.of(
-                "REFUNDS_DB_URL",
-                "jdbc:mysql://127.0.0.1:" + ports.get(StackPort.DATABASE) + "/?allowPublicKeyRetrieval=true",
-                "REFUNDS_DB_MIGRATION_USER",
-                "root",
-                "REFUNDS_DB_MIGRATION_PASSWORD",
-                environment.getOrDefault("STACK_DATABASE_PASSWORD", ""),
-                "TEMPORAL_ADDRESS",
-                "127.0.0.1:" + ports.get(StackPort.TEMPORAL),
-                "TEMPORAL_UI_URL",
-                "http://127.0.0.1:" + ports.get(StackPort.TEMPORAL_UI));
+    private ServerControl control(String service) {
+        return ServerControl.stoppedBy(() -> start("down", service).await(DOWN));
     }
 
     /** Reads the secrets in the file, after generating the missing ones. */
@@ -76,17 +96,10 @@ public final class Compose {
         return secrets;
     }
 
-    /** As in compose, the environment wins over the file. Even {@code down} asks for the secrets. */
-    private static Map<String, String> variables(Path log) {
-        Map<String, String> variables = secrets(Folders.home().resolve(".env"), log);
-        variables.putAll(System.getenv());
-        return variables;
-    }
-
-    private static Child start(Path log, String... arguments) {
-        List<String> command = new ArrayList<>(List.of("docker", "compose", "--project-name", PROJECT, "--file"));
+    private Child start(String... arguments) {
+        List<String> command = new ArrayList<>(List.of("docker", "compose", "--project-name", project, "--file"));
         command.add(Folders.home().resolve("docker-compose.yml").toString());
         command.addAll(List.of(arguments));
-        return Child.start(new Child.Command("docker compose", command, variables(log), log), Duration.ofSeconds(20));
+        return Child.start(new Child.Command("docker compose", command, variables, log), Duration.ofSeconds(20));
     }
 }

@@ -44,22 +44,6 @@ record DatabaseAddress(String server, Map<String, String> settings, String user,
         return new DatabaseAddress("jdbc:mysql://" + host + ":" + port + "/", settings, user, password);
     }
 
-    /** An external server. The settings in {@code url} override ours; a schema in it is ignored. */
-    static DatabaseAddress given(String url, String user, String password) {
-        int slash = url.indexOf('/', "jdbc:mysql://".length());
-        if (!url.startsWith("jdbc:mysql://") || slash < 0) {
-            throw new ServiceMissingException(
-                    "REFUNDS_DB_URL must look like jdbc:mysql://host:3306/schema, but starts with "
-                            + url.substring(0, Math.min(13, url.length())));
-        }
-        Map<String, String> settings = new LinkedHashMap<>(REQUIRED);
-        int question = url.indexOf('?', slash);
-        if (question >= 0) {
-            settings.putAll(settings(url.substring(question + 1)));
-        }
-        return new DatabaseAddress(url.substring(0, slash + 1), settings, user, password);
-    }
-
     /** The JDBC address of a schema there; the empty name means none. */
     String url(String schema) {
         return settings.entrySet().stream()

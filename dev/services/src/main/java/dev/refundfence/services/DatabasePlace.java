@@ -12,21 +12,27 @@ import java.util.List;
  * @param durable whether a confirmed COMMIT survives a power cut ({@code sync_binlog=1}, {@code innodb_flush_log_at_trx_commit=1}).
  *     Without it a test is several times faster, and the death of the server process alone still loses nothing ({@code 2}, not
  *     {@code 0}: that one was measured to lose thousands of confirmed commits)
+ * @param kept whether a later run needs the data, which rules out a container of Testcontainers
  */
-public record DatabasePlace(Path folder, int port, boolean durable) {
-    /** Durable, on a free port. */
+public record DatabasePlace(Path folder, int port, boolean durable, boolean kept) {
+    /** Durable and kept, on a free port. */
     public static DatabasePlace kept(Path folder) {
-        return new DatabasePlace(folder, 0, true);
+        return new DatabasePlace(folder, 0, true, true);
+    }
+
+    /** Durable as in production, but only for this run; on a free port. */
+    public static DatabasePlace durable(Path folder) {
+        return new DatabasePlace(folder, 0, true, false);
     }
 
     /** For tests: commits are not flushed to the disk, on a free port. */
     public static DatabasePlace relaxed(Path folder) {
-        return new DatabasePlace(folder, 0, false);
+        return new DatabasePlace(folder, 0, false, false);
     }
 
     /** A subfolder for one server product, because MySQL and MariaDB cannot read each other's files. */
     DatabasePlace within(String name) {
-        return new DatabasePlace(Folders.createPrivate(folder.resolve(name)), port, durable);
+        return new DatabasePlace(Folders.createPrivate(folder.resolve(name)), port, durable, kept);
     }
 
     /** The options of every server that we start, in a container or not. */

@@ -5,14 +5,13 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * A running database server: external, in a container, or a child process. It creates schemas with their own users, so that many tests
+ * A running database server that we started, in a container or as a child process. It creates schemas with their own users, so that many tests
  * can share one server. Thread-safe.
  */
 public final class DatabaseServer implements AutoCloseable {
@@ -20,16 +19,16 @@ public final class DatabaseServer implements AutoCloseable {
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9_]{0,23}");
 
     private final DatabaseAddress address;
-    private final Runnable stop;
+    private final ServerSource source;
+    private final ServerControl control;
     private final String product;
     private final Runnable close = this::close;
     private final Map<String, SchemaAccess> schemas = new HashMap<>();
-    private final Set<String> fresh = new LinkedHashSet<>();
 
-    /** {@code stop} ends the server if it is ours; it is called once. */
-    DatabaseServer(DatabaseAddress address, Runnable stop) {
+    DatabaseServer(DatabaseAddress address, ServerSource source, ServerControl control) {
         this.address = address;
-        this.stop = stop;
+        this.source = source;
+        this.control = control;
         this.product = askProduct();
         AtExit.add(close);
     }
@@ -39,23 +38,34 @@ public final class DatabaseServer implements AutoCloseable {
      * ends. The choice is printed to standard output.
      */
     public static DatabaseServer shared() {
-        return Shared.FOUND;
-    }
-
-    /** As {@link #shared()}, but always the embedded MariaDB. */
-    public static DatabaseServer sharedEmbedded() {
-        return SharedEmbedded.STARTED;
+        return Shared.STARTED;
     }
 
     /**
-     * Uses the first that is available: the address in {@code REFUNDS_DB_URL}, Docker, a {@code mysqld} on the PATH, conda-forge's,
-     * the embedded MariaDB. With {@code -Ddatabase.embedded=true} it is always the last. The choice and each failure are reported to
-     * {@code progress}.
+     * Starts a server from the first {@link ServerSource} that works. The choice and each failure are reported to {@code progress}.
      *
-     * @throws ServiceMissingException if nothing works, with every place that was tried
+     * @throws ServiceMissingException if none works, with every source that was tried
      */
-    public static DatabaseServer find(Progress progress, DatabasePlace place) {
-        return DatabaseSearch.find(progress, place);
+    public static DatabaseServer start(Progress progress, DatabasePlace place) {
+        // A stack that has data in MariaDB must not switch to an empty MySQL.
+        if (EmbeddedDatabase.hasDataIn(place)) {
+            return EmbeddedDatabase.start(progress, place);
+        }
+        return ServerSource.first(
+                "database",
+                "Start Docker, or install MySQL 8.4 or newer so that mysqld is on the PATH.",
+                progress,
+                source -> switch (source) {
+                    case DOCKER -> Containers.mysql(progress, place);
+                    case PATH ->
+                        Processes.onPath("mysqld")
+                                .map(mysqld -> InstalledDatabase.start(progress, place, mysqld, source));
+                    case CONDA_FORGE ->
+                        CondaForge.MYSQL
+                                .program(progress)
+                                .map(mysqld -> InstalledDatabase.start(progress, place, mysqld, source));
+                    case EMBEDDED -> Optional.of(EmbeddedDatabase.start(progress, place));
+                });
     }
 
     /**
@@ -68,11 +78,9 @@ public final class DatabaseServer implements AutoCloseable {
         return schemas.computeIfAbsent(name, this::create);
     }
 
-    /** Creates a schema with a unique name, which {@link #close} drops. */
-    public synchronized SchemaAccess freshSchema() {
-        String name = "fresh_" + Randoms.letters(12);
-        fresh.add(name);
-        return createSchema(name);
+    /** Creates a schema with a unique name. */
+    public SchemaAccess freshSchema() {
+        return createSchema("fresh_" + Randoms.letters(12));
     }
 
     /** Name and version, e.g. {@code MySQL 9.7.4} or {@code MariaDB 11.4.5}. */
@@ -91,27 +99,30 @@ public final class DatabaseServer implements AutoCloseable {
 
     @Override
     public String toString() {
-        return product + " at " + where();
+        return product + " at " + where() + " (" + source + ")";
     }
 
-    /** Drops the fresh schemas and stops the server if we started it. Idempotent. */
+    /** Ends the server without warning, as a crash does. */
+    public synchronized void kill() {
+        control.kill();
+    }
+
+    /** Starts the killed server on the same files, at the same address and with the same users. */
+    public synchronized void restart() {
+        control.start();
+    }
+
+    /** Stops the server. Idempotent. */
     @Override
     public synchronized void close() {
         AtExit.remove(close);
-        dropFresh();
-        fresh.clear();
-        stop.run();
+        control.stop();
     }
 
     /** Loaded at the first use only: no test that needs no database starts one. */
     private static final class Shared {
-        static final DatabaseServer FOUND =
-                find(Progress.to(System.out), DatabasePlace.relaxed(Folders.temporary("refunds-database")));
-    }
-
-    private static final class SharedEmbedded {
-        static final DatabaseServer STARTED = EmbeddedDatabase.start(
-                Progress.to(System.out), DatabasePlace.relaxed(Folders.temporary("refunds-mariadb")));
+        static final DatabaseServer STARTED =
+                start(Progress.to(System.out), DatabasePlace.relaxed(Folders.temporary("refunds-database")));
     }
 
     /** A connection as the administrator, for tests that lock the server or change its accounts. */
@@ -144,19 +155,6 @@ public final class DatabaseServer implements AutoCloseable {
     /** Always set, because the user may exist from an earlier run with an unknown password. */
     private static String password(String user, String password) {
         return "ALTER USER '" + user + "'@'%' IDENTIFIED BY '" + password + "'";
-    }
-
-    /** Drops the fresh schemas and their users. Does nothing if the server is already down. */
-    private void dropFresh() {
-        for (String schema : fresh) {
-            try {
-                run(
-                        "DROP DATABASE IF EXISTS " + schema,
-                        "DROP USER IF EXISTS '" + schema + "_migrate'@'%', '" + schema + "_app'@'%'");
-            } catch (ServiceMissingException gone) {
-                return;
-            }
-        }
     }
 
     private String askProduct() {

@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -40,8 +39,7 @@ public final class DetachedStack {
     public StackState start(Progress progress) {
         Path log = Folders.createPrivate(folder).resolve("stack.log");
         Folders.delete(log);
-        Optional<Map<String, String>> containers = Compose.up(progress, folder);
-        Process owner = launch(log, containers.orElse(Map.of()));
+        Process owner = launch(log);
         Runnable stop = owner::destroy;
         AtExit.add(stop);
         int printed = 0;
@@ -62,7 +60,6 @@ public final class DetachedStack {
             }
             if (!alive) {
                 AtExit.remove(stop);
-                containers.ifPresent(running -> Compose.down(folder));
                 throw new ServiceMissingException("the stack did not come up; what it said is in " + log);
             }
             Processes.pause();
@@ -80,7 +77,7 @@ public final class DetachedStack {
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
-    private Process launch(Path log, Map<String, String> containers) {
+    private Process launch(Path log) {
         List<String> command = new ArrayList<>();
         Processes.onPath("setsid").ifPresent(setsid -> command.add(setsid.toString()));
         command.addAll(Processes.java(List.of("-Drefunds.home=" + Folders.home(), "-cp", classPath(), main)));
@@ -92,10 +89,7 @@ public final class DetachedStack {
                             ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
                     .redirectErrorStream(true)
                     .redirectOutput(log.toFile());
-            builder.environment().putAll(containers);
-            if (!containers.isEmpty()) {
-                builder.environment().put(StackState.CONTAINERS, "compose");
-            }
+            ProductionVariables.removeFrom(builder.environment());
             return builder.start();
         } catch (IOException e) {
             throw new UncheckedIOException("cannot start the stack's process", e);

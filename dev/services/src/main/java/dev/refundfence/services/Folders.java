@@ -9,16 +9,31 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.stream.Stream;
 
 /** The project's folders, and file operations that throw unchecked exceptions. */
 public final class Folders {
+    private static final Path HOME = findHome();
+
     private Folders() {}
 
-    /** The project's folder: what the launcher and the build pass as {@code refunds.home}, else the working folder. */
+    /** The project's folder, as an absolute path. */
     public static Path home() {
-        return Path.of(System.getProperty("refunds.home", "")).toAbsolutePath().normalize();
+        return HOME;
+    }
+
+    /** The launcher passes the folder as {@code refunds.home}. Maven and IDEs run tests in a folder of the project. */
+    private static Path findHome() {
+        String given = System.getProperty("refunds.home", "");
+        Path start = Path.of(given).toAbsolutePath().normalize();
+        return given.isEmpty()
+                ? Stream.iterate(start, Objects::nonNull, Path::getParent)
+                        .filter(folder -> Files.exists(folder.resolve("mvnw")))
+                        .findFirst()
+                        .orElse(start)
+                : start;
     }
 
     /** The folder for generated and downloaded files, which Git ignores. */
@@ -65,6 +80,17 @@ public final class Folders {
             }
         } catch (IOException e) {
             throw new UncheckedIOException("cannot delete the folder " + folder, e);
+        }
+    }
+
+    /** Copies a server's data folder, without the socket that the server has left in it. {@code to} must not exist. */
+    static void copy(Path from, Path to) {
+        try (Stream<Path> files = Files.walk(from)) {
+            for (Path file : files.filter(path -> !path.endsWith("mysql.sock")).toList()) {
+                Files.copy(file, to.resolve(from.relativize(file)));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot copy " + from + " to " + to, e);
         }
     }
 

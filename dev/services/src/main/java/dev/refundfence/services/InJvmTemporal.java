@@ -16,25 +16,39 @@ import io.temporal.internal.testservice.TestServicesStarter;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.UUID;
 
 /** Temporal's test server inside this JVM. It runs workflows, but has no UI and cannot list them. */
-final class InJvmTemporal {
-    private InJvmTemporal() {}
+final class InJvmTemporal implements ServerControl {
+    private final int port;
+    private Runnable close = () -> {};
+
+    private InJvmTemporal(int port) {
+        this.port = port;
+    }
+
+    static TemporalServer startAt(int port) {
+        InJvmTemporal server = new InJvmTemporal(port);
+        server.start();
+        return new TemporalServer("127.0.0.1:" + port, null, ServerSource.EMBEDDED, server);
+    }
 
     /** Without time skipping: our workflows wait for real databases and providers. */
-    static TemporalServer start(int port) {
-        int chosen = Ports.orFree(port);
-        Runnable close = listen(chosen);
-        String address = "127.0.0.1:" + chosen;
-        TemporalProbe probe = new TemporalProbe(address, "default");
-        if (!probe.awaitNamespace(Duration.ofSeconds(30), () -> true)) {
-            close.run();
-            throw new ServiceMissingException("the Temporal test server inside this JVM does not answer at " + address);
-        }
-        probe.registerSearchAttributes();
-        return TemporalServer.embedded(address, close);
+    @Override
+    public void start() {
+        close = listen(port);
+        new TemporalProbe("127.0.0.1:" + port).registerSearchAttributes();
+    }
+
+    @Override
+    public void kill() {
+        stop();
+    }
+
+    @Override
+    public void stop() {
+        close.run();
+        close = () -> {};
     }
 
     /** Like {@code TestServer.createPortBoundServer}, but on the loopback address only. Returns the action that stops it. */

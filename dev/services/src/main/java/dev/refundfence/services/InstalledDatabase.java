@@ -1,6 +1,5 @@
 package dev.refundfence.services;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,18 +13,19 @@ final class InstalledDatabase {
 
     private InstalledDatabase() {}
 
-    static DatabaseServer start(Progress progress, DatabasePlace root, Path mysqld, String source) {
+    static DatabaseServer start(Progress progress, DatabasePlace root, Path mysqld, ServerSource source) {
         DatabasePlace place = root.within("mysql");
-        return MysqlProcess.start(progress, place, source, () -> {
-            refuseMariaDb(mysqld, place);
-            initialise(progress, mysqld, place);
+        return MysqlProcess.start(place, source, () -> {
+            DatabasePlace template = MysqlProcess.template(
+                    "mysql-" + Integer.toHexString(version(mysqld, place).hashCode()));
+            MysqlProcess.initialise(place, template, () -> install(progress, mysqld, template));
             // --no-defaults only counts as the first argument of all.
             return new MysqlProcess.Program(List.of("" + mysqld, "--no-defaults"), Map.of(), true);
         });
     }
 
     /** Some systems install MariaDB as {@code mysqld}. It is initialised differently, so the search moves on to another source. */
-    private static void refuseMariaDb(Path mysqld, DatabasePlace place) {
+    private static String version(Path mysqld, DatabasePlace place) {
         Path log = place.folder().resolve("version.log");
         // The log may be from another mysqld that was tried before.
         Folders.delete(log);
@@ -34,25 +34,17 @@ final class InstalledDatabase {
         if (version.toLowerCase(Locale.ROOT).contains("mariadb")) {
             throw new ServiceMissingException(mysqld + " is MariaDB's: " + version);
         }
+        return version;
     }
 
-    private static void initialise(Progress progress, Path mysqld, DatabasePlace place) {
-        Path done = place.folder().resolve("initialised");
-        if (Files.exists(done)) {
-            return;
-        }
-        progress.say("database: making a new data folder");
-        // mysqld refuses a data folder that an interrupted initialisation left behind.
-        Folders.delete(MysqlProcess.data(place));
+    private static void install(Progress progress, Path mysqld, DatabasePlace place) {
+        progress.say("database: making an empty data folder (once)");
         List<String> arguments = new ArrayList<>(List.of("" + mysqld, "--no-defaults", "--initialize-insecure"));
         arguments.addAll(MysqlProcess.rootUser());
         arguments.add(MysqlProcess.tmpdir(place));
         arguments.addAll(List.of(
                 "--datadir=" + MysqlProcess.data(place), "--secure-file-priv=NULL", "--performance-schema=OFF"));
-        if (!place.durable()) {
-            arguments.addAll(MysqlProcess.NO_FLUSHES);
-        }
+        arguments.addAll(MysqlProcess.NO_FLUSHES);
         Child.run(arguments, MysqlProcess.log(place), INITIALISE);
-        Folders.write(done, "");
     }
 }

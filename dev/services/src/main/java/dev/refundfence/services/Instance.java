@@ -70,6 +70,7 @@ public final class Instance {
     private final Recipe recipe;
     private @Nullable Child child;
     private long launched;
+    private boolean ready;
 
     public Instance(Progress progress, Recipe recipe) {
         this.progress = progress;
@@ -96,15 +97,19 @@ public final class Instance {
         command.addAll(recipe.arguments());
         child = Child.start(new Child.Command(recipe.name(), command, recipe.environment(), recipe.log()), STOP);
         launched = System.nanoTime();
+        ready = false;
     }
 
     /**
-     * Waits until it answers its readiness check.
+     * Waits until it has answered its readiness check since its last launch.
      *
      * @throws ServiceMissingException if it ends or is not ready in time, with what its log says
      */
     public synchronized void awaitReady() {
         Child starting = Objects.requireNonNull(child, "not launched");
+        if (ready) {
+            return;
+        }
         long reported = launched;
         while (!Ports.isBusy(recipe.managementPort()) || !isReady()) {
             long now = System.nanoTime();
@@ -120,6 +125,7 @@ public final class Instance {
             }
             Processes.pause();
         }
+        ready = true;
         progress.started(launched, recipe.name() + ": ready at " + url() + " (process " + starting.pid() + ")");
     }
 

@@ -26,8 +26,11 @@ public final class LedgerCommand {
             progress.say("ledger: with the database of the stack that is up");
             return run(program, arguments, LoginFile.ledgerVariables(folder));
         }
+        if (Compose.hasData(folder)) {
+            throw new ServiceMissingException("the stack's database is in Docker; start it with ./refunds up");
+        }
         DatabasePlace place = DatabasePlace.kept(folder.resolve("database"));
-        try (DatabaseServer database = DatabaseServer.find(progress, place)) {
+        try (DatabaseServer database = DatabaseServer.start(progress, place)) {
             return run(program, arguments, environment(database.createSchema("ledger")));
         }
     }

@@ -54,7 +54,7 @@ public final class LoginFile {
         return folder.resolve("caller.env");
     }
 
-    /** Writes {@link #ofCaller}. Unless the database is somebody else's, it gets a schema for the example shop. */
+    /** Writes {@link #ofCaller}. It also creates a schema for the example shop. */
     public static void saveForCaller(Path folder, Stack stack) {
         Map<String, String> variables = new TreeMap<>(Map.of(
                 "REFUND_FENCE_URL", stack.applicationUrl(),
@@ -62,16 +62,14 @@ public final class LoginFile {
                 "REFUND_FENCE_SECRET", stack.client().secret(),
                 "REFUND_FENCE_BEARER_KEY", stack.client().bearerKey(),
                 "DESK_PASSWORD", stack.operators().first().secret()));
-        if (!System.getenv().containsKey("REFUNDS_DB_URL")) {
-            SchemaAccess shop = stack.database().createSchema("shop");
-            variables.putAll(Map.of(
-                    "SHOP_DB_URL",
-                    shop.url(),
-                    "SHOP_DB_USER",
-                    shop.migrationUser(),
-                    "SHOP_DB_PASSWORD",
-                    shop.migrationPassword()));
-        }
+        SchemaAccess shop = stack.database().createSchema("shop");
+        variables.putAll(Map.of(
+                "SHOP_DB_URL",
+                shop.url(),
+                "SHOP_DB_USER",
+                shop.migrationUser(),
+                "SHOP_DB_PASSWORD",
+                shop.migrationPassword()));
         Folders.write(
                 createPrivate(ofCaller(folder)),
                 variables.entrySet().stream()

@@ -1,8 +1,5 @@
 package dev.refundfence.services;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -14,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A MySQL server that can replicate, be killed and be restored, for tests of failovers. Copies share its password. Not thread-safe. */
@@ -55,7 +51,7 @@ public final class MysqlNode implements AutoCloseable {
     /** Another server with this one's data, not started. This one must not be running. */
     public MysqlNode copy() {
         MysqlNode copy = new MysqlNode(mysqld, password);
-        copy(data(), copy.data());
+        Folders.copy(data(), copy.data());
         copy.forgetIdentity();
         return copy;
     }
@@ -105,17 +101,18 @@ public final class MysqlNode implements AutoCloseable {
     public Runnable killAndBackUp() {
         close();
         Path backup = Folders.temporary("refunds-backup").resolve("data");
-        copy(data(), backup);
+        Folders.copy(data(), backup);
         return () -> {
             close();
             Folders.delete(data());
-            copy(backup, data());
+            Folders.copy(backup, data());
         };
     }
 
     /** Creates a schema with its users. Its URL names {@code routerPort}, which must lead to this server now. */
     public SchemaAccess createSchema(String name, int routerPort) {
-        try (DatabaseServer server = new DatabaseServer(address(routerPort), () -> {})) {
+        try (DatabaseServer server =
+                new DatabaseServer(address(routerPort), ServerSource.PATH, ServerControl.stoppedBy(() -> {}))) {
             return server.createSchema(name);
         }
     }
@@ -176,15 +173,5 @@ public final class MysqlNode implements AutoCloseable {
 
     private Path log() {
         return folder.resolve("server.log");
-    }
-
-    private static void copy(Path from, Path to) {
-        try (Stream<Path> files = Files.walk(from)) {
-            for (Path file : files.filter(path -> !path.endsWith("mysql.sock")).toList()) {
-                Files.copy(file, to.resolve(from.relativize(file)));
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

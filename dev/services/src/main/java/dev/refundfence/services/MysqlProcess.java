@@ -1,5 +1,6 @@
 package dev.refundfence.services;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -7,12 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Runs one server program, MySQL's or MariaDB's, over its data folder. */
-final class MysqlProcess {
+final class MysqlProcess implements ServerControl {
     private static final Duration START = Duration.ofSeconds(90);
     private static final Duration STOP = Duration.ofSeconds(30);
     private static final String ADMIN = "services_admin";
+    private static final String INITIALISED = "initialised";
 
     /** MySQL only. What is written survives the death of the server, though not that of the machine. */
     static final List<String> NO_FLUSHES =
@@ -34,29 +37,69 @@ final class MysqlProcess {
 
     private final Program program;
     private final DatabasePlace place;
+    private final FolderLock lock;
+    private final int port;
+    private final DatabaseAddress address;
+    private @Nullable Child child;
 
-    private MysqlProcess(Program program, DatabasePlace place) {
+    private MysqlProcess(Program program, DatabasePlace place, FolderLock lock) {
         this.program = program;
         this.place = place;
+        this.lock = lock;
+        this.port = Ports.orFree(place.port());
+        this.address = DatabaseAddress.loopback(port, ADMIN, Randoms.letters(24));
     }
 
     /**
      * Locks the folder, starts the server and waits until it accepts connections. Closing the server releases the lock.
      *
-     * @param source where the program is from, for the message
      * @param prepare initialises the data folder if necessary
      */
-    static DatabaseServer start(Progress progress, DatabasePlace place, String source, Supplier<Program> prepare) {
-        long began = System.nanoTime();
+    static DatabaseServer start(DatabasePlace place, ServerSource source, Supplier<Program> prepare) {
         FolderLock lock = FolderLock.take(place.folder());
         try {
-            DatabaseServer server = new MysqlProcess(prepare.get(), place).launch(lock);
-            progress.started(began, "database: " + server + ", " + source);
-            return server;
+            MysqlProcess process = new MysqlProcess(prepare.get(), place, lock);
+            process.stopLeftover();
+            process.start();
+            return new DatabaseServer(process.address, source, process);
         } catch (RuntimeException e) {
             lock.close();
             throw e;
         }
+    }
+
+    /** The folder for an empty database of this name, which all servers of the project start from. */
+    static DatabasePlace template(String name) {
+        return DatabasePlace.relaxed(Folders.createPrivate(Folders.cache().resolve("empty-databases/" + name)));
+    }
+
+    /**
+     * Gives the place a data folder, unless it has one. An installer takes seconds and a build starts many servers, so {@code install}
+     * runs only once, on the template, and each server gets a copy.
+     */
+    static void initialise(DatabasePlace place, DatabasePlace template, Runnable install) {
+        FolderLock alone = FolderLock.await(template.folder());
+        try (alone) {
+            fillOnce(template, install);
+        }
+        fillOnce(place, () -> {
+            Folders.copy(data(template), data(place));
+            // MySQL then gives the copy a server_uuid of its own.
+            Folders.delete(data(place).resolve("auto.cnf"));
+        });
+    }
+
+    private static void fillOnce(DatabasePlace place, Runnable fill) {
+        if (!isInitialised(place.folder())) {
+            // An interrupted run may have left a part.
+            Folders.delete(data(place));
+            fill.run();
+            Folders.write(place.folder().resolve(INITIALISED), "");
+        }
+    }
+
+    static boolean isInitialised(Path folder) {
+        return Files.exists(folder.resolve(INITIALISED));
     }
 
     static Path data(DatabasePlace place) {
@@ -77,31 +120,42 @@ final class MysqlProcess {
         return "root".equals(System.getProperty("user.name")) ? List.of("--user=root") : List.of();
     }
 
-    private DatabaseServer launch(FolderLock lock) {
-        stopLeftover();
-        int port = Ports.orFree(place.port());
-        String password = Randoms.letters(24);
-        Path adminFile = adminFile(password);
-        Child child = Child.start(
+    @Override
+    public void start() {
+        Path adminFile = adminFile(address.password());
+        Child started = Child.start(
                 new Child.Command(
                         program.mysql() ? "mysqld" : "mariadbd",
                         arguments(port, adminFile),
                         program.environment(),
                         log(place)),
                 STOP);
-        DatabaseAddress address = DatabaseAddress.loopback(port, ADMIN, password);
+        child = started;
         try {
-            awaitConnection(child, address, port);
-            return new DatabaseServer(address, () -> {
-                child.stop();
-                lock.close();
-            });
+            awaitConnection(started, address, port);
         } catch (ServiceMissingException e) {
-            child.stop();
+            started.stop();
             throw e;
         } finally {
             Folders.delete(adminFile);
         }
+    }
+
+    @Override
+    public void kill() {
+        if (child != null) {
+            child.kill();
+        }
+    }
+
+    /** A server without durable commits holds nothing to keep, so it is spared the seconds of an orderly shutdown. */
+    @Override
+    public void stop() {
+        if (child != null && place.durable()) {
+            child.stop();
+        }
+        kill();
+        lock.close();
     }
 
     private List<String> arguments(int port, Path adminFile) {

@@ -9,10 +9,7 @@ public interface Progress {
     /** Reports one line, given without a line break. */
     void say(String line);
 
-    /**
-     * Reports that a service is up, with the time since {@code beganNanos} ({@link System#nanoTime}). The test runner sums these
-     * times.
-     */
+    /** Reports that a service is up, with the time since {@code beganNanos} ({@link System#nanoTime}). */
     default void started(long beganNanos, String line) {
         say(String.format(Locale.ROOT, "%s; started in %.1f s", line, (System.nanoTime() - beganNanos) / 1e9));
     }

@@ -6,11 +6,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Database, Temporal, ledger and application as local processes. They are stopped in reverse order by {@link #close}, by Ctrl-C or
@@ -23,9 +25,8 @@ public final class Stack implements AutoCloseable {
     private final TemporalServer temporal;
     private final DatabaseServer database;
     private final Instance ledger;
-    private final Instance application;
+    private @Nullable Instance application;
     private final List<Instance> others = new ArrayList<>();
-    private boolean closed;
 
     private Stack(Progress progress, StackPlan plan, DatabaseServer database, TemporalServer temporal) {
         this.progress = progress;
@@ -34,7 +35,6 @@ public final class Stack implements AutoCloseable {
         this.temporal = temporal;
         this.settings = StackSettings.of(plan, database, temporal);
         this.ledger = new Instance(progress, settings.ledger());
-        this.application = new Instance(progress, settings.application());
     }
 
     /**
@@ -44,17 +44,29 @@ public final class Stack implements AutoCloseable {
      * @throws ServiceMissingException if a service is not available or a port is taken; everything already started is stopped
      */
     public static Stack start(Progress progress, StackPlan plan, SchemaAccess.Migration migrate) {
+        Stack stack = startWithoutApplication(progress, plan, migrate);
+        try {
+            stack.application().start();
+            stack.ledger.awaitReady();
+            return stack;
+        } catch (RuntimeException e) {
+            stack.close();
+            throw e;
+        }
+    }
+
+    /**
+     * For a caller that runs the application inside its own JVM, with {@link #applicationVariables}. The ledger is still starting when
+     * this returns, so that both can start side by side: call {@code ledger().awaitReady()} before using it.
+     */
+    public static Stack startWithoutApplication(Progress progress, StackPlan plan, SchemaAccess.Migration migrate) {
         Deque<Runnable> started = new ConcurrentLinkedDeque<>();
         try {
             Stack stack = withServers(progress, plan, started);
             LoginFile.save(plan.folder(), stack.settings);
             started.push(stack.ledger::stop);
-            started.push(stack.application::stop);
             stack.ledger.launch();
             stack.applicationSchema().migrate(migrate);
-            stack.application.launch();
-            stack.ledger.awaitReady();
-            stack.application.awaitReady();
             return stack;
         } catch (RuntimeException e) {
             started.forEach(Runnable::run);
@@ -63,45 +75,50 @@ public final class Stack implements AutoCloseable {
     }
 
     private static Stack withServers(Progress progress, StackPlan plan, Deque<Runnable> started) {
-        refuseBusyPorts(plan);
         Folders.createPrivate(plan.folder());
+        boolean kept = plan.temporal() == TemporalPlace.Keeping.FILE_WITH_UI;
+        Optional<Compose> compose = kept ? Compose.prepare(progress, plan) : Optional.empty();
+        // Whatever holds a port is not ours. Example: a tunnel to a real Temporal server on port 7233.
+        refuseBusyPorts(plan);
+        Optional<Compose.Servers> containers = compose.flatMap(prepared -> prepared.up(progress));
+        if (containers.isPresent()) {
+            started.push(containers.get().database()::close);
+            started.push(containers.get().temporal()::close);
+            return new Stack(
+                    progress,
+                    plan,
+                    containers.get().database(),
+                    containers.get().temporal());
+        }
         TemporalPlace place = new TemporalPlace(
                 Folders.create(plan.folder().resolve("temporal")),
                 plan.port(StackPort.TEMPORAL),
                 plan.port(StackPort.TEMPORAL_UI),
                 plan.temporal());
-        DatabaseServer database;
-        TemporalServer temporal;
-        // In parallel. Closing the executor waits for all tasks, so that after a failure every started service is
+        // In parallel. Closing the executor waits for its tasks, so that after a failure every started server is
         // stopped.
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
-            var jars = CompletableFuture.runAsync(
-                    () -> List.of(Jars.ledger(), Jars.application()).forEach(jar -> Jars.unpack(jar, plan.folder())),
-                    threads);
-            var starting = CompletableFuture.supplyAsync(
+            var temporal = CompletableFuture.supplyAsync(
                     () -> {
-                        TemporalServer server = TemporalServer.find(progress, place);
+                        TemporalServer server = TemporalServer.start(progress, place);
                         started.push(server::close);
                         return server;
                     },
                     threads);
-            database = DatabaseServer.find(
+            DatabaseServer database = DatabaseServer.start(
                     progress,
-                    new DatabasePlace(plan.folder().resolve("database"), plan.port(StackPort.DATABASE), true));
+                    new DatabasePlace(plan.folder().resolve("database"), plan.port(StackPort.DATABASE), true, kept));
             started.push(database::close);
-            temporal = starting.join();
-            jars.join();
+            return new Stack(progress, plan, database, temporal.join());
         } catch (CompletionException failed) {
             throw failed.getCause() instanceof RuntimeException cause ? cause : failed;
         }
-        return new Stack(progress, plan, database, temporal);
     }
 
-    /** Fails before anything is started. */
     private static void refuseBusyPorts(StackPlan plan) {
         for (StackPort name : StackPort.values()) {
             int port = plan.port(name);
-            if (isOurs(name) && Ports.isBusy(port)) {
+            if (Ports.isBusy(port)) {
                 throw new ServiceMissingException("port " + port
                         + " is taken by another program, and the stack wants it for "
                         + name.name().toLowerCase(Locale.ROOT).replace('_', ' ') + ". Stop that program, or set "
@@ -110,18 +127,17 @@ public final class Stack implements AutoCloseable {
         }
     }
 
-    /** Whether the stack opens this port itself. The port of an external server is expected to be busy. */
-    private static boolean isOurs(StackPort name) {
-        return switch (name) {
-            case DATABASE -> !System.getenv().containsKey("REFUNDS_DB_URL");
-            case TEMPORAL, TEMPORAL_UI -> !System.getenv().containsKey("TEMPORAL_ADDRESS");
-            case LEDGER, LEDGER_MANAGEMENT, APPLICATION, APPLICATION_MANAGEMENT -> true;
-        };
+    /** The first instance of the application as a process. It receives the ledger's webhooks. */
+    public synchronized Instance application() {
+        if (application == null) {
+            application = new Instance(progress, settings.applicationRecipe(plan));
+        }
+        return application;
     }
 
-    /** The first instance of the application, which receives the ledger's webhooks. */
-    public Instance application() {
-        return application;
+    /** The environment variables that connect the first instance of the application to this stack. They hold its secrets. */
+    public Map<String, String> applicationVariables() {
+        return settings.application();
     }
 
     /** Adds an instance of the application on free ports, with the same database, Temporal and ledger. It is not started. */
@@ -132,15 +148,15 @@ public final class Stack implements AutoCloseable {
     /** The same with some environment variables changed. */
     public synchronized Instance addApplication(Map<String, String> changed) {
         // The first instance is number 1.
-        Instance another =
-                new Instance(progress, settings.application().another("application-" + (others.size() + 2), changed));
+        Instance another = new Instance(
+                progress, settings.applicationRecipe(plan).another("application-" + (others.size() + 2), changed));
         others.add(another);
         return another;
     }
 
     /** Where the application serves HTTP, without a slash at the end. */
     public String applicationUrl() {
-        return application.url();
+        return "http://127.0.0.1:" + plan.port(StackPort.APPLICATION);
     }
 
     /** Where the application's health and metrics are. */
@@ -201,16 +217,10 @@ public final class Stack implements AutoCloseable {
     @Override
     public synchronized void close() {
         others.forEach(Instance::stop);
-        application.stop();
-        ledger.stop();
-        if (!isOurs(StackPort.TEMPORAL)
-                && isOurs(StackPort.DATABASE)
-                && plan.temporal() != TemporalPlace.Keeping.FILE_WITH_UI
-                && !closed) {
-            // This database is temporary, so it must not remain the owner of an external server's namespace.
-            new TemporalProbe(temporal.address(), temporal.namespace()).releaseNamespace(progress);
+        if (application != null) {
+            application.stop();
         }
-        closed = true;
+        ledger.stop();
         temporal.close();
         database.close();
     }

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  *
  * @param folder gets the data, the logs and the state of the stack
  * @param ports one for each name
- * @param temporal storage and UI of its Temporal server, unless that is external
+ * @param temporal storage and UI of its Temporal server
  * @param settings environment variables for the application beyond those that the stack sets
  * @param program Java arguments that run the application (class path and main class); empty for the packaged jar
  */
@@ -45,14 +45,18 @@ public record StackPlan(
         this(folder, ports, temporal, settings, List.of());
     }
 
-    /** For a developer: the usual ports, everything kept. Reads the port settings from the environment. */
+    /**
+     * For a developer: the usual ports, everything kept. Reads the port settings from the environment, and the application's settings
+     * that begin with {@code TEST_}, such as {@code TEST_REFUNDS_PROVIDERS_STRIPE_API_KEY}.
+     */
     public static StackPlan kept(Path folder) {
         return new StackPlan(
-                folder,
-                StackPort.fromEnvironment(System.getenv()),
-                TemporalPlace.Keeping.FILE_WITH_UI,
-                // It holds no real money, and may be down for days.
-                Map.of("REFUNDS_DB_LONGEST_SILENCE", "0s"));
+                        folder,
+                        StackPort.fromEnvironment(System.getenv()),
+                        TemporalPlace.Keeping.FILE_WITH_UI,
+                        // It holds no real money, and may be down for days.
+                        Map.of("REFUNDS_DB_LONGEST_SILENCE", "0s"))
+                .with(ProductionVariables.forTests(System.getenv()));
     }
 
     /** For a demo or a test: free ports, the workflows in memory; the database is durable as in production. */

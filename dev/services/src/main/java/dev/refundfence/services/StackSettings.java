@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  *
  * @param applicationSchema the application's tables
  * @param ledgerSchema the ledger's tables
- * @param application how to run the application
+ * @param application the environment variables of the application
  * @param ledger how to run the ledger
  * @param ledgerSecret the signing secret of the ledger's client
  * @param operators the logins for the review API
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 record StackSettings(
         SchemaAccess applicationSchema,
         SchemaAccess ledgerSchema,
-        Instance.Recipe application,
+        Map<String, String> application,
         Instance.Recipe ledger,
         String ledgerSecret,
         StackOperators operators,
@@ -41,9 +41,8 @@ record StackSettings(
             String temporalAddress, String namespace, String ledgerSecret, String webhookSecret, StackClient client) {}
 
     static StackSettings of(StackPlan plan, DatabaseServer database, TemporalServer temporal) {
-        Map<String, String> given = System.getenv();
-        SchemaAccess refunds = refunds(database, given);
-        SchemaAccess books = books(database, given);
+        SchemaAccess refunds = database.createSchema("refunds");
+        SchemaAccess books = database.createSchema("ledger");
         // New secrets at each start. They need not be stored, because the stack starts both sides.
         Peers peers = new Peers(
                 temporal.address(),
@@ -60,13 +59,13 @@ record StackSettings(
         temporal.uiUrl().ifPresent(url -> environment.put("REFUNDS_DESK_TEMPORAL_UI", url));
         // The application runs from a copy of its jar, which has no such folder beside it.
         Path plugins = Folders.home().resolve("src/target/plugins");
-        environment.put("REFUNDS_PLUGINS", given.getOrDefault("REFUNDS_PLUGINS", "" + plugins));
+        environment.put("REFUNDS_PLUGINS", "" + plugins);
         environment.putAll(LOOPBACK);
         environment.putAll(plan.settings());
         return new StackSettings(
                 refunds,
                 books,
-                application(plan, environment),
+                Map.copyOf(environment),
                 ledger(plan, books, peers),
                 peers.ledgerSecret(),
                 operators,
@@ -78,38 +77,15 @@ record StackSettings(
         return "whsec_" + Base64.getEncoder().encodeToString(letters);
     }
 
-    /** A schema and users that the environment names are used unchanged. */
-    private static SchemaAccess refunds(DatabaseServer database, Map<String, String> given) {
-        if (!given.containsKey("REFUNDS_DB_URL") || !given.containsKey("REFUNDS_DB_USER")) {
-            return database.createSchema("refunds");
-        }
-        String user = given.getOrDefault("REFUNDS_DB_USER", "");
-        String password = given.getOrDefault("REFUNDS_DB_PASSWORD", "");
-        return new SchemaAccess(
-                given.getOrDefault("REFUNDS_DB_URL", ""),
-                given.getOrDefault("REFUNDS_DB_MIGRATION_USER", user),
-                given.getOrDefault("REFUNDS_DB_MIGRATION_PASSWORD", password),
-                user,
-                password);
-    }
-
-    private static SchemaAccess books(DatabaseServer database, Map<String, String> given) {
-        if (!given.containsKey("LEDGER_DB_URL")) {
-            return database.createSchema("ledger");
-        }
-        String user = given.getOrDefault("LEDGER_DB_USER", "");
-        String password = given.getOrDefault("LEDGER_DB_PASSWORD", "");
-        return new SchemaAccess(given.getOrDefault("LEDGER_DB_URL", ""), user, password, user, password);
-    }
-
-    private static Instance.Recipe application(StackPlan plan, Map<String, String> environment) {
+    /** How to run the application as a process. It needs the packaged jar, unless the plan names another program. */
+    Instance.Recipe applicationRecipe(StackPlan plan) {
         List<String> program = plan.program().isEmpty()
                 ? List.of("-jar", "" + Jars.unpack(Jars.application(), plan.folder()))
                 : plan.program();
         return new Instance.Recipe(
                 "application",
                 Stream.concat(program.stream(), Stream.of("serve")).toList(),
-                environment,
+                application,
                 plan.port(StackPort.APPLICATION),
                 plan.port(StackPort.APPLICATION_MANAGEMENT),
                 plan.folder().resolve("application.log"));
@@ -161,7 +137,7 @@ record StackSettings(
         return variables;
     }
 
-    /** Without the secret, and without what the recipes hold: passwords. */
+    /** Without the secret, and without the variables, which hold passwords. */
     @Override
     public String toString() {
         return "StackSettings[" + applicationSchema + ", " + ledgerSchema + "]";

@@ -24,9 +24,6 @@ import java.util.Properties;
  */
 public record StackState(long pid, long startedAt, Map<String, String> addresses) {
     private static final String FILE = "stack.properties";
-    /** Set for an owner whose database and Temporal are docker-compose.yml's: they are stopped after it. */
-    static final String CONTAINERS = "STACK_CONTAINERS";
-
     private static final Duration STOP = Duration.ofMinutes(2);
 
     public StackState {
@@ -36,11 +33,7 @@ public record StackState(long pid, long startedAt, Map<String, String> addresses
     /** The state of a stack that this process owns. */
     public static StackState ofThisProcess(Map<String, String> addresses) {
         ProcessHandle owner = ProcessHandle.current();
-        Map<String, String> all = new LinkedHashMap<>(addresses);
-        if (System.getenv().containsKey(CONTAINERS)) {
-            all.put("containers", "docker compose, stopped with the rest");
-        }
-        return new StackState(owner.pid(), startOf(owner), all);
+        return new StackState(owner.pid(), startOf(owner), addresses);
     }
 
     /** The stack of that folder if its owner lives. */
@@ -72,9 +65,6 @@ public record StackState(long pid, long startedAt, Map<String, String> addresses
     public boolean stop(Path folder) {
         if (!owner().map(owner -> Processes.terminate(owner, STOP)).orElse(true)) {
             return false;
-        }
-        if (addresses.containsKey("containers")) {
-            Compose.down(folder);
         }
         Folders.delete(folder.resolve(FILE));
         return true;

@@ -4,7 +4,6 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.temporal.api.enums.v1.IndexedValueType;
 import io.temporal.api.operatorservice.v1.AddSearchAttributesRequest;
-import io.temporal.api.workflowservice.v1.DeleteScheduleRequest;
 import io.temporal.api.workflowservice.v1.DescribeNamespaceRequest;
 import io.temporal.api.workflowservice.v1.RegisterNamespaceRequest;
 import io.temporal.serviceclient.OperatorServiceStubs;
@@ -14,18 +13,15 @@ import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /** Administrative requests to a Temporal server without TLS. */
-public final class TemporalProbe {
+final class TemporalProbe {
     private final String address;
-    private final String namespace;
 
-    public TemporalProbe(String address, String namespace) {
+    TemporalProbe(String address) {
         this.address = address;
-        this.namespace = namespace;
     }
 
     /** Waits until the namespace can be used; false when the time is over or {@code alive} no longer holds. */
@@ -45,35 +41,27 @@ public final class TemporalProbe {
         }
     }
 
+    /** Whether the namespace can be used now. */
+    boolean hasNamespace() {
+        WorkflowServiceStubs stubs = connect();
+        try {
+            return hasNamespace(stubs);
+        } finally {
+            stubs.shutdownNow();
+        }
+    }
+
     /** Whether the server has registered the namespace now or before; false while it is starting. */
     boolean tryToRegisterNamespace() {
         WorkflowServiceStubs stubs = connect();
         try {
-            var request = RegisterNamespaceRequest.newBuilder().setNamespace(namespace);
+            var request = RegisterNamespaceRequest.newBuilder().setNamespace(TemporalServer.NAMESPACE);
             request.getWorkflowExecutionRetentionPeriodBuilder()
                     .setSeconds(Duration.ofDays(1).toSeconds());
             stubs.blockingStub().withDeadlineAfter(10, TimeUnit.SECONDS).registerNamespace(request.build());
             return true;
         } catch (StatusRuntimeException e) {
             return e.getStatus().getCode() == Status.Code.ALREADY_EXISTS;
-        } finally {
-            stubs.shutdownNow();
-        }
-    }
-
-    /** Lets another database use the namespace. A failure is reported, not thrown. */
-    public void releaseNamespace(Progress progress) {
-        WorkflowServiceStubs stubs = connect();
-        try {
-            stubs.blockingStub()
-                    .withDeadlineAfter(5, TimeUnit.SECONDS)
-                    .deleteSchedule(DeleteScheduleRequest.newBuilder()
-                            .setNamespace(namespace)
-                            .setScheduleId(TemporalServer.OWNER_SCHEDULE)
-                            .build());
-        } catch (StatusRuntimeException e) {
-            progress.say("temporal: delete the schedule " + TemporalServer.OWNER_SCHEDULE + " yourself: "
-                    + e.getStatus().getCode());
         } finally {
             stubs.shutdownNow();
         }
@@ -89,7 +77,7 @@ public final class TemporalProbe {
             stubs.blockingStub()
                     .withDeadlineAfter(2, TimeUnit.SECONDS)
                     .describeNamespace(DescribeNamespaceRequest.newBuilder()
-                            .setNamespace(namespace)
+                            .setNamespace(TemporalServer.NAMESPACE)
                             .build());
             return true;
         } catch (StatusRuntimeException notYet) {
@@ -115,20 +103,15 @@ public final class TemporalProbe {
             stubs.blockingStub()
                     .withDeadlineAfter(10, TimeUnit.SECONDS)
                     .addSearchAttributes(AddSearchAttributesRequest.newBuilder()
-                            .setNamespace(namespace)
+                            .setNamespace(TemporalServer.NAMESPACE)
                             .putSearchAttributes(
                                     name,
                                     IndexedValueType.valueOf("INDEXED_VALUE_TYPE_" + type.toUpperCase(Locale.ROOT)))
                             .build());
         } catch (StatusRuntimeException e) {
-            // Where we may not add any, the application checks that they are there.
-            if (!Set.of(Status.Code.ALREADY_EXISTS, Status.Code.PERMISSION_DENIED, Status.Code.UNIMPLEMENTED)
-                    .contains(e.getStatus().getCode())) {
+            if (e.getStatus().getCode() != Status.Code.ALREADY_EXISTS) {
                 throw new ServiceMissingException(
-                        "Temporal at " + address + " does not take the search attribute " + name + ": " + e.getStatus()
-                                + ". Ask an administrator to run: temporal operator search-attribute create --name "
-                                + name
-                                + " --type " + type,
+                        "Temporal at " + address + " does not take the search attribute " + name + ": " + e.getStatus(),
                         e);
             }
         }

@@ -5,11 +5,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the development server of Temporal's command-line tool. */
-final class TemporalProcess {
+final class TemporalProcess implements ServerControl {
     private static final Duration START = Duration.ofSeconds(60);
-    private static final String NAMESPACE = "default";
 
     /**
      * Settings that differ from the defaults. Without the first, each workflow step waits 50 ms. Fairness is off by default. With one
@@ -24,41 +24,67 @@ final class TemporalProcess {
     /** Fewer garbage collections for more memory, up to a limit. */
     static final Map<String, String> ENVIRONMENT = Map.of("GOGC", "400", "GOMEMLIMIT", "2GiB");
 
-    private TemporalProcess() {}
+    private final Child.Command command;
+    private final int port;
+    private @Nullable Child child;
 
-    static TemporalServer start(Path program, TemporalPlace place) {
-        Folders.create(place.folder());
-        int port = Ports.orFree(place.port());
-        int uiPort = Ports.orFree(place.uiPort());
-        Path log = place.folder().resolve("temporal.log");
-        Child child = Child.start(
-                new Child.Command("temporal", arguments(program, place, port, uiPort), ENVIRONMENT, log),
-                Duration.ofSeconds(15));
-        String address = "127.0.0.1:" + port;
-        // A gRPC channel that was refused once waits for seconds before it tries again.
-        while (child.isAlive() && !Ports.isBusy(port)) {
-            Processes.pause();
-        }
-        if (!new TemporalProbe(address, NAMESPACE).awaitNamespace(START, child::isAlive)) {
-            child.stop();
-            throw new ServiceMissingException(
-                    program + " does not answer at " + address + "; " + log + " says: " + child.errors());
-        }
-        String ui = place.withUi() ? "http://127.0.0.1:" + uiPort : null;
-        return new TemporalServer(address, NAMESPACE, ui, child::stop);
+    private TemporalProcess(Child.Command command, int port) {
+        this.command = command;
+        this.port = port;
     }
 
-    static List<String> arguments(Path program, TemporalPlace place, int port, int uiPort) {
-        List<String> arguments = new ArrayList<>(List.of(program.toString(), "server", "start-dev"));
-        arguments.addAll(List.of("--ip", "127.0.0.1", "--port", "" + port, "--log-level", "error"));
-        arguments.addAll(place.withUi() ? List.of("--ui-port", "" + uiPort) : List.of("--headless"));
+    static TemporalServer start(Path program, TemporalPlace place, ServerSource source) {
+        int port = Ports.orFree(place.port());
+        int uiPort = place.withUi() ? Ports.orFree(place.uiPort()) : 0;
+        List<String> line = new ArrayList<>(List.of(program.toString()));
+        line.addAll(arguments("127.0.0.1", port, uiPort));
         if (place.keeping() == TemporalPlace.Keeping.FILE_WITH_UI) {
-            arguments.addAll(List.of(
-                    "--db-filename", place.folder().resolve("temporal.db").toString()));
+            line.addAll(List.of("--db-filename", "" + place.folder().resolve("temporal.db")));
         }
+        Path log = Folders.create(place.folder()).resolve("temporal.log");
+        var process = new TemporalProcess(new Child.Command("temporal", line, ENVIRONMENT, log), port);
+        process.start();
+        return new TemporalServer(
+                "127.0.0.1:" + port, place.withUi() ? "http://127.0.0.1:" + uiPort : null, source, process);
+    }
+
+    /** The arguments of the tool; with {@code uiPort} 0 the server has no UI. */
+    static List<String> arguments(String ip, int port, int uiPort) {
+        List<String> arguments = new ArrayList<>(List.of("server", "start-dev"));
+        arguments.addAll(List.of("--ip", ip, "--port", "" + port, "--log-level", "error"));
+        arguments.addAll(uiPort == 0 ? List.of("--headless") : List.of("--ui-port", "" + uiPort));
         TemporalServer.SEARCH_ATTRIBUTES.forEach(
                 (name, type) -> arguments.addAll(List.of("--search-attribute", name + "=" + type)));
         DYNAMIC_CONFIG.forEach(setting -> arguments.addAll(List.of("--dynamic-config-value", setting)));
         return arguments;
+    }
+
+    @Override
+    public void start() {
+        Child started = Child.start(command, Duration.ofSeconds(15));
+        child = started;
+        // A gRPC channel that was refused once waits for seconds before it tries again.
+        while (started.isAlive() && !Ports.isBusy(port)) {
+            Processes.pause();
+        }
+        if (!new TemporalProbe("127.0.0.1:" + port).awaitNamespace(START, started::isAlive)) {
+            started.stop();
+            throw new ServiceMissingException(command.arguments().getFirst() + " does not answer at port " + port + "; "
+                    + started.log() + " says: " + started.errors());
+        }
+    }
+
+    @Override
+    public void kill() {
+        if (child != null) {
+            child.kill();
+        }
+    }
+
+    @Override
+    public void stop() {
+        if (child != null) {
+            child.stop();
+        }
     }
 }

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A running Temporal server, started by us or external, that has the refund search attributes. Thread-safe. */
+/** A running Temporal server that we started. It has the refund search attributes. Thread-safe. */
 public final class TemporalServer implements AutoCloseable {
     /** Name and type of each search attribute; the same as in the workflow contract, which a test compares. */
     public static final Map<String, String> SEARCH_ATTRIBUTES = Collections.unmodifiableMap(new TreeMap<>(Map.of(
@@ -22,51 +22,56 @@ public final class TemporalServer implements AutoCloseable {
     /** The id of the schedule that records which database uses a namespace. */
     public static final String OWNER_SCHEDULE = "refund-fence-database";
 
+    /** The only namespace that a new server has. */
+    static final String NAMESPACE = "default";
+
     private final String address;
-    private final String namespace;
     private final @Nullable String uiUrl;
-    private volatile boolean embedded;
-    private final Runnable stop;
+    private final ServerSource source;
+    private final ServerControl control;
     private final Runnable close = this::close;
 
-    /** {@code stop} ends the server if it is ours and is harmless when called twice; {@code uiUrl} is null without a UI. */
-    TemporalServer(String address, String namespace, @Nullable String uiUrl, Runnable stop) {
+    /** {@code uiUrl} is null without a UI. */
+    TemporalServer(String address, @Nullable String uiUrl, ServerSource source, ServerControl control) {
         this.address = address;
-        this.namespace = namespace;
         this.uiUrl = uiUrl;
-        this.stop = stop;
+        this.source = source;
+        this.control = control;
         AtExit.add(close);
     }
 
     /** The one server that all tests of this JVM share: in memory, without UI; stopped when the JVM ends. */
     public static TemporalServer shared() {
-        return Shared.FOUND;
+        return Shared.STARTED;
     }
 
     /**
-     * Uses the first that is available: the address in {@code TEMPORAL_ADDRESS}, a {@code temporal} on the PATH, conda-forge's, the
-     * test server inside this JVM. The choice and each failure are reported to {@code progress}.
+     * Starts a server from the first {@link ServerSource} that works. The choice and each failure are reported to {@code progress}.
      *
-     * @throws ServiceMissingException if the address is given and unreachable
+     * @throws ServiceMissingException if none works
      */
-    public static TemporalServer find(Progress progress, TemporalPlace place) {
-        return TemporalSearch.find(progress, place);
+    public static TemporalServer start(Progress progress, TemporalPlace place) {
+        return ServerSource.first(
+                "temporal",
+                "Start Docker, or put Temporal's command-line tool on the PATH.",
+                progress,
+                source -> switch (source) {
+                    case DOCKER -> Containers.temporal(progress, place);
+                    case PATH -> Processes.onPath("temporal").map(tool -> TemporalProcess.start(tool, place, source));
+                    case CONDA_FORGE ->
+                        CondaForge.TEMPORAL.program(progress).map(tool -> TemporalProcess.start(tool, place, source));
+                    case EMBEDDED -> Optional.of(inJvm(place.port()));
+                });
     }
 
     /** The test server inside this JVM, whatever else is there: in memory, no UI, no list, no reset. {@code port} 0 takes a free one. */
     public static TemporalServer inJvm(int port) {
-        return InJvmTemporal.start(port);
-    }
-
-    static TemporalServer embedded(String address, Runnable stop) {
-        TemporalServer server = new TemporalServer(address, "default", null, stop);
-        server.embedded = true;
-        return server;
+        return InJvmTemporal.startAt(Ports.orFree(port));
     }
 
     /** Whether it is the test server, which cannot list, reset or delete workflows, add namespaces or limit a rate. */
     public boolean isEmbedded() {
-        return embedded;
+        return source == ServerSource.EMBEDDED;
     }
 
     /** Host and port, as {@code TEMPORAL_ADDRESS} wants them. */
@@ -75,23 +80,40 @@ public final class TemporalServer implements AutoCloseable {
     }
 
     public String namespace() {
-        return namespace;
+        return NAMESPACE;
     }
 
-    /** The address of the web UI, empty where there is none or we do not know it. */
+    /** The address of the web UI, empty where there is none. */
     public Optional<String> uiUrl() {
         return Optional.ofNullable(uiUrl);
     }
 
-    /** Stops the server if we started it. Idempotent. */
+    /** Ends the server without warning, as a crash does. */
+    public synchronized void kill() {
+        control.kill();
+    }
+
+    /** Starts the killed server at the same address. A server that keeps its workflows in memory has lost them all. */
+    public synchronized void restart() {
+        control.start();
+    }
+
+    /** Stops the server. Idempotent. */
     @Override
-    public void close() {
+    public synchronized void close() {
         AtExit.remove(close);
-        stop.run();
+        control.stop();
+    }
+
+    @Override
+    public String toString() {
+        return isEmbedded()
+                ? "Temporal's test server at " + address + " (embedded: no UI, no list of workflows, no rate limits)"
+                : "Temporal at " + address + " (" + source + ")" + (uiUrl == null ? "" : ", UI " + uiUrl);
     }
 
     private static final class Shared {
-        static final TemporalServer FOUND = find(
+        static final TemporalServer STARTED = start(
                 Progress.to(System.out),
                 new TemporalPlace(Folders.temporary("refunds-temporal"), 0, 0, TemporalPlace.Keeping.MEMORY));
     }

@@ -103,7 +103,8 @@ class ComposeTest {
                 (name, type) -> temporal.add("--search-attribute=" + name + "=" + type));
         TemporalProcess.DYNAMIC_CONFIG.forEach(setting -> temporal.add("--dynamic-config-value=" + setting));
         assertThat(strings(services.get("temporal").get("command"))).containsAll(temporal);
-        assertThat(services.get("database").get("image")).isEqualTo(ContainerDatabase.IMAGE);
+        assertThat(services.get("database").get("image")).isEqualTo(Containers.MYSQL);
+        assertThat(services.get("temporal").get("image")).isEqualTo(Containers.TEMPORAL);
     }
 
     @Test

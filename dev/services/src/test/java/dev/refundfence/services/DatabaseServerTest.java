@@ -9,34 +9,16 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
-/** Real servers: MySQL where there is one, and the embedded MariaDB. */
+/** On the server that this machine has. CI runs it on MySQL and on the embedded MariaDB. */
 @Tag("service")
 class DatabaseServerTest {
-    enum Kind {
-        FOUND,
-        EMBEDDED;
-
-        DatabaseServer server() {
-            return switch (this) {
-                case FOUND -> DatabaseServer.shared();
-                case EMBEDDED -> DatabaseServer.sharedEmbedded();
-            };
-        }
-    }
-
-    @ParameterizedTest
-    @EnumSource(Kind.class)
-    void application_has_no_right_until_the_migration_user_grants_it(Kind kind) throws SQLException {
-        SchemaAccess access = kind.server().freshSchema();
+    @Test
+    void application_has_no_right_until_the_migration_user_grants_it() throws SQLException {
+        SchemaAccess access = DatabaseServer.shared().freshSchema();
         String table = schema(access) + ".t";
         run(access.url(), access.migrationUser(), access.migrationPassword(), "CREATE TABLE t (id BIGINT PRIMARY KEY)");
         assertThatThrownBy(() -> run(access.url(), access.user(), access.password(), "SELECT * FROM " + table))
@@ -50,11 +32,10 @@ class DatabaseServerTest {
         run(access.url(), access.user(), access.password(), "SELECT * FROM " + table);
     }
 
-    @ParameterizedTest
-    @EnumSource(Kind.class)
-    void users_of_one_schema_do_not_see_another(Kind kind) {
-        SchemaAccess one = kind.server().freshSchema();
-        SchemaAccess other = kind.server().freshSchema();
+    @Test
+    void users_of_one_schema_do_not_see_another() {
+        SchemaAccess one = DatabaseServer.shared().freshSchema();
+        SchemaAccess other = DatabaseServer.shared().freshSchema();
         assertThatThrownBy(() -> run(
                         one.url(),
                         one.migrationUser(),
@@ -63,10 +44,9 @@ class DatabaseServerTest {
                 .hasMessageContaining("denied");
     }
 
-    @ParameterizedTest
-    @EnumSource(Kind.class)
-    void sessions_run_in_utc_and_count_matched_rows(Kind kind) throws SQLException {
-        SchemaAccess access = kind.server().freshSchema();
+    @Test
+    void sessions_run_in_utc_and_count_matched_rows() throws SQLException {
+        SchemaAccess access = DatabaseServer.shared().freshSchema();
         try (Connection connection =
                         DriverManager.getConnection(access.url(), access.migrationUser(), access.migrationPassword());
                 Statement statement = connection.createStatement()) {
@@ -88,40 +68,34 @@ class DatabaseServerTest {
     }
 
     @Test
-    void embedded_server_names_itself_mariadb() {
-        assertThat(DatabaseServer.sharedEmbedded().product()).startsWith("MariaDB 11.4");
-        assertThat(DatabaseServer.sharedEmbedded().isMariaDb()).isTrue();
+    @Tag("slow")
+    void killed_server_comes_back_at_its_address_with_its_data(@TempDir Path folder) throws SQLException {
+        try (DatabaseServer server = DatabaseServer.start(line -> {}, DatabasePlace.durable(folder))) {
+            SchemaAccess access = server.freshSchema();
+            run(access.url(), access.migrationUser(), access.migrationPassword(), "CREATE TABLE t (i INT)");
+
+            server.kill();
+            assertThatThrownBy(server::connectAsAdministrator).isInstanceOf(SQLException.class);
+            server.restart();
+
+            run(access.url(), access.migrationUser(), access.migrationPassword(), "SELECT * FROM t");
+        }
     }
 
     @Test
-    @Tag("long")
-    @Tag("crashes")
+    @Tag("slow")
     void kept_folder_keeps_its_schema_and_belongs_to_one_run_at_a_time(@TempDir Path folder) throws SQLException {
-        List<String> said = new ArrayList<>();
-        try (DatabaseServer first = DatabaseServer.find(said::add, DatabasePlace.kept(folder))) {
+        try (DatabaseServer first = DatabaseServer.start(line -> {}, DatabasePlace.kept(folder))) {
             SchemaAccess access = first.createSchema("kept");
             run(access.url(), access.migrationUser(), access.migrationPassword(), "CREATE TABLE t (i INT)");
-            if (!Folders.lines(folder.resolve("mysql/server.log")).isEmpty()) {
-                // A server that is not ours has no folder to be kept.
-                assertThatThrownBy(() -> DatabaseServer.find(said::add, DatabasePlace.kept(folder)))
-                        .hasMessageContaining("another run uses");
-            }
+
+            assertThatThrownBy(() -> DatabaseServer.start(line -> {}, DatabasePlace.kept(folder)))
+                    .hasMessageContaining("another run uses");
         }
-        try (DatabaseServer second = DatabaseServer.find(said::add, DatabasePlace.kept(folder))) {
+        try (DatabaseServer second = DatabaseServer.start(line -> {}, DatabasePlace.kept(folder))) {
             SchemaAccess access = second.createSchema("kept");
             run(access.url(), access.migrationUser(), access.migrationPassword(), "SELECT * FROM t");
         }
-        assertThat(said).anyMatch(line -> line.startsWith("database: M"));
-    }
-
-    @Test
-    void given_address_keeps_its_settings_and_gets_ours() {
-        DatabaseAddress address = DatabaseAddress.given("jdbc:mysql://db:3307/refunds?sslMode=VERIFY_CA", "u", "p");
-        assertThat(address.url("other"))
-                .startsWith("jdbc:mysql://db:3307/other?connectTimeout=")
-                .contains("sslMode=VERIFY_CA", "useAffectedRows=false")
-                .doesNotContain("sslMode=PREFERRED");
-        assertThat(DatabaseSearch.given(line -> {}, Map.of())).isEmpty();
     }
 
     private static String schema(SchemaAccess access) {
@@ -135,10 +109,9 @@ class DatabaseServerTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource(Kind.class)
-    void root_does_not_get_in_without_a_password(Kind kind) {
-        assertThatThrownBy(() -> run(kind.server().freshSchema().url(), "root", "", "SELECT 1"))
+    @Test
+    void root_does_not_get_in_without_a_password() {
+        assertThatThrownBy(() -> run(DatabaseServer.shared().freshSchema().url(), "root", "", "SELECT 1"))
                 .hasMessageContaining("denied");
     }
 }

@@ -45,8 +45,7 @@ class StackTest {
     }
 
     @Test
-    @Tag("long")
-    @Tag("crashes")
+    @Tag("slow")
     void stack_leaves_no_process_whether_it_is_stopped_or_killed() throws Exception {
         FakeService.packInto(home);
         // So that nothing is installed a second time.
@@ -77,8 +76,9 @@ class StackTest {
     @Test
     void busy_port_is_named_with_the_setting_that_changes_it() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            StackPlan plan = new StackPlan(
-                    home, Map.of(StackPort.LEDGER, taken.getLocalPort()), TemporalPlace.Keeping.MEMORY, Map.of());
+            Map<StackPort, Integer> ports = StackPort.free();
+            ports.put(StackPort.LEDGER, taken.getLocalPort());
+            StackPlan plan = new StackPlan(home, ports, TemporalPlace.Keeping.MEMORY, Map.of());
             assertThatThrownBy(() -> Stack.start(line -> {}, plan, NO_MIGRATION))
                     .isInstanceOf(ServiceMissingException.class)
                     .hasMessageContaining("port " + taken.getLocalPort())

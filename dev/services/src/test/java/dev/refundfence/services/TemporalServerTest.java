@@ -1,7 +1,6 @@
 package dev.refundfence.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.temporal.api.enums.v1.IndexedValueType;
@@ -14,10 +13,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 class TemporalServerTest {
     @Test
     void shared_server_knows_the_search_attributes() {
-        assumeFalse(TemporalServer.shared().isEmbedded(), "needs the temporal CLI on the PATH");
+        assumeFalse(TemporalServer.shared().isEmbedded(), "needs a real Temporal server");
         TemporalServer server = TemporalServer.shared();
         OperatorServiceStubs stubs = OperatorServiceStubs.newServiceStubs(OperatorServiceStubsOptions.newBuilder()
                 .setTarget(server.address())
@@ -49,37 +45,30 @@ class TemporalServerTest {
     void test_server_inside_the_jvm_answers_and_has_no_ui() {
         try (TemporalServer server = TemporalServer.inJvm(0)) {
             assertThat(server.uiUrl()).isEmpty();
-            assertThat(new TemporalProbe(server.address(), "default").awaitNamespace(Duration.ofSeconds(5), () -> true))
+            assertThat(new TemporalProbe(server.address()).awaitNamespace(Duration.ofSeconds(5), () -> true))
                     .isTrue();
         }
     }
 
     @Test
-    @Tag("long")
-    @Tag("crashes")
-    void kept_server_shows_its_ui_and_ends_when_it_is_closed(@TempDir Path folder) throws Exception {
-        List<String> said = new ArrayList<>();
-        TemporalPlace place = new TemporalPlace(folder, 0, 0, TemporalPlace.Keeping.FILE_WITH_UI);
-        try (TemporalServer server = TemporalServer.find(said::add, place)) {
-            Optional<String> ui = server.uiUrl();
-            if (ui.isPresent()) {
-                HttpResponse<String> page = HttpClient.newHttpClient()
-                        .send(
-                                HttpRequest.newBuilder(URI.create(ui.get())).build(),
-                                HttpResponse.BodyHandlers.ofString());
-                assertThat(page.statusCode()).isLessThan(400);
-                assertThat(folder.resolve("temporal.db")).exists();
-            }
-            assertThat(said).anyMatch(line -> line.startsWith("temporal: at "));
-        }
-    }
+    @Tag("slow")
+    void killed_server_comes_back_at_its_address_with_its_ui(@TempDir Path folder) throws Exception {
+        TemporalPlace place = new TemporalPlace(folder, 0, 0, TemporalPlace.Keeping.MEMORY_WITH_UI);
+        try (TemporalServer server = TemporalServer.start(line -> {}, place)) {
+            TemporalProbe probe = new TemporalProbe(server.address());
 
-    @Test
-    void given_address_where_nobody_answers_is_named_with_the_remedy() {
-        Map<String, String> environment = Map.of("TEMPORAL_ADDRESS", "127.0.0.1:1");
-        assertThatThrownBy(() -> TemporalSearch.given(line -> {}, environment))
-                .isInstanceOf(ServiceMissingException.class)
-                .hasMessageContaining("127.0.0.1:1")
-                .hasMessageContaining("unset TEMPORAL_ADDRESS");
+            server.kill();
+            assertThat(probe.hasNamespace()).isFalse();
+            server.restart();
+
+            assertThat(probe.hasNamespace()).isTrue();
+            assumeFalse(server.isEmbedded(), "the UI needs a real Temporal server");
+            HttpRequest page = HttpRequest.newBuilder(URI.create(server.uiUrl().orElseThrow()))
+                    .build();
+            assertThat(HttpClient.newHttpClient()
+                            .send(page, HttpResponse.BodyHandlers.discarding())
+                            .statusCode())
+                    .isLessThan(400);
+        }
     }
 }

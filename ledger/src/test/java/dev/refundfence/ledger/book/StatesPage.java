@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 /** The part of {@code docs/reference/ledger.md} that is generated: the pictures and the tables of {@link StateTable}. */
 final class StatesPage {
 
-    static final String REWRITE = "./refunds test StatesPageTest -Drefunds.rewrite-docs=true";
+    static final String REWRITE = "./refunds test -pl ledger -am -Dtest=StatesPageTest -Drefunds.rewrite-docs=true";
 
     private static final String BEGIN = "<!-- generated from StateTable: begin -->\n";
     private static final String END = "<!-- generated from StateTable: end -->\n";

@@ -2,6 +2,7 @@ package dev.refundfence.ledger.book;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.services.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,8 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class StatesPageTest {
 
-    // Tests run in their module's folder; the build also says where the project is.
-    private static final Path PAGE = Path.of(System.getProperty("refunds.home", ".."), "docs/reference/ledger.md");
+    private static final Path PAGE = Folders.home().resolve("docs/reference/ledger.md");
 
     @Test
     void the_checked_in_part_of_the_page_is_what_the_tables_say() throws IOException {

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.ledger.http.Caller;
 import dev.refundfence.ledger.http.Caller.Reply;
 import dev.refundfence.services.Child;
+import dev.refundfence.services.DatabasePlace;
+import dev.refundfence.services.DatabaseServer;
+import dev.refundfence.services.Progress;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,14 +38,14 @@ class KilledTest {
     @TempDir
     private static Path folder;
 
-    private static KilledDatabase database;
+    private static DatabaseServer database;
     private static LedgerProgram program;
     private static Child ledger;
 
     @BeforeAll
     static void start() {
-        database = new KilledDatabase(folder.resolve("database"));
-        program = new LedgerProgram(database.schema(), folder);
+        database = DatabaseServer.start(Progress.to(System.out), DatabasePlace.durable(folder.resolve("database")));
+        program = new LedgerProgram(database.createSchema("ledger"), folder);
         ledger = program.serve(CLIENTS);
     }
 
@@ -73,7 +76,7 @@ class KilledTest {
 
     private static void killDatabase() throws Exception {
         database.kill();
-        database.startAgain();
+        database.restart();
     }
 
     private static void survives(String client, int keys, Kill kill) throws Exception {

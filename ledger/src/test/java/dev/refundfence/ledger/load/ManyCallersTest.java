@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Concurrent requests against a ledger with production settings; the books must add up at every moment. */
 @Tag("service")
+@Tag("slow")
 class ManyCallersTest {
 
     private static final int CALLERS = 32;

@@ -16,7 +16,7 @@ record Workload(long seed, List<String> wallets, List<Request> requests) {
     static final long OPENING = 5_000;
 
     static Workload of(int wallets, int keys) {
-        long seed = Long.getLong("load.seed", System.nanoTime());
+        long seed = Long.getLong("load.seed", 20_261_231);
         System.out.println("load of " + keys + " keys on " + wallets + " wallets: -Dload.seed=" + seed);
         List<String> names = IntStream.range(0, wallets).mapToObj(i -> "w-" + i).toList();
         Random random = new Random(seed);

@@ -21,6 +21,7 @@ import org.springframework.boot.logging.LoggingSystem;
 
 /** The relays of a whole ledger, configured by its settings. */
 @Tag("service")
+@Tag("slow")
 class RunningRelaysTest {
 
     @TempDir

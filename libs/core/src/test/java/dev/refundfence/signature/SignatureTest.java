@@ -63,8 +63,7 @@ class SignatureTest {
 
         assertThat(new Signer("shop", SECRET).sign(request, NOW, NONCE))
                 .hasSize(3)
-                .allSatisfy((name, value) -> assertThat(
-                                Path.of(System.getProperty("refunds.home"), "docs/reference/signed-requests.md"))
+                .allSatisfy((name, value) -> assertThat(Path.of("../../docs/reference/signed-requests.md"))
                         .content()
                         .contains(name + ": " + value, body));
     }

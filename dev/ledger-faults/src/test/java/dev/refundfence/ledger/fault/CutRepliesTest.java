@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("service")
+@Tag("slow")
 class CutRepliesTest {
 
     private final TestLedger ledger = DevLedger.RUNNING;

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 /** Answers that are wrong, late or missing, while the books are right. On a ledger of its own: a plan holds for every client. */
 @Tag("service")
 @Timeout(120)
+@Tag("slow")
 class FaultyRepliesTest {
 
     // Far longer than everything that is done meanwhile.

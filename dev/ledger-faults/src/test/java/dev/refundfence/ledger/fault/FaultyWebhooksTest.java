@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Webhooks that are early, late, repeated or lost. */
 @Tag("service")
+@Tag("slow")
 class FaultyWebhooksTest {
 
     // Each test has a client, a receiver and keys of its own: the fault of a key outlives its plan.

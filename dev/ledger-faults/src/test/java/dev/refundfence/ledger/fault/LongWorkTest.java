@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Timeout;
 /** Refunds that are not over when they are answered. */
 @Tag("service")
 @Timeout(120)
+@Tag("slow")
 class LongWorkTest {
 
     private final TestLedger ledger = DevLedger.RUNNING;

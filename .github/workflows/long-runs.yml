@@ -1,0 +1,45 @@
+# The long runs of docs/how-to/test.md, each part on a machine of its own. This file has never run on GitHub (CONTRIBUTING.md).
+name: Long runs
+
+on:
+  schedule:
+    - cron: "17 3 * * 0"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  long-run:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [providers, desk, files, crashes, ledger, shop, model, instances, cluster, soak]
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: "25"
+          cache: maven
+      # The tests install Helm with it, and MySQL and Temporal where no Docker engine runs.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      - if: matrix.part == 'providers'
+        run: .ci/install-stripe-mock .cache/stripe-mock && echo "$PWD/.cache/stripe-mock/bin" >>"$GITHUB_PATH"
+      - run: . .ci/prepare && ./refunds test -B -Plong -T1 -Dgroups=${{ matrix.part }}
+        env:
+          # The runner has Chrome, and Ubuntu lacks the Debian package that .ci/prepare would install.
+          CHROMIUM: /usr/bin/google-chrome
+      - if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: logs-${{ matrix.part }}
+          path: |
+            **/target/surefire-reports
+            **/target/failsafe-reports

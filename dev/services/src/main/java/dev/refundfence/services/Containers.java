@@ -1,0 +1,138 @@
+package dev.refundfence.services;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.testcontainers.DockerClientFactory;
+import org.testcontainers.containers.GenericContainer;
+import org.testcontainers.mysql.MySQLContainer;
+import org.testcontainers.utility.DockerImageName;
+
+/**
+ * MySQL and Temporal by Testcontainers. Their data ends with this JVM; {@link Compose} is used where data must be kept. Each has a fixed
+ * port on the loopback address, so that it keeps its address when a test kills and restarts it.
+ */
+final class Containers {
+    // The same as in docker-compose.yml, which a test compares.
+    static final String MYSQL = "mysql:8.4.13@sha256:76f0358884cb92d9a086d24e5671c38048d3fef40f2588703d73eb55392d6b69";
+    static final String TEMPORAL =
+            "temporalio/temporal:1.7.0@sha256:9c5b386d86bca59ba08f32ddc4c51287351c8c616b6a8359f03e96a585e137f4";
+
+    private static final Duration START = Duration.ofMinutes(2);
+
+    private Containers() {}
+
+    /** False also where an engine answers but Testcontainers cannot use it, for example because it may not download images. */
+    static boolean dockerRuns(Progress progress) {
+        try {
+            return DockerClientFactory.instance().isDockerAvailable();
+        } catch (RuntimeException unusable) {
+            progress.say("docker: skipped, Testcontainers says: " + rootMessage(unusable));
+            return false;
+        }
+    }
+
+    /** Empty without Docker, and for data that must be kept. */
+    static Optional<DatabaseServer> mysql(Progress progress, DatabasePlace place) {
+        if (place.kept() || !dockerRuns(progress)) {
+            return Optional.empty();
+        }
+        progress.say("database: starting a container; the first time, Docker downloads its image");
+        int port = Ports.orFree(place.port());
+        String password = Randoms.letters(24);
+        // The container's root gets the same password as its first user.
+        MySQLContainer container = new MySQLContainer(byDigest(MYSQL)).withPassword(password);
+        container.setCommand(place.serverOptions().toArray(String[]::new));
+        container.setPortBindings(List.of(onLoopback(port, MySQLContainer.MYSQL_PORT)));
+        DatabaseAddress address = DatabaseAddress.loopback(port, "root", password);
+        return Optional.of(new DatabaseServer(address, ServerSource.DOCKER, run(container, address::answers)));
+    }
+
+    /** The development server of Temporal's command-line tool; empty without Docker, and for data that must be kept. */
+    static Optional<TemporalServer> temporal(Progress progress, TemporalPlace place) {
+        if (place.keeping() == TemporalPlace.Keeping.FILE_WITH_UI || !dockerRuns(progress)) {
+            return Optional.empty();
+        }
+        progress.say("temporal: starting a container; the first time, Docker downloads its image");
+        int port = Ports.orFree(place.port());
+        int uiPort = Ports.orFree(place.uiPort());
+        GenericContainer<?> container = new GenericContainer<>(byDigest(TEMPORAL));
+        container.setCommand(TemporalProcess.arguments("0.0.0.0", port, place.withUi() ? uiPort : 0)
+                .toArray(String[]::new));
+        TemporalProcess.ENVIRONMENT.forEach(container::addEnv);
+        List<String> bindings = new ArrayList<>(List.of(onLoopback(port, port)));
+        if (place.withUi()) {
+            bindings.add(onLoopback(uiPort, uiPort));
+        }
+        container.setPortBindings(bindings);
+        String address = "127.0.0.1:" + port;
+        ServerControl control = run(container, new TemporalProbe(address)::hasNamespace);
+        return Optional.of(new TemporalServer(
+                address, place.withUi() ? "http://127.0.0.1:" + uiPort : null, ServerSource.DOCKER, control));
+    }
+
+    /** Testcontainers takes a tag or a digest, but not both. */
+    private static DockerImageName byDigest(String image) {
+        return DockerImageName.parse(image.replaceFirst(":[^@]*@", "@"));
+    }
+
+    private static String onLoopback(int port, int portInside) {
+        return "127.0.0.1:" + port + ":" + portInside;
+    }
+
+    private static ServerControl run(GenericContainer<?> container, BooleanSupplier answers) {
+        try {
+            container.start();
+            await(container, answers);
+        } catch (RuntimeException e) {
+            container.stop();
+            throw new ServiceMissingException("the container does not start: " + rootMessage(e), e);
+        }
+        return new ServerControl() {
+            @Override
+            public void start() {
+                container
+                        .getDockerClient()
+                        .startContainerCmd(container.getContainerId())
+                        .exec();
+                await(container, answers);
+            }
+
+            @Override
+            public void kill() {
+                container
+                        .getDockerClient()
+                        .killContainerCmd(container.getContainerId())
+                        .exec();
+                while (container.isRunning()) {
+                    Processes.pause();
+                }
+            }
+
+            @Override
+            public void stop() {
+                container.stop();
+            }
+        };
+    }
+
+    private static void await(GenericContainer<?> container, BooleanSupplier answers) {
+        long deadline = System.nanoTime() + START.toNanos();
+        while (!answers.getAsBoolean()) {
+            if (!container.isRunning() || System.nanoTime() - deadline > 0) {
+                throw new ServiceMissingException("the container does not answer; it says: " + container.getLogs());
+            }
+            Processes.pause();
+        }
+    }
+
+    private static String rootMessage(Throwable e) {
+        Throwable root = e;
+        while (root.getCause() != null) {
+            root = root.getCause();
+        }
+        return String.valueOf(root.getMessage());
+    }
+}

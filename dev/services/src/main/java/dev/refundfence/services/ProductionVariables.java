@@ -1,0 +1,101 @@
+package dev.refundfence.services;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.InaccessibleObjectException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Keeps the settings of a real installation away from tests and from {@code demo}, {@code up} and {@code bench}.
+ *
+ * <p>Example: an operator's shell exports {@code TEMPORAL_ADDRESS} and {@code REFUNDS_PROVIDERS_STRIPE_API_KEY}. A test that inherited
+ * them would overwrite the installation's records in Temporal, and could refund real payments. So each of those JVMs removes such
+ * variables as its first step, and no {@link Child} inherits one.
+ */
+public final class ProductionVariables {
+    // Every prefix that the application, the ledger, a client or one of their libraries reads. Spring also accepts
+    // lower case and dots.
+    private static final Pattern NAME = Pattern.compile(
+            "(?i)(refunds|refund[._-]?fence|ledger|temporal|spring|springdoc|server|management|logging|otel)[._-].*");
+
+    // Without these, Temporal's SDK reads an API key from the user's home folder, and Spring reads ./application.yml.
+    private static final Map<String, String> NO_SETTINGS_FILES =
+            Map.of("TEMPORAL_CONFIG_FILE", "/no/such/file", "SPRING_CONFIG_LOCATION", "optional:classpath:/");
+
+    private static final Set<String> JVM_OPTIONS = Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
+    private static final Pattern PROPERTY = Pattern.compile("-D([^=\\s]+)");
+
+    private static final String FOR_TESTS = "TEST_";
+
+    private ProductionVariables() {}
+
+    /** Removes them from this modifiable environment, and returns their names, sorted. */
+    static List<String> removeFrom(Map<String, String> environment) {
+        List<String> names = namesIn(environment);
+        names.forEach(environment::remove);
+        environment.putAll(NO_SETTINGS_FILES);
+        return names;
+    }
+
+    /**
+     * Removes them from {@link System#getenv}, and returns their names, sorted. Call it before any other thread reads the environment.
+     * Java has no API for this, so the JVM needs {@code --add-opens java.base/java.util=ALL-UNNAMED}, which the pom and the launcher give.
+     * A {@link ProcessBuilder} still passes the old variables on unless its {@code environment()} is called, so start services as a {@link Child}.
+     *
+     * @throws IllegalStateException if any is set and cannot be removed
+     */
+    public static List<String> removeFromThisJvm() {
+        System.getenv().entrySet().stream()
+                .flatMap(ProductionVariables::propertiesIn)
+                .forEach(System::clearProperty);
+        try {
+            // The field of Collections.UnmodifiableMap that holds the real map.
+            Field wrapped = System.getenv().getClass().getDeclaredField("m");
+            wrapped.setAccessible(true);
+            @SuppressWarnings("unchecked") // System.getenv() is an unmodifiable view of this map.
+            Map<String, String> environment = (Map<String, String>) wrapped.get(System.getenv());
+            return removeFrom(environment);
+        } catch (ReflectiveOperationException | InaccessibleObjectException closed) {
+            List<String> names = namesIn(System.getenv());
+            if (!names.isEmpty()) {
+                throw new IllegalStateException(
+                        "These variables may name a real installation: " + names
+                                + ". Unset them, or give the JVM the option"
+                                + " --add-opens=java.base/java.util=ALL-UNNAMED, with which it ignores them.",
+                        closed);
+            }
+            return names;
+        }
+    }
+
+    /** The variables that say that they are for tests, without the prefix: {@code TEST_REFUNDS_LEASE} gives {@code REFUNDS_LEASE}. */
+    static Map<String, String> forTests(Map<String, String> environment) {
+        return environment.entrySet().stream()
+                .filter(variable -> variable.getKey().startsWith(FOR_TESTS))
+                .map(variable -> Map.entry(variable.getKey().substring(FOR_TESTS.length()), variable.getValue()))
+                .filter(variable -> NAME.matcher(variable.getKey()).matches())
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    private static List<String> namesIn(Map<String, String> environment) {
+        return environment.entrySet().stream()
+                .filter(variable -> NAME.matcher(variable.getKey()).matches()
+                        || propertiesIn(variable).findAny().isPresent())
+                .filter(variable -> !variable.getValue().equals(NO_SETTINGS_FILES.get(variable.getKey())))
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
+    }
+
+    /** The settings that a variable such as {@code JAVA_TOOL_OPTIONS=-Drefunds.db.url=…} gives to every JVM as system properties. */
+    private static Stream<String> propertiesIn(Map.Entry<String, String> variable) {
+        return PROPERTY.matcher(JVM_OPTIONS.contains(variable.getKey()) ? variable.getValue() : "")
+                .results()
+                .map(option -> option.group(1))
+                .filter(NAME.asMatchPredicate());
+    }
+}

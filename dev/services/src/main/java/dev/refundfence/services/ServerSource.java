@@ -1,0 +1,81 @@
+package dev.refundfence.services;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Where a database or Temporal server comes from, in the order in which we try. Each server is started by us, and is never an existing one. */
+enum ServerSource {
+    DOCKER("docker"),
+    PATH("path"),
+    CONDA_FORGE("conda-forge"),
+    /** MariaDB from a Maven artifact, and Temporal's test server inside the JVM. They need only a JDK. */
+    EMBEDDED("embedded");
+
+    /** Limits and orders the sources, as in {@code TEST_SERVERS=docker,conda-forge}. */
+    static final String VARIABLE = "TEST_SERVERS";
+
+    private final String word;
+
+    ServerSource(String word) {
+        this.word = word;
+    }
+
+    /** Those that {@link #VARIABLE} names; all if it is not set. */
+    static List<ServerSource> allowed() {
+        return parse(System.getenv().getOrDefault(VARIABLE, ""));
+    }
+
+    static List<ServerSource> parse(String words) {
+        return words.isBlank()
+                ? List.of(values())
+                : Stream.of(words.split(",", -1))
+                        .map(word -> named(word.strip()))
+                        .toList();
+    }
+
+    private static ServerSource named(String word) {
+        return Stream.of(values())
+                .filter(source -> source.word.equals(word))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(VARIABLE + " names \"" + word + "\"; it takes any of "
+                        + Stream.of(values()).map(ServerSource::toString).collect(Collectors.joining(","))));
+    }
+
+    /**
+     * Returns the server of the first allowed source that works.
+     *
+     * @param server {@code database} or {@code temporal}, for messages
+     * @param fix what to do if no source works, for the message
+     * @param start returns empty if the source is not there, and throws {@link ServiceMissingException} if it is there but fails
+     */
+    static <T> T first(String server, String fix, Progress progress, Function<ServerSource, Optional<T>> start) {
+        List<String> tried = new ArrayList<>();
+        for (ServerSource source : allowed()) {
+            try {
+                long began = System.nanoTime();
+                Optional<T> started = start.apply(source);
+                if (started.isPresent()) {
+                    progress.started(began, server + ": " + started.get());
+                    return started.get();
+                }
+                tried.add(source + ": not there");
+            } catch (FolderLock.FolderInUseException e) {
+                throw e;
+            } catch (ServiceMissingException failed) {
+                tried.add(source + ": " + failed.getMessage());
+                progress.say(server + ": skipped " + tried.getLast());
+            }
+        }
+        throw new ServiceMissingException(
+                "no " + server + " could be started (" + String.join("; ", tried) + "). " + fix);
+    }
+
+    @Override
+    public String toString() {
+        return word;
+    }
+}

@@ -1,0 +1,91 @@
+package dev.refundfence.services;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+
+/** Each case runs in a JVM of its own, which is started as from an operator's shell. */
+class ProductionVariablesTest {
+    private static final String OPENS = "--add-opens=java.base/java.util=ALL-UNNAMED";
+
+    private static final Map<String, String> OPERATORS_SHELL = Map.of(
+            "TEMPORAL_ADDRESS", "real-temporal",
+            "TEMPORAL_CONFIG_FILE", "real-file",
+            "REFUNDS_DB_URL", "real-database",
+            "refunds_providers_stripe_api_key", "real-key",
+            "REFUND_FENCE_URL", "real-service",
+            "LEDGER_DB_URL", "real-ledger",
+            "SPRING_APPLICATION_JSON", "real-settings",
+            "OTEL_EXPORTER_OTLP_ENDPOINT", "real-collector",
+            "JAVA_TOOL_OPTIONS", "-Drefunds.db.url=real-property",
+            "HTTPS_PROXY", "a-proxy");
+
+    /** Starts JUnit as Surefire or an IDE does, and prints what a test would see. */
+    static final class TestJvm {
+        public static void main(String[] arguments) {
+            LauncherFactory.create()
+                    .execute(LauncherDiscoveryRequestBuilder.request().build());
+            System.out.println(System.getenv() + " " + System.getProperty("refunds.db.url"));
+        }
+    }
+
+    /** Prints the environment of a child, without cleaning its own. */
+    static final class Parent {
+        public static void main(String[] arguments) {
+            Path log = Path.of(arguments[0]);
+            Child.run(List.of("env"), Map.of("REFUNDS_DB_URL", "our-database"), log, Duration.ofMinutes(1));
+            System.out.println(Folders.lines(log));
+        }
+    }
+
+    @Test
+    void a_test_sees_no_variable_of_a_real_installation() throws Exception {
+        assertThat(java(OPENS, TestJvm.class.getName()))
+                .contains("HTTPS_PROXY=a-proxy")
+                .doesNotContain("real-")
+                .endsWith("exit 0");
+    }
+
+    @Test
+    void a_jvm_that_cannot_remove_them_runs_no_test_and_prints_no_value() throws Exception {
+        assertThat(java(TestJvm.class.getName()))
+                .contains("TEMPORAL_ADDRESS", "Unset them", OPENS)
+                .doesNotContain("real-")
+                .endsWith("exit 1");
+    }
+
+    @Test
+    void a_child_process_inherits_none_and_reads_no_settings_file(@TempDir Path folder) throws Exception {
+        assertThat(java(Parent.class.getName(), "" + folder.resolve("env.log")))
+                .contains("HTTPS_PROXY=a-proxy", "REFUNDS_DB_URL=our-database", "TEMPORAL_CONFIG_FILE=/no/such/file")
+                .doesNotContain("real-");
+    }
+
+    @Test
+    void a_setting_for_tests_says_so_in_its_name() {
+        assertThat(ProductionVariables.forTests(
+                        Map.of("TEST_REFUNDS_LEASE", "9s", "REFUNDS_DB_URL", "real", "TEST_SERVERS", "docker")))
+                .isEqualTo(Map.of("REFUNDS_LEASE", "9s"));
+    }
+
+    private static String java(String... arguments) throws IOException, InterruptedException {
+        ProcessBuilder jvm = new ProcessBuilder(Processes.java(List.of("-cp", System.getProperty("java.class.path"))));
+        jvm.command().addAll(List.of(arguments));
+        // Only these, so that a failure prints none of the developer's own variables.
+        jvm.environment().keySet().retainAll(List.of("PATH"));
+        jvm.environment().putAll(OPERATORS_SHELL);
+        Process process = jvm.redirectErrorStream(true).start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        // The JVM itself prints its JAVA_TOOL_OPTIONS, before our code runs.
+        return output.replaceFirst("^Picked up .*", "") + "exit " + process.waitFor();
+    }
+}

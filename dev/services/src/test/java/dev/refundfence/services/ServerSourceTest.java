@@ -1,0 +1,33 @@
+package dev.refundfence.services;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+class ServerSourceTest {
+
+    /** Every module chooses in the same way, and this module is built first, so its line speaks for the whole build. */
+    @Test
+    @Tag("service")
+    void both_servers_start_on_this_machine() {
+        String servers = DatabaseServer.shared() + " and " + TemporalServer.shared();
+        TestSession.announce("servers: " + servers);
+
+        assertThat(servers).containsPattern("(MySQL|MariaDB) \\d.* and Temporal");
+    }
+
+    @Test
+    void the_variable_limits_and_orders_the_sources() {
+        assertThat(ServerSource.parse("")).containsExactly(ServerSource.values());
+        assertThat(ServerSource.parse("conda-forge, docker"))
+                .containsExactly(ServerSource.CONDA_FORGE, ServerSource.DOCKER);
+    }
+
+    @Test
+    void an_unknown_source_is_refused_with_the_known_ones() {
+        assertThatThrownBy(() -> ServerSource.parse("podman"))
+                .hasMessageContainingAll("TEST_SERVERS", "podman", "docker,path,conda-forge,embedded");
+    }
+}

@@ -1,0 +1,60 @@
+package dev.refundfence.app.run;
+
+import dev.refundfence.app.Application;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import java.util.HashMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.springframework.boot.test.context.SpringBootContextLoader;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.test.context.SpringBootTest.UseMainMethod;
+import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.test.context.ContextConfiguration;
+import org.springframework.test.context.junit.jupiter.SpringExtension;
+import org.springframework.web.context.support.StandardServletEnvironment;
+
+/**
+ * Runs a test class against the whole application inside this JVM, with the database, Temporal and providers of {@link SharedStack}.
+ * Spring caches the context, so all such classes share one start. A test that must kill the application starts a stack of its own.
+ */
+@Target(ElementType.TYPE)
+@Retention(RetentionPolicy.RUNTIME)
+@Tag("service")
+@SpringBootTest(
+        classes = Application.class,
+        useMainMethod = UseMainMethod.ALWAYS,
+        webEnvironment = WebEnvironment.DEFINED_PORT)
+@ContextConfiguration(loader = EndToEndTest.Loader.class)
+@ExtendWith(EndToEndTest.Ready.class)
+@interface EndToEndTest {
+
+    /** Gives the application the stack's variables in place of this JVM's environment, as if it were a process of the stack. */
+    final class Loader extends SpringBootContextLoader {
+        @Override
+        protected ConfigurableEnvironment getEnvironment() {
+            String name = StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
+            var variables =
+                    new SystemEnvironmentPropertySource(name, new HashMap<>(SharedStack.STACK.applicationVariables()));
+            ConfigurableEnvironment environment = new StandardServletEnvironment();
+            environment.getPropertySources().replace(name, variables);
+            return environment;
+        }
+    }
+
+    /** Spring would start the application only after a class's {@code @BeforeAll} methods, which already call it. */
+    final class Ready implements BeforeAllCallback {
+        @Override
+        public void beforeAll(ExtensionContext context) {
+            SpringExtension.getApplicationContext(context);
+            SharedStack.STACK.ledger().awaitReady();
+        }
+    }
+}
