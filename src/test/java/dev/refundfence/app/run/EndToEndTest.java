@@ -6,6 +6,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import java.util.HashMap;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -41,10 +42,12 @@ import org.springframework.web.context.support.StandardServletEnvironment;
         @Override
         protected ConfigurableEnvironment getEnvironment() {
             String name = StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
-            var variables =
-                    new SystemEnvironmentPropertySource(name, new HashMap<>(SharedStack.STACK.applicationVariables()));
+            Map<String, Object> variables = new HashMap<>(SharedStack.STACK.applicationVariables());
+            variables.put("LOGGING_FILE_NAME", "" + SharedStack.FOLDER.resolve("application.log"));
+            // At the JVM's end the application would wait for its servers, which stop at the same time.
+            variables.put("SPRING_MAIN_REGISTER_SHUTDOWN_HOOK", "false");
             ConfigurableEnvironment environment = new StandardServletEnvironment();
-            environment.getPropertySources().replace(name, variables);
+            environment.getPropertySources().replace(name, new SystemEnvironmentPropertySource(name, variables));
             return environment;
         }
     }

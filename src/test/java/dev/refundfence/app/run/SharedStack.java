@@ -94,9 +94,6 @@ final class SharedStack {
                         .with("REFUNDS_OPERATORS_2_ROLES_0", "viewer")
                         .with("SPRING_MAIN_CLOUD_PLATFORM", "kubernetes")
                         .with("LOGGING_LEVEL_ORG_SPRINGDOC", "info")
-                        .with("LOGGING_FILE_NAME", "" + FOLDER.resolve("application.log"))
-                        // The application would wait for its servers, which stop at the same time.
-                        .with("SPRING_MAIN_REGISTER_SHUTDOWN_HOOK", "false")
                         // With one approval limit, every currency needs one. Only that of CHF is ever reached.
                         .with("REFUNDS_APPROVAL_ABOVE_CHF", "5000")
                         .with("REFUNDS_APPROVAL_ABOVE_EUR", "" + Money.MAX_MINOR)
