@@ -99,8 +99,8 @@ record LedgerRecord(JdbcClient books) {
 
     /** The most of our calls that arrived within a second. */
     long mostInOneSecond() {
-        return books.sql("SELECT COALESCE(MAX(calls), 0) FROM (SELECT COUNT(*) OVER (ORDER BY seen_at"
-                        + " RANGE BETWEEN INTERVAL 1 SECOND PRECEDING AND CURRENT ROW) AS calls FROM request_nonces"
+        return books.sql("SELECT COALESCE(MAX(calls), 0) FROM (SELECT COUNT(*) OVER (ORDER BY UNIX_TIMESTAMP(seen_at)"
+                        + " RANGE BETWEEN 1 PRECEDING AND CURRENT ROW) AS calls FROM request_nonces"
                         + " WHERE client = 'refunds' AND (path = '/ledger/v1/refunds'"
                         + " OR path LIKE '/ledger/v1/transactions/%')) c")
                 .query(Long.class)
