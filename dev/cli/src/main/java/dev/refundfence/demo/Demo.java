@@ -1,9 +1,9 @@
 package dev.refundfence.demo;
 
 import dev.refundfence.app.cli.ExitStatus;
-import dev.refundfence.app.cli.LocalStack;
 import dev.refundfence.app.startup.DatabaseStart;
 import dev.refundfence.demo.ShopFiles.PaidOrder;
+import dev.refundfence.services.Folders;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackPlan;
@@ -80,7 +80,7 @@ final class Demo implements Callable<Integer> {
     /** Runs it; returns whether the records agree and nothing is left open. {@code forPeople} adds two refunds for the desk. */
     boolean run(PrintStream out, boolean forPeople) throws SQLException, IOException {
         long started = System.nanoTime();
-        Path folder = LocalStack.home().resolve(".cache/demo/" + System.currentTimeMillis());
+        Path folder = Folders.home().resolve(".cache/demo/" + System.currentTimeMillis());
         boolean clean;
         try (StandInShop shop = provider.equals(LEDGER) ? null : new StandInShop(provider);
                 Stack stack = Stack.start(
@@ -129,12 +129,12 @@ final class Demo implements Callable<Integer> {
             throws SQLException {
         List<RefundOrder> orders =
                 ShopFiles.refunds(
-                                LocalStack.home().resolve("examples/refunds.csv"),
+                                Folders.home().resolve("examples/refunds.csv"),
                                 stack.client().scope())
                         .stream()
                         .limit(refunds)
                         .toList();
-        List<PaidOrder> payments = ShopFiles.payments(LocalStack.home().resolve("examples/payments.csv"));
+        List<PaidOrder> payments = ShopFiles.payments(Folders.home().resolve("examples/payments.csv"));
         if (shop != null) {
             out.println("the provider is our own stand-in for " + provider
                     + ", and the contract's waits are cut to seconds");
