@@ -52,6 +52,11 @@ public final class UnreadPaymentException extends Exception {
         return Objects.requireNonNull(field);
     }
 
+    /** For a payment of which less is left to refund, or more, than its refunds explain. {@code shown}: the provider's figures. */
+    public static UnreadPaymentException totalsDisagree(String shown) {
+        return new UnreadPaymentException(new NotSent(StopReason.TOTAL_DIFFERS, shown, null));
+    }
+
     private static UnreadPaymentException unread(String why, @Nullable Duration retryAfter) {
         return new UnreadPaymentException(new NotSent("the payment could not be read: " + why, retryAfter));
     }

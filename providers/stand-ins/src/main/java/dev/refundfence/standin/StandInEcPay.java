@@ -1,12 +1,15 @@
 package dev.refundfence.standin;
 
 import java.io.IOException;
+import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -14,15 +17,22 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import javax.crypto.Cipher;
+import javax.crypto.spec.IvParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
-/** ECPay, for cards. A refund has no id, and all pending refunds of a payment show as one row. A lock-out is a bare 403. */
+/**
+ * ECPay, for cards. A refund has no id, and all pending refunds of a payment show as one row. A lock-out is a bare 403. Its orders were
+ * made without {@code NeedExtraPaidInfo}, so their records have no {@code gwsr}.
+ */
 public final class StandInEcPay extends StandInWithoutKeys {
 
     private static final String MERCHANT = "9000001";
     private static final String HASH_KEY = "standInHashKey16";
     private static final String HASH_IV = "standInHashIvOf6";
     private static final String CHECK_CODE = "73915562";
+    private static final String CARD_DETAIL = "/1.0.0/CreditDetail/QueryTrade";
     private static final long TIME_STAMP_SECONDS = 180;
     private static final Reply FORBIDDEN = new Reply(403, "Forbidden");
 
@@ -64,6 +74,9 @@ public final class StandInEcPay extends StandInWithoutKeys {
 
     @Override
     boolean isAuthenticated(Request request) {
+        if (request.path().equals(CARD_DETAIL)) {
+            return MERCHANT.equals(request.json().path("MerchantID").asText());
+        }
         Map<String, String> fields = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         fields.putAll(Request.form(request.body()));
         String given = fields.remove("CheckMacValue");
@@ -109,6 +122,9 @@ public final class StandInEcPay extends StandInWithoutKeys {
 
     @Override
     Reply read(Request request) {
+        if (request.isPost() && request.path().equals(CARD_DETAIL)) {
+            return toCardDetail(request.json().path("Data").asText());
+        }
         if (request.isPost() && request.path().equals("/Cashier/QueryTradeInfo/V5")) {
             return toOrderQuery(Request.form(request.body()));
         }
@@ -161,10 +177,39 @@ public final class StandInEcPay extends StandInWithoutKeys {
             fields.putAll(Map.of("ItemName", "", "TradeNo", "", "TradeStatus", "10200047"));
         } else {
             String[] numbers = payment.id().split("/", -1);
-            fields.putAll(
-                    Map.of("gwsr", numbers[2], "ItemName", "茶 & 咖啡 1+1=2", "TradeNo", numbers[1], "TradeStatus", "1"));
+            fields.putAll(Map.of("ItemName", "茶 & 咖啡 1+1=2", "TradeNo", numbers[1], "TradeStatus", "1"));
+            fields.put("TradeAmt", Long.toString(payment.captured() / CENTS));
         }
         return new Reply(200, joined(fields) + "&CheckMacValue=" + checkMacValue(fields));
+    }
+
+    private Reply toCardDetail(String encrypted) {
+        String asked = URLDecoder.decode(
+                new String(aes(Cipher.DECRYPT_MODE, Base64.getDecoder().decode(encrypted)), StandardCharsets.UTF_8),
+                StandardCharsets.UTF_8);
+        Payment payment = find(id -> asked.contains("\"MerchantTradeNo\":\"" + id.split("/", -1)[0] + "\""));
+        String detail = payment == null
+                ? "{\"RtnCode\":10000185,\"RtnMsg\":\"no such trade\"}"
+                : "{\"RtnMsg\":\"\",\"RtnValue\":{\"TradeID\":%s,\"Amount\":%s}}"
+                        .formatted(payment.id().split("/", -1)[2], payment.captured() / CENTS);
+        byte[] data = aes(
+                Cipher.ENCRYPT_MODE,
+                URLEncoder.encode(detail, StandardCharsets.UTF_8).getBytes(StandardCharsets.UTF_8));
+        return new Reply(
+                200, "{\"TransCode\":1,\"Data\":\"" + Base64.getEncoder().encodeToString(data) + "\"}");
+    }
+
+    private static byte[] aes(int mode, byte[] input) {
+        try {
+            Cipher cipher = Cipher.getInstance("AES/CBC/PKCS5Padding");
+            cipher.init(
+                    mode,
+                    new SecretKeySpec(HASH_KEY.getBytes(StandardCharsets.UTF_8), "AES"),
+                    new IvParameterSpec(HASH_IV.getBytes(StandardCharsets.UTF_8)));
+            return cipher.doFinal(input);
+        } catch (GeneralSecurityException wrongKeys) {
+            throw new IllegalArgumentException(wrongKeys);
+        }
     }
 
     private String json(Payment payment, String gwsr) {

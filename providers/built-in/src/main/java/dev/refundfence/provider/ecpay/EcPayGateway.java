@@ -11,6 +11,7 @@ import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.SingleAttemptHttpClient;
 import dev.refundfence.provider.UnreadPaymentException;
 import dev.refundfence.provider.WholeDollars;
+import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashMap;
@@ -23,6 +24,9 @@ import java.util.concurrent.ConcurrentHashMap;
 final class EcPayGateway implements ProviderGateway {
 
     private static final int MOST_REMEMBERED = 10_000;
+
+    private static final String UNCONFIRMED = "ECPay does not say whether the payment's gwsr belongs to its"
+            + " MerchantTradeNo; send the refund only if ECPay's dashboard shows both on one order";
 
     private final ProviderSettings settings;
     private final SingleAttemptHttpClient http;
@@ -85,26 +89,56 @@ final class EcPayGateway implements ProviderGateway {
                 "CreditAmount", Long.toString(WholeDollars.of(registered)),
                 "CreditCheckCode", settings.get("credit-check-code"));
         PaymentRead read = EcPayReplies.toRead(trade, post("/CreditDetail/QueryTrade/V2", fields));
-        if (read instanceof PaymentRead.Shown && !confirmed.contains(trade)) {
-            try {
-                confirm(trade);
-            } catch (UnreadPaymentException unconfirmed) {
-                return new PaymentResult(new PaymentRead.NoAnswer(unconfirmed.notSent()));
-            }
+        if (!(read instanceof PaymentRead.Shown shown) || confirmed.contains(trade)) {
+            return new PaymentResult(read);
         }
-        return new PaymentResult(read);
+        try {
+            return new PaymentResult(
+                    confirm(trade, registered)
+                            ? shown
+                            : new PaymentRead.Shown(
+                                    shown.captured(), UNCONFIRMED, false, shown.refunds(), null, shown.total()));
+        } catch (UnreadPaymentException unconfirmed) {
+            return new PaymentResult(new PaymentRead.NoAnswer(unconfirmed.notSent()));
+        }
     }
 
-    // With another payment's gwsr we would read one payment and refund another, so a lost reply would look unpaid.
-    private void confirm(EcPayTrade trade) throws UnreadPaymentException {
+    /**
+     * With another payment's gwsr we would read one payment and refund another, so a lost reply would look unpaid. Returns false if ECPay
+     * names no gwsr for the order, and throws if it names another or does not answer.
+     */
+    private boolean confirm(EcPayTrade trade, Money registered) throws UnreadPaymentException {
         Map<String, String> fields = Map.of(
                 "MerchantTradeNo", trade.merchantTradeNo(),
                 "TimeStamp", Long.toString(Instant.now().getEpochSecond()));
-        EcPayReplies.confirmOrder(settings, trade, post("/Cashier/QueryTradeInfo/V5", fields));
+        String record = EcPayReplies.signedOrder(settings, post("/Cashier/QueryTradeInfo/V5", fields));
+        String inRecord = EcPayOrder.gwsr(settings.get("merchant-id"), trade, registered, record);
+        String gwsr = inRecord.isEmpty() ? gwsrInCardDetail(trade) : inRecord;
+        if (gwsr.isEmpty()) {
+            return false;
+        }
+        if (!gwsr.equals(trade.gwsr())) {
+            throw EcPayOrder.misregistered("ECPay shows another gwsr for the payment's MerchantTradeNo");
+        }
         if (confirmed.size() >= MOST_REMEMBERED) {
             confirmed.clear();
         }
         confirmed.add(trade);
+        return true;
+    }
+
+    private String gwsrInCardDetail(EcPayTrade trade) throws UnreadPaymentException {
+        var call = new EcPayCardDetail(settings);
+        HttpResult result = http.exchange(
+                HttpRequest.newBuilder(call.address())
+                        .header("Content-Type", "application/json")
+                        .header("User-Agent", "refund-fence"),
+                "POST",
+                call.request(trade).getBytes(StandardCharsets.UTF_8));
+        // A proxy may know only the form API, and waiting would not change that.
+        return result instanceof HttpResult.Replied reply && reply.status() == 404
+                ? ""
+                : call.gwsr(UnreadPaymentException.body(result, EcPayReplies::lockOut));
     }
 
     private HttpResult post(String path, Map<String, String> fields) {

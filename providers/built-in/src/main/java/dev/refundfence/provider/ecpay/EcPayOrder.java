@@ -3,23 +3,30 @@ package dev.refundfence.provider.ecpay;
 import static dev.refundfence.provider.UnreadPaymentException.require;
 import static dev.refundfence.provider.UnreadPaymentException.required;
 
+import dev.refundfence.core.Money;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.provider.UnreadPaymentException;
+import dev.refundfence.provider.WholeDollars;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Checks a trade's three numbers against ECPay's record of the order, the only reply that has them all. */
+/** Checks a trade against ECPay's record of its order. */
 final class EcPayOrder {
 
     private static final String UNKNOWN_ORDER = "10200047";
+    private static final String PAID = "1";
     private static final Pattern GWSR = Pattern.compile("(?:^|&)gwsr=0*([^&]*)");
 
     private EcPayOrder() {}
 
-    /** Throws unless the numbers belong together. {@code signed}: the reply's fields in the order of their names. */
-    static void confirm(String merchantId, EcPayTrade trade, String signed) throws UnreadPaymentException {
+    /**
+     * The record's gwsr, which is empty unless the order was made with {@code NeedExtraPaidInfo=Y}. Throws if the record contradicts the
+     * registration. {@code signed}: the reply's fields in the order of their names.
+     */
+    static String gwsr(String merchantId, EcPayTrade trade, Money registered, String signed)
+            throws UnreadPaymentException {
         // A customer may have written the ItemName or a CustomField, and either can imitate any field.
         // But the real gwsr comes before the last ItemName, and the other numbers after the last MerchantID.
         // A second gwsr is a doubt.
@@ -41,20 +48,22 @@ final class EcPayOrder {
         if (!trade.tradeNo().equals(rest.get("TradeNo"))) {
             throw misregistered("ECPay does not show the payment's TradeNo for its MerchantTradeNo");
         }
-        if (gwsrs.isEmpty() || gwsrs.getFirst().isEmpty()) {
-            throw notFound("ECPay shows no gwsr for the payment's MerchantTradeNo; check that it is a paid card order"
-                    + " with NeedExtraPaidInfo=Y, or else refund it in ECPay's dashboard");
+        if (!gwsrs.isEmpty() && !gwsrs.getFirst().isEmpty()) {
+            return gwsrs.getFirst();
         }
-        if (!gwsrs.getFirst().equals(trade.gwsr())) {
-            throw misregistered("ECPay shows another gwsr for the payment's MerchantTradeNo");
+        if (!PAID.equals(rest.get("TradeStatus"))) {
+            throw new UnreadPaymentException(
+                    new NotSent(StopReason.CAPTURE_ENDED, "ECPay shows the payment's order as unpaid", null));
         }
+        Money amount = WholeDollars.parse(rest.getOrDefault("TradeAmt", ""));
+        if (amount != null && !amount.equals(registered)) {
+            throw misregistered("ECPay shows another amount for the payment's MerchantTradeNo than for its gwsr");
+        }
+        return "";
     }
 
-    private static UnreadPaymentException misregistered(String what) {
-        return notFound(what + "; register a new payment with all three numbers from one payment notification");
-    }
-
-    private static UnreadPaymentException notFound(String why) {
+    static UnreadPaymentException misregistered(String what) {
+        String why = what + "; register a new payment with all three numbers of one order";
         return new UnreadPaymentException(new NotSent(StopReason.PAYMENT_NOT_FOUND, why, null));
     }
 }

@@ -6,13 +6,16 @@ import static dev.refundfence.provider.UnreadPaymentException.required;
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.Json;
 import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.RefundedTotal.Capture;
+import dev.refundfence.provider.StopReason;
 import dev.refundfence.provider.UnreadPaymentException;
 import dev.refundfence.provider.WholeDollars;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -32,7 +35,10 @@ final class EcPayPayment {
         ENDED
     }
 
-    // The words for a chargeback, a failed batch and "unclear" are left out: they do not say where the money is.
+    /** The bank is taking the money back, or has taken it. */
+    private static final Set<String> CHARGEBACK = Set.of("銀行追回中", "銀行已追回");
+
+    // The words for a failed batch and "unclear" are left out: they do not say where the money is.
     private static final Map<String, State> STATES = Map.of(
             "已授權", State.AUTHORISED,
             "要關帳", State.ON_ITS_WAY,
@@ -111,6 +117,10 @@ final class EcPayPayment {
     }
 
     private static State state(String word) throws UnreadPaymentException {
+        if (CHARGEBACK.contains(word)) {
+            throw new UnreadPaymentException(
+                    new NotSent(StopReason.DISPUTED, "ECPay shows a chargeback of the payment (" + word + ")", null));
+        }
         return required(STATES.get(word));
     }
 

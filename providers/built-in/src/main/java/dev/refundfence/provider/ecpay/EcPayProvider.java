@@ -29,7 +29,7 @@ public final class EcPayProvider implements ProviderType {
     // The terms come first, because a look-up by difference is refused unless the payment is read.
     private static final ProviderContract CONTRACT = ProviderContract.SILENT
             .with(new Terms(false, true, WholeDollars.EXPONENTS, true))
-            .with(new LookupPromise(List.of(Way.DIFFERENCE), Duration.ofMinutes(10), 3, Duration.ofHours(1), 2))
+            .with(new LookupPromise(List.of(Way.DIFFERENCE), Duration.ofMinutes(10), 3, Duration.ofHours(1), 3))
             .with(new TimeLimits(
                     Duration.ofHours(1),
                     List.of(Duration.ofMinutes(10), Duration.ofHours(1), Duration.ofHours(6)),

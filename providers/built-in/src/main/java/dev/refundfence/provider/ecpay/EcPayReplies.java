@@ -77,17 +77,15 @@ final class EcPayReplies {
         }
     }
 
-    /** Throws unless this reply about the trade's order confirms its three numbers. */
-    static void confirmOrder(ProviderSettings settings, EcPayTrade trade, HttpResult http)
-            throws UnreadPaymentException {
+    /** The signed fields of ECPay's record of an order, in the order of their names. */
+    static String signedOrder(ProviderSettings settings, HttpResult http) throws UnreadPaymentException {
         String text = UnreadPaymentException.body(http, EcPayReplies::lockOut);
         // Otherwise an item's name could imitate the refusal, and pause every send.
         if (!text.contains("ItemName=")
                 && WRONG_CHECK_MAC_VALUE.equals(EcPayForm.fields(text).get("RtnCode"))) {
             throw new UnreadPaymentException(new NotSent(StopReason.CREDENTIALS_REFUSED));
         }
-        String signed = required(EcPayForm.signedText(text, settings.get("hash-key"), settings.get("hash-iv")));
-        EcPayOrder.confirm(settings.get("merchant-id"), trade, signed);
+        return required(EcPayForm.signedText(text, settings.get("hash-key"), settings.get("hash-iv")));
     }
 
     private static ProviderOutcome outcome(
@@ -134,7 +132,7 @@ final class EcPayReplies {
         return kept.toString();
     }
 
-    private static @Nullable NotSent lockOut(Replied reply) {
+    static @Nullable NotSent lockOut(Replied reply) {
         return reply.status() == 403
                 ? new NotSent(
                         StopReason.LOCKED_OUT, "ECPay answers 403, as it does after calls that came too fast", LOCK_OUT)

@@ -4,7 +4,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The three numbers of a card payment. A refund names the first two, and a read only the third, so {@link EcPayOrder} ties them.
+ * The three numbers of a card payment. A refund names the first two, and a read only the third, so the gateway asks ECPay whether they belong together.
  *
  * @param gwsr the number of the card's authorisation
  */
@@ -18,7 +18,7 @@ record EcPayTrade(String merchantTradeNo, String tradeNo, String gwsr) {
         if (!id.matches()) {
             throw new IllegalArgumentException(
                     "must be MerchantTradeNo/TradeNo/gwsr of a card payment, such as A1001/2611251600101234/14788440;"
-                            + " ECPay reports gwsr if the order has NeedExtraPaidInfo=Y");
+                            + " gwsr is in the notification of an order with NeedExtraPaidInfo=Y, and in the dashboard (授權單號)");
         }
         return new EcPayTrade(id.group(1), id.group(2), id.group(3));
     }

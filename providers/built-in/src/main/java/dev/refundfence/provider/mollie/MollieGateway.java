@@ -36,7 +36,7 @@ final class MollieGateway implements ProviderGateway {
     /** Far larger than a page of 250 refunds with their metadata. */
     private static final int MAX_BODY_BYTES = 2 * 1024 * 1024;
 
-    private static final String LARGEST_PAGE = "?limit=250";
+    private static final String LARGEST_PAGE = "?limit=" + MollieRefund.PAGE_SIZE;
 
     private final ProviderSettings settings;
     private final SingleAttemptHttpClient http;
@@ -161,12 +161,22 @@ final class MollieGateway implements ProviderGateway {
                 total = new PaymentHint(List.of(query.providerPaymentId()), refunded);
             }
             Refunds judged = Refunds.of(query, refunds, refunded.minor());
-            Refunds verdict = complete || judged == Refunds.INCLUDE_THIS_ONE ? judged : Refunds.UNEXPLAINED;
+            // Mollie itself refuses a send that exceeds what remains, but nothing would stop a transfer.
+            boolean stopsTransfer = query.key() == null
+                    && remainsTooLittle(payment, query.amount(), captured.minor() - refunded.minor() - chargedBack);
+            Refunds verdict =
+                    (complete && !stopsTransfer) || judged == Refunds.INCLUDE_THIS_ONE ? judged : Refunds.UNEXPLAINED;
             read = new PaymentRead.Shown(captured, null, false, verdict, verdict == Refunds.UNEXPLAINED ? total : null);
         } catch (UnreadPaymentException missing) {
             read = new PaymentRead.NoAnswer(missing.notSent(), total);
         }
         return new PaymentResult(read, refunds, disputes);
+    }
+
+    /** Whether {@code amountRemaining} does not cover that amount, although Mollie's other totals leave more. */
+    private static boolean remainsTooLittle(Json payment, Money amount, long leftMinor) {
+        Money remaining = MollieRefund.amount(payment, "amountRemaining");
+        return remaining != null && remaining.minor() < Math.min(amount.minor(), leftMinor);
     }
 
     private static Money captured(Json payment) throws UnreadPaymentException {

@@ -26,6 +26,9 @@ record MollieRefund(ShownRefund shown, @Nullable Instant madeAt, String evidence
     /** Where a refund's metadata has our key. */
     static final String KEY = "provider_key";
 
+    /** The most entries that Mollie puts on a page, which is what we ask for. */
+    static final int PAGE_SIZE = 250;
+
     /** Ids are used in addresses, and must fit their columns. */
     static final Pattern ID = Pattern.compile("re_[A-Za-z0-9_]{1,250}");
 
@@ -72,8 +75,10 @@ record MollieRefund(ShownRefund shown, @Nullable Instant madeAt, String evidence
         return refunds.size() == items.size() ? refunds : null;
     }
 
+    /** A list below a payment may leave the link {@code next} out. Then a page that is not full is the last. */
     static boolean isLast(Json page) {
-        return page.isNull("_links", "next");
+        Long count = page.number("count");
+        return page.isNull("_links", "next") || (!page.has("_links", "next") && count != null && count < PAGE_SIZE);
     }
 
     /** The id with which the next page begins. Only that is taken from the link, so that no reply can send our key elsewhere. */

@@ -77,7 +77,11 @@ final class NewebPayPayment {
             case ON_ITS_WAY -> refunded >= 0;
             case DONE -> refunded > 0;
         };
-        require(agrees);
+        if (!agrees) {
+            throw UnreadPaymentException.totalsDisagree(
+                    "NewebPay shows %s as left of %s, which does not fit BackStatus %s"
+                            .formatted(left, amount, result.scalar("BackStatus")));
+        }
         return new RefundedTotal(capture, refunded, refunding == Progress.ON_ITS_WAY, Map.of(), evidence);
     }
 

@@ -25,7 +25,10 @@ final class TapPayPayment {
         Money paid = amount(trade, "original_amount");
         long refunded = amount(trade, "refunded_amount").minor();
         long left = amount(trade, "amount").minor();
-        require(refunded + left == paid.minor());
+        if (refunded + left != paid.minor()) {
+            throw UnreadPaymentException.totalsDisagree("TapPay shows %s as refunded and %s as left of %s"
+                    .formatted(new Money(refunded, WholeDollars.TWD), new Money(left, WholeDollars.TWD), paid));
+        }
         String evidence = trade.keeping(
                 "rec_trade_id",
                 "record_status",

@@ -12,6 +12,7 @@ import dev.refundfence.provider.testkit.RawServer;
 import dev.refundfence.provider.testkit.RawServer.Reaction;
 import dev.refundfence.provider.testkit.TestAccount;
 import java.io.IOException;
+import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -19,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A read shows a payment only if ECPay's record of the order has all three of its numbers. */
+/** A read shows a payment as refundable only if ECPay confirms that its three numbers belong together. */
 class EcPayOrderTest {
 
     // ECPay publishes this merchant and its two secrets for tests. The two replies came from its staging system.
@@ -62,14 +63,37 @@ class EcPayOrderTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "&gwsr=13401070, '', no gwsr",
-        "=13401070, =, no gwsr",
-        "&TradeNo=2409291718474485, '', payment's TradeNo",
-        "=2409291718474485, =, payment's TradeNo"
-    })
+    @CsvSource({"&TradeNo=2409291718474485, '', payment's TradeNo", "=2409291718474485, =, payment's TradeNo"})
     void a_missing_number_confirms_nothing(String part, String instead, String named) throws IOException {
         assertNotFound(read(PAYMENT, signed(PAID.replace(part, instead))), named);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "&gwsr="})
+    void a_gwsr_that_neither_call_shows_is_left_to_operators(String instead) throws IOException {
+        assertIsLeftToOperators(read(PAYMENT, signed(PAID.replace("&gwsr=13401070", instead))));
+    }
+
+    @Test
+    void a_record_without_gwsr_must_be_paid_and_have_the_registered_amount() throws IOException {
+        String ordinary = PAID.replace("&gwsr=13401070", "");
+
+        assertNotFound(read(PAYMENT, signed(ordinary.replace("TradeAmt=123123", "TradeAmt=5"))), "another amount");
+        assertThat(unread(read(PAYMENT, signed(ordinary.replace("TradeStatus=1", "TradeStatus=0"))))
+                        .reason())
+                .isEqualTo(StopReason.CAPTURE_ENDED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "https://payment.ecpay.com.tw, ecpayment.ecpay.com.tw",
+        "https://payment-stage.ecpay.com.tw, ecpayment-stage.ecpay.com.tw",
+        "https://payment.proxy.example, payment.proxy.example"
+    })
+    void the_json_call_has_its_own_host_only_at_ecpay(URI baseUrl, String host) {
+        var account = new TestAccount(new EcPayProvider(), baseUrl, Map.of());
+
+        assertThat(new EcPayCardDetail(account.settings()).address()).hasHost(host);
     }
 
     @Test
@@ -99,7 +123,7 @@ class EcPayOrderTest {
         assertThat(read(PAYMENT, signed(order))).isInstanceOf(PaymentRead.Shown.class);
         assertNotFound(read(OTHER_GWSR, signed(order)), "another gwsr");
         assertNotFound(read(OTHER_TRADE_NO, signed(order)), "payment's TradeNo");
-        assertNotFound(read(OTHER_GWSR, signed(order.replace("&gwsr=13401070", ""))), "no gwsr");
+        assertIsLeftToOperators(read(OTHER_GWSR, signed(order.replace("&gwsr=13401070", ""))));
     }
 
     @Test
@@ -128,6 +152,10 @@ class EcPayOrderTest {
                 .isEqualTo(StopReason.CREDENTIALS_REFUSED);
     }
 
+    private static void assertIsLeftToOperators(PaymentRead read) {
+        assertThat(((PaymentRead.Shown) read).unsupported()).contains("gwsr", "dashboard");
+    }
+
     private static void assertNotFound(PaymentRead read, String named) {
         NotSent notSent = unread(read);
         assertThat(notSent.reason()).isEqualTo(StopReason.PAYMENT_NOT_FOUND);
@@ -147,7 +175,7 @@ class EcPayOrderTest {
                 answering(200, """
             {"RtnMsg":"","RtnValue":{"TradeID":"%s","amount":"123123","status":"已授權"}}\
             """.formatted(EcPayTrade.of(payment).gwsr()));
-        try (var server = new RawServer(authorised, order)) {
+        try (var server = new RawServer(authorised, order, answering(200, "{\"TransCode\":0}"))) {
             Map<String, String> settings =
                     Map.of("merchant-id", "2000132", "hash-key", KEY, "hash-iv", IV, "credit-check-code", "87654321");
             return new TestAccount(new EcPayProvider(), server.address(), settings).read(payment, twd(12_312_300));

@@ -17,11 +17,17 @@ import dev.refundfence.standin.StandInEcPay;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
 /** The adapter against its stand-in. */
 class EcPayStandInTest {
+
+    private static final Map<String, String> NAMES = Map.of(
+            "/CreditDetail/QueryTrade/V2", "card",
+            "/Cashier/QueryTradeInfo/V5", "order",
+            "/1.0.0/CreditDetail/QueryTrade", "gwsr");
 
     @Test
     void refunds_go_through_the_stand_in_up_to_the_captured_amount() throws IOException {
@@ -68,15 +74,18 @@ class EcPayStandInTest {
         try (var ecPay = new StandInEcPay()) {
             var account = new TestAccount(new EcPayProvider(), ecPay.address(), ecPay.settings());
             List<String> asked = new CopyOnWriteArrayList<>();
-            ecPay.observe((request, reply) -> asked.add(request.path().contains("QueryTradeInfo") ? "order" : "card"));
+            ecPay.observe((request, reply) -> asked.add(NAMES.get(request.path())));
             String id = ecPay.paymentId(1);
             account.read(id, twd(100));
             ecPay.capture(id, 100, "TWD");
             account.read(id, twd(100));
             account.read(id, twd(100));
-            assertThat(asked).containsExactly("card", "card", "order", "card");
+            assertThat(asked).containsExactly("card", "card", "order", "gwsr", "card");
 
-            for (String wrong : List.of(id.replace("A1/", "A2/"), id.replace("/26", "/27"))) {
+            String other = ecPay.paymentId(3);
+            ecPay.capture(other, 100, "TWD");
+            String withOthersGwsr = id.substring(0, id.lastIndexOf('/')) + other.substring(other.lastIndexOf('/'));
+            for (String wrong : List.of(id.replace("A1/", "A2/"), id.replace("/26", "/27"), withOthersGwsr)) {
                 assertThat(List.of(account.read(wrong, twd(100)), account.read(wrong, twd(100))))
                         .allMatch(read -> unread(read).reason() == StopReason.PAYMENT_NOT_FOUND);
             }

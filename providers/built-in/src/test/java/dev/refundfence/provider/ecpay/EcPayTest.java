@@ -181,7 +181,6 @@ class EcPayTest {
     @CsvSource({
         "已關帳, ",
         "新狀態, 已關帳 1000",
-        "銀行已追回, 已關帳 1000",
         "要關帳, 要關帳 -300",
         "已關帳, 已關帳 1001",
         "已關帳, 已關帳 1000;不明 -300",
@@ -193,6 +192,12 @@ class EcPayTest {
     })
     void rows_that_do_not_say_where_the_money_is_are_no_answer(String status, String rows) throws IOException {
         assertThat(read(200, payment(status, rows))).isInstanceOf(PaymentRead.NoAnswer.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"銀行已追回, 已關帳 1000", "已關帳, 銀行追回中 1000"})
+    void a_chargeback_is_named(String status, String rows) throws IOException {
+        assertThat(unread(read(200, payment(status, rows))).reason()).isEqualTo(StopReason.DISPUTED);
     }
 
     @Test

@@ -139,6 +139,22 @@ class MollieTest {
         assertThat(shown(order).refunds()).isEqualTo(Refunds.EXPLAINED);
     }
 
+    @ParameterizedTest
+    @CsvSource({"9.99, UNEXPLAINED", "10.00, EXPLAINED"})
+    void a_transfer_is_stopped_if_too_little_remains_and_a_short_list_needs_no_next_link(
+            String remaining, Refunds verdict) throws IOException {
+        String payment = """
+            {"id":"tr_1","status":"paid","amount":{"currency":"EUR","value":"80.00"},\
+            "amountRemaining":{"currency":"EUR","value":"%s"}}""".formatted(remaining);
+        String empty = "{\"count\":0,\"_embedded\":{\"refunds\":[],\"chargebacks\":[]},\"_links\":{}}";
+        try (var server = new RawServer(answering(200, payment), answering(200, empty), answering(200, empty))) {
+            PaymentRead read =
+                    new TestAccount(new MollieProvider(), server.address(), mollie.settings()).read("tr_1", TEN);
+
+            assertThat(((PaymentRead.Shown) read).refunds()).isEqualTo(verdict);
+        }
+    }
+
     @Test
     void a_refund_that_is_newer_than_the_list_leaves_the_payment_unexplained() {
         mollie.refundByHand("tr_1", 500);

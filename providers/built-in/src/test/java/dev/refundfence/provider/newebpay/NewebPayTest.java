@@ -212,14 +212,20 @@ class NewebPayTest {
                 payment("1", "4", "0", "30"),
                 payment("1", "3", "4", "30"),
                 payment("6", "3", "0", "30"),
-                payment("1", "3", "0", "0"),
-                payment("1", "3", "3", "30"),
-                payment("1", "3", "1", "31"),
                 payment("1", "3", "1", "-1"),
                 payment("1", "3", "1", "0.5"),
                 payment("1", "3", "1", ""))) {
             assertThat(unread(read(body)).reason()).as(body).isEqualTo(StopReason.UNREACHABLE);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0", "3, 30", "1, 31"})
+    void a_balance_that_does_not_fit_the_state_of_the_refunds_is_named(String state, String left) throws IOException {
+        NotSent stopped = unread(read(payment("1", "3", state, left)));
+
+        assertThat(stopped.reason()).isEqualTo(StopReason.TOTAL_DIFFERS);
+        assertThat(stopped.why()).contains(left + ".00 TWD as left", "BackStatus " + state);
     }
 
     @Test

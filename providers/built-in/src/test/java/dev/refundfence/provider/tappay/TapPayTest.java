@@ -239,7 +239,6 @@ class TapPayTest {
                 PARTLY_REFUNDED.replace("\"status\":0", "\"status\":915"),
                 PARTLY_REFUNDED.replace("D1", "D2"),
                 PARTLY_REFUNDED.replace("}]", "},{}]"),
-                PARTLY_REFUNDED.replace("1480", "1500"),
                 PARTLY_REFUNDED.replace("1480", "1480.5"),
                 PARTLY_REFUNDED.replace("1500", "99999999999999999999"),
                 PARTLY_REFUNDED.replace("refunded_amount", "other"),
@@ -251,6 +250,14 @@ class TapPayTest {
     @MethodSource("unreadable")
     void a_doubtful_payment_is_not_shown(String body) throws IOException {
         assertThat(reason(read(body))).isEqualTo(StopReason.UNREACHABLE);
+    }
+
+    @Test
+    void a_rest_that_the_refunds_do_not_explain_is_named() throws IOException {
+        NotSent stopped = ((PaymentRead.NoAnswer) read(PARTLY_REFUNDED.replace("1480", "0"))).notSent();
+
+        assertThat(stopped.reason()).isEqualTo(StopReason.TOTAL_DIFFERS);
+        assertThat(stopped.why()).contains("20.00 TWD as refunded and 0.00 TWD as left");
     }
 
     @Test

@@ -1,0 +1,68 @@
+package dev.refundfence.provider.ecpay;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.refundfence.provider.Json;
+import dev.refundfence.provider.ProviderSettings;
+import java.net.URI;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.security.GeneralSecurityException;
+import java.time.Instant;
+import java.util.Base64;
+import javax.crypto.Cipher;
+import javax.crypto.spec.IvParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+
+/**
+ * The call of ECPay's JSON API that finds a card payment by its {@code MerchantTradeNo}, and answers with its {@code gwsr}
+ * (https://developers.ecpay.com.tw/?p=45925). In both directions the field {@code Data} is JSON, URL-encoded and then encrypted.
+ */
+record EcPayCardDetail(ProviderSettings settings) {
+
+    /** That API has its own host: {@code ecpayment} in place of {@code payment}. A proxy or a stand-in serves both at {@code base-url}. */
+    URI address() {
+        String base = settings.baseUrl().toString();
+        return URI.create(base.replaceFirst("^https://(payment(-stage)?\\.ecpay\\.com\\.tw)$", "https://ec$1")
+                + "/1.0.0/CreditDetail/QueryTrade");
+    }
+
+    String request(EcPayTrade trade) {
+        String merchant = Json.quoted(settings.get("merchant-id"));
+        String data = "{\"MerchantID\":%s,\"MerchantTradeNo\":\"%s\"}".formatted(merchant, trade.merchantTradeNo());
+        try {
+            byte[] encrypted =
+                    aes(Cipher.ENCRYPT_MODE, URLEncoder.encode(data, UTF_8).getBytes(UTF_8));
+            return "{\"MerchantID\":%s,\"RqHeader\":{\"Timestamp\":%s},\"Data\":\"%s\"}"
+                    .formatted(
+                            merchant,
+                            Instant.now().getEpochSecond(),
+                            Base64.getEncoder().encodeToString(encrypted));
+        } catch (GeneralSecurityException wrongLength) {
+            throw new IllegalArgumentException("hash-key and hash-iv must have 16 characters each", wrongLength);
+        }
+    }
+
+    /** The {@code gwsr} in the reply, without leading zeros; empty if it has none, or cannot be decrypted. */
+    String gwsr(String reply) {
+        try {
+            byte[] data = aes(
+                    Cipher.DECRYPT_MODE,
+                    Base64.getDecoder().decode(Json.of(reply).string("Data")));
+            return Json.of(URLDecoder.decode(new String(data, UTF_8), UTF_8))
+                    .scalar("RtnValue", "TradeID")
+                    .replaceFirst("^0+", "");
+        } catch (GeneralSecurityException | IllegalArgumentException unreadable) {
+            return "";
+        }
+    }
+
+    private byte[] aes(int mode, byte[] input) throws GeneralSecurityException {
+        Cipher cipher = Cipher.getInstance("AES/CBC/PKCS5Padding");
+        cipher.init(
+                mode,
+                new SecretKeySpec(settings.get("hash-key").getBytes(UTF_8), "AES"),
+                new IvParameterSpec(settings.get("hash-iv").getBytes(UTF_8)));
+        return cipher.doFinal(input);
+    }
+}
