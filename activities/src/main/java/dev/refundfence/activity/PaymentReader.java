@@ -60,7 +60,9 @@ public final class PaymentReader {
         long began = System.nanoTime();
         PaymentResult result;
         try {
-            result = gateway.contract().goesByDifference() ? readTotal(gateway, query) : gateway.readPayment(query);
+            result = gateway.contract().goesByDifference()
+                    ? readTotal(gateway, query)
+                    : gateway.readPayment(query, () -> inbox.knownRefundIds(query));
         } catch (IllegalArgumentException e) {
             LOG.error("a payment at {} cannot be read: {}", query.provider(), e.getMessage());
             return noAnswer(StopReason.REQUEST_CANNOT_BE_RENDERED);

@@ -14,7 +14,7 @@ public enum CaseReason {
     NOT_PAID_AFTER_ALL,
     /** More has left the payment than was captured. */
     EXCEEDS_CAPTURED,
-    /** No look-up has confirmed or refuted a hint in time. */
+    /** No look-up has confirmed or refuted a hint in time, or the reply to a send has shown a higher total than our records. */
     HINT_UNPROVEN,
     /** An operator has recorded a transfer, and no second one has confirmed it. */
     TRANSFER_UNAPPROVED;

@@ -239,6 +239,11 @@ public record OutflowStatus(
         return with(changesNoSum ? null : doubt.forPeople());
     }
 
+    /** With its doubt as a case from now on. A look-up can still end that doubt. */
+    public OutflowStatus overdue() {
+        return with(doubt == null ? null : doubt.forPeople());
+    }
+
     /** After two operators have confirmed or dismissed it. That stands until the provider proves something new. */
     public OutflowStatus overruledAs(State decided) {
         return new OutflowStatus(decided, lastWord(), true, null);

@@ -337,6 +337,16 @@ public final class PaymentBooks {
         return Math.max(0, totalMinor - sends - sum(outflow -> outflow.kind() == Kind.REFUND && outflow.counts()));
     }
 
+    /** Whether operators have confirmed or dismissed all that is unexplained in a provider's refunded total. False for null. */
+    public boolean isDecided(@Nullable Money total) {
+        return total != null
+                && outflows.stream()
+                        .anyMatch(outflow -> outflow.kind() == Kind.UNEXPLAINED
+                                && outflow.status().overruled()
+                                && outflow.amount() != null
+                                && outflow.amount().minor() >= unexplained(total.minor()));
+    }
+
     /**
      * The outflows that must be confirmed or refuted before more money leaves. They include a total that counts as nothing (the sends
      * that seem to explain it may not have been carried out), a succeeded refund that may have come back, and a loss that may have grown.

@@ -100,6 +100,16 @@ public record RefundFacts(
         return doubt == null || recorded.isAfter(doubt.visibleFrom(contract)) ? recorded : doubt.visibleFrom(contract);
     }
 
+    /** Whether the current claim is a look-up, although no send can have reached the provider, not even one that the database has lost. */
+    public boolean isLookUpOfUnsentRefund() {
+        return action == NextAction.RECONCILE && doubt == null && openSends().isEmpty();
+    }
+
+    /** Whether the current claim's look-up has found that the provider offers none for this payment. */
+    boolean hasNoLookUp() {
+        return !calls.isEmpty() && calls.getLast().stopReason() == StopReason.NO_LOOK_UP;
+    }
+
     /** Whether a look-up began at this time or later. */
     public boolean isLookedUpSince(Instant time) {
         return calls.stream()

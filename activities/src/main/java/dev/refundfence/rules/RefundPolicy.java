@@ -261,6 +261,12 @@ public final class RefundPolicy {
         if (isUnknownForTooLong()) {
             return review(ReviewReason.OUTCOME_UNKNOWN, text);
         }
+        if (facts.hasNoLookUp() && facts.doubt() == null && !facts.openSends().isEmpty()) {
+            // No later look-up can answer either. Only a resend can, while the provider remembers the key.
+            return isResendAllowedNow() && resend(text) instanceof Reschedule again
+                    ? again
+                    : review(ReviewReason.OUTCOME_UNKNOWN, text);
+        }
         // Where nothing else can ask, the resend does: it gets the first reply, or makes the one refund.
         return !contract.lookup().findsWithoutId() && isResendAllowedNow()
                 ? resend(text)

@@ -56,7 +56,8 @@ record CallHistory(List<Call> calls) {
             history = switch (words[0]) {
                 case "send" -> history.send(seconds, outcome(words[2]));
                 case "look-up" -> history.lookUp(seconds, outcome(words[2]));
-                case "stopped" -> history.stopped(seconds, StopReason.of(words[2]));
+                case "stopped" -> history.stopped(SEND, seconds, StopReason.of(words[2]));
+                case "no-look-up" -> history.stopped(RECONCILE, seconds, StopReason.NO_LOOK_UP);
                 case "claim-send" -> history.claimOnly(SEND, seconds);
                 case "claim-look-up" -> history.claimOnly(RECONCILE, seconds);
                 default -> throw new IllegalArgumentException("no such step: " + step);
@@ -65,10 +66,10 @@ record CallHistory(List<Call> calls) {
         return history;
     }
 
-    /** A claim for a send that begin-call has refused. */
-    private CallHistory stopped(double seconds, StopReason reason) {
+    /** A claim whose call was stopped. */
+    private CallHistory stopped(NextAction kind, double seconds, StopReason reason) {
         List<Call> longer = new ArrayList<>(calls);
-        longer.add(new Call(new Attempt(calls.size() + 1L), SEND, at(seconds), null, null, reason));
+        longer.add(new Call(new Attempt(calls.size() + 1L), kind, at(seconds), null, null, reason));
         return new CallHistory(List.copyOf(longer));
     }
 

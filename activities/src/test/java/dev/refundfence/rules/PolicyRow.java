@@ -259,6 +259,14 @@ enum PolicyRow {
             no look-up, so the resend asks | send 0 unknown, look-up 60 unknown                                      | unknown   | blind | 61  | reschedule send 1.0s
             each resend waits longer       | send 0 unknown, look-up 1 unknown, send 400 unknown, look-up 401 unknown | unknown   | blind | 402 | reschedule send 402.0s
             only an id could find it       | send 0 unknown, look-up 60 not_found                                    | not_found | by-id | 61  | reschedule send 1.0s
+            none exists for this payment   | send 0 unknown, no-look-up 60                                           | unknown   | usual | 61  | reschedule send 1.0s
+            """),
+    NO_LOOK_UP_AND_NO_RESEND(
+            "Unknown",
+            "a send is open, the provider has no look-up for this payment, and the key allows no resend",
+            "review outcome_unknown",
+            """
+            at once | send 0 unknown, no-look-up 60 | unknown | nothing | 61 | review outcome_unknown
             """),
     NOTHING_SENT(
             "NotFound, or no look-up exists", "no send is open: at once, then with backoff", "reschedule send", """

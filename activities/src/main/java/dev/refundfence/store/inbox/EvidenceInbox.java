@@ -1,5 +1,6 @@
 package dev.refundfence.store.inbox;
 
+import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
@@ -218,6 +219,19 @@ public final class EvidenceInbox {
                 countAgain(origin, event.about(), told);
             }
         }
+    }
+
+    /** The provider's ids of the payment's refunds that count, or that the provider has ever shown. Reads without a lock. */
+    public List<String> knownRefundIds(PaymentQuery payment) {
+        return transactions.read(sql -> sql.select(OUTFLOWS.REFERENCE)
+                .from(PAYMENTS)
+                .join(OUTFLOWS)
+                .on(OUTFLOWS.SCOPE.eq(PAYMENTS.SCOPE), OUTFLOWS.PAYMENT_ID.eq(PAYMENTS.PAYMENT_ID))
+                .where(PAYMENTS.PROVIDER.eq(payment.provider()), PAYMENTS.PROVIDER_ACCOUNT.eq(payment.account()))
+                .and(PAYMENTS.PROVIDER_PAYMENT_ID.eq(payment.providerPaymentId()))
+                .and(OUTFLOWS.KIND.eq(Outflow.Kind.REFUND.word()))
+                .and(OUTFLOWS.STATE.ne(Outflow.State.REVERSED.word()).or(OUTFLOWS.PROVEN.isNotNull()))
+                .fetch(OUTFLOWS.REFERENCE));
     }
 
     /**

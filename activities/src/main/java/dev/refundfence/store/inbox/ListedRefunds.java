@@ -3,13 +3,11 @@ package dev.refundfence.store.inbox;
 import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
-import dev.refundfence.core.Money;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Outflow;
-import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.payment.Cases;
@@ -38,19 +36,10 @@ final class ListedRefunds {
         Set<String> ids =
                 listed.stream().map(event -> event.about().providerRefundId()).collect(Collectors.toSet());
         Cases.watchOutflows(sql, payment, it -> it.kind() == Outflow.Kind.REFUND && !ids.contains(it.reference()));
-        if (total != null && !isDecided(Balances.books(sql, payment), total.refunded())) {
+        // Otherwise each read would undo the operators' decision, and the refund could never be sent.
+        if (total != null && !Balances.books(sql, payment).isDecided(total.refunded())) {
             Outflows.hint(sql, origin, payment, total);
         }
-    }
-
-    // Otherwise each read would undo the operators' decision, and the refund could never be sent.
-    private static boolean isDecided(PaymentBooks books, @Nullable Money total) {
-        return total != null
-                && books.outflows().stream()
-                        .anyMatch(outflow -> outflow.kind() == Outflow.Kind.UNEXPLAINED
-                                && outflow.status().overruled()
-                                && outflow.amount() != null
-                                && outflow.amount().minor() >= books.unexplained(total.minor()));
     }
 
     /**

@@ -1,6 +1,8 @@
 package dev.refundfence.store.job;
 
+import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.Reply;
@@ -153,12 +155,18 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
                 Outflow.Source.of(source.kind()),
                 late ? Origin.Grade.PROOF : Origin.Grade.CURRENT,
                 contract == null || contract.isFailureFinal());
-        // Until that write, the reservation stands for the holder's own success.
-        if (late || !(result.outcome() instanceof ProviderOutcome.Succeeded)) {
+        PaymentHint hint = reply.hint();
+        boolean succeeded = result.outcome() instanceof ProviderOutcome.Succeeded;
+        // Until that write, the reservation stands for the holder's own success. But the read that a hint causes may
+        // come first, and must know this refund.
+        if (late || !succeeded || hint != null) {
             EvidenceRule.count(refund, result.outcome(), reply, origin);
         }
-        if (reply.hint() != null) {
-            Outflows.hint(refund.sql, origin, refund.payment(), reply.hint());
+        Money total = hint == null ? null : hint.refunded();
+        if (total != null && (succeeded || result.outcome() instanceof ProviderOutcome.Pending)) {
+            Outflows.compareTotal(refund.sql, origin, refund.payment(), total);
+        } else if (hint != null) {
+            Outflows.hint(refund.sql, origin, refund.payment(), hint);
         }
     }
 }

@@ -152,7 +152,15 @@ public final class FencedWrites {
                     .filter(observation -> observation.verified() || !refuted.contains(observation.providerRefundId()))
                     .toList();
         }
-        return EvidenceFold.fold(observations, history.lastOutcome(), contract.isFailureFinal());
+        ProviderOutcome current = history.lastOutcome();
+        // For example, a worker stalled before its send, and the payment's refunds cannot be listed. The fence keeps
+        // that worker from sending, so our own records are the answer, unless a report names a refund under this key.
+        if (current instanceof ProviderOutcome.Unknown
+                && history.facts(refund.row).isLookUpOfUnsentRefund()
+                && observations.stream().allMatch(observation -> observation.providerRefundId() == null)) {
+            current = new ProviderOutcome.NotFound("our records");
+        }
+        return EvidenceFold.fold(observations, current, contract.isFailureFinal());
     }
 
     /** Evidence causes at most one look-up per polling interval, and none before the provider's Retry-After. */

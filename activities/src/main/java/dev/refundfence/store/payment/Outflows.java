@@ -265,6 +265,23 @@ public final class Outflows {
         count(sql, origin, payment, reference, unexplained);
     }
 
+    /**
+     * Compares our records with the refunded total in the reply that accepts a refund. For example, we have refunded 10.00 and now 30.00,
+     * and the total is 70.00. The other 30.00 were unknown to the checks before the send and may have paid the same debt, so they are a
+     * case at once.
+     */
+    public static void compareTotal(DSLContext sql, Origin origin, PaymentsRecord payment, Money total) {
+        PaymentBooks books = Balances.books(sql, payment);
+        if (books.unexplained(total.minor()) > 0 && !books.isDecided(total)) {
+            hint(sql, origin, payment, new PaymentHint(List.of(), total));
+            LockedOutflow excess =
+                    LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.UNEXPLAINED, payment.getProviderPaymentId());
+            excess.set(excess.outflow().status().overdue());
+            excess.save();
+            excess.recount();
+        }
+    }
+
     private static void count(
             DSLContext sql, Origin origin, PaymentsRecord payment, String reference, @Nullable Money unexplained) {
         LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.UNEXPLAINED, reference);

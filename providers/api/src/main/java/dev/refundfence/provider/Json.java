@@ -106,11 +106,15 @@ public final class Json {
      * fraction of a minor unit, or is in no known currency.
      */
     public @Nullable Money decimal(String valueField, String currencyField) {
-        String currency = string(currencyField);
-        if (!Money.isCurrency(currency) || !DECIMAL.matcher(string(valueField)).matches()) {
+        return decimalOf(string(valueField), string(currencyField));
+    }
+
+    /** As {@link #decimal}, for the texts of the two fields. */
+    public static @Nullable Money decimalOf(String value, String currency) {
+        if (!Money.isCurrency(currency) || !DECIMAL.matcher(value).matches()) {
             return null;
         }
-        BigDecimal minor = new BigDecimal(string(valueField)).movePointRight(Money.decimals(currency));
+        BigDecimal minor = new BigDecimal(value).movePointRight(Money.decimals(currency));
         return minor.stripTrailingZeros().scale() > 0 || minor.longValue() > Money.MAX_MINOR
                 ? null
                 : new Money(minor.longValue(), currency);

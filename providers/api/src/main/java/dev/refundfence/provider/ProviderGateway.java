@@ -5,6 +5,7 @@ import dev.refundfence.provider.ProviderContract.Way;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,7 +54,8 @@ public interface ProviderGateway {
     }
 
     /**
-     * Looks the refund up, using only {@code way}.
+     * Looks the refund up, using only {@code way}. If that way does not exist for this payment, the outcome is {@code NotSent} with
+     * {@link StopReason#NO_LOOK_UP}.
      *
      * @param way one of the contract's; {@code PROVIDER_ID} only where {@code order.providerRefundId()} is not null, and never {@code DIFFERENCE}
      */
@@ -97,6 +99,23 @@ public interface ProviderGateway {
             default -> new PaymentRead.NoAnswer(new ProviderOutcome.NotSent("its refunds could not be listed"));
         };
         return new PaymentResult(read, listed.reports(), List.of());
+    }
+
+    /**
+     * What the application calls. Override it if the provider cannot list the refunds of every payment, but shows each one by its id.
+     *
+     * @param knownRefundIds the provider's ids of the payment's refunds in our records; untrusted text. It asks the database
+     */
+    default PaymentResult readPayment(PaymentQuery query, Supplier<List<String>> knownRefundIds) {
+        return readPayment(query);
+    }
+
+    /**
+     * Asks the provider whether the account is set up as its page requires, for {@code ./refunds provider check}. Returns a sentence with
+     * the fix for each fault, without secrets; empty if there is none, or if the provider cannot be asked.
+     */
+    default List<String> unmetPrerequisites() {
+        return List.of();
     }
 
     /**

@@ -34,4 +34,9 @@ public record Reply(
     public Reply(String statusWord, @Nullable Money amount, String payload) {
         this(statusWord, amount, payload, null, null);
     }
+
+    /** A copy with this hint. */
+    public Reply with(PaymentHint other) {
+        return new Reply(statusWord, amount, payload, providerRefundId, bankReference, other);
+    }
 }

@@ -80,6 +80,8 @@ public enum StopReason {
     REFUSAL_UNEXPLAINED(Effect.REVIEW, ReviewReason.REFUSED_FOR_NOW),
     /** An earlier send is open, and the provider may have forgotten its key. */
     KEY_TOO_OLD(Effect.LOOK_UP),
+    /** The contract has a look-up, but the provider offers none for this payment. The outcome is unknown, and the note says why. */
+    NO_LOOK_UP(Effect.LOOK_UP),
 
     /** The remaining lease is shorter than the call's time-outs. The next claim has a new one. */
     LEASE_TOO_SHORT(Effect.WAIT),

@@ -1,55 +1,30 @@
 package dev.refundfence.standin;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.PrivateKey;
+import java.security.KeyFactory;
 import java.security.Signature;
-import java.util.ArrayList;
+import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
-import java.util.List;
+import java.util.Objects;
 
-/** A new RSA key with a self-signed certificate. The JDK can make a certificate only with its {@code keytool}. */
+/**
+ * The RSA key that signs the webhooks of PayPal's stand-in. It is no secret: only an application whose {@code base-url} is the stand-in
+ * ever fetches its certificate.
+ *
+ * <p>As at PayPal, the certificate was issued by an intermediate authority below a root, and is served without either. All three were
+ * made with OpenSSL, and are valid from 2020 to 2120. Thread-safe.
+ */
 public final class SigningKey {
 
-    private static final String PASSWORD = "stand-in";
+    private final String certificate = resource("paypal-certificate.pem");
+    private final byte[] key =
+            Base64.getMimeDecoder().decode(resource("paypal-key.pem").replaceAll("-----.*-----", ""));
 
-    private final PrivateKey key;
-    private final String certificate;
-
-    /** Takes about a second. {@code name}: the certificate's common name. */
-    public SigningKey(String name) {
-        try {
-            Path folder = Files.createTempDirectory("stand-in");
-            Path file = folder.resolve("key.p12");
-            List<String> command = new ArrayList<>(List.of(
-                    Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
-                    "-keystore",
-                    file.toString()));
-            command.addAll(List.of(("-genkeypair -keyalg RSA -keysize 2048 -alias key -startdate -1d -validity 30"
-                            + " -J-XX:TieredStopAtLevel=1 -storepass " + PASSWORD + " -dname CN=" + name)
-                    .split(" ")));
-            Process keytool =
-                    new ProcessBuilder(command).redirectErrorStream(true).start();
-            String said = new String(keytool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            if (keytool.onExit().join().exitValue() != 0) {
-                throw new IllegalStateException("keytool failed: " + said);
-            }
-            KeyStore store = KeyStore.getInstance(file.toFile(), PASSWORD.toCharArray());
-            Files.delete(file);
-            Files.delete(folder);
-            key = (PrivateKey) store.getKey("key", PASSWORD.toCharArray());
-            certificate = "-----BEGIN CERTIFICATE-----\n"
-                    + Base64.getMimeEncoder()
-                            .encodeToString(store.getCertificate("key").getEncoded())
-                    + "\n-----END CERTIFICATE-----\n";
-        } catch (IOException | GeneralSecurityException e) {
-            throw new IllegalStateException("no certificate could be made", e);
-        }
-    }
+    SigningKey() {}
 
     /** In PEM. */
     public String certificate() {
@@ -60,11 +35,19 @@ public final class SigningKey {
     public String sign(String text) {
         try {
             Signature signature = Signature.getInstance("SHA256withRSA");
-            signature.initSign(key);
+            signature.initSign(KeyFactory.getInstance("RSA").generatePrivate(new PKCS8EncodedKeySpec(key)));
             signature.update(text.getBytes(StandardCharsets.UTF_8));
             return Base64.getEncoder().encodeToString(signature.sign());
         } catch (GeneralSecurityException broken) {
             throw new IllegalStateException(broken);
+        }
+    }
+
+    private static String resource(String name) {
+        try (InputStream file = Objects.requireNonNull(SigningKey.class.getResourceAsStream(name), name)) {
+            return new String(file.readAllBytes(), StandardCharsets.US_ASCII);
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
         }
     }
 }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class StandInPayPal extends StandIn {
 
     /** What signs the webhooks of every instance. */
-    public static final SigningKey KEY = new SigningKey("messageverificationcerts.sandbox.paypal.com");
+    public static final SigningKey KEY = new SigningKey();
 
     /** The setting {@code webhook-secrets}. */
     public static final String WEBHOOK_ID = "8PT597110X687430L";
@@ -47,6 +47,8 @@ public final class StandInPayPal extends StandIn {
 
     private final Map<String, Instant> tokens = new ConcurrentHashMap<>();
     private final Set<String> withoutOrder = new HashSet<>();
+    private final Set<String> sales = new HashSet<>();
+    private List<String> subscribed = List.of("*");
 
     public StandInPayPal() throws IOException {
         super(new Words("COMPLETED", List.of("FAILED", "CANCELLED")), Duration.ofHours(6));
@@ -59,8 +61,7 @@ public final class StandInPayPal extends StandIn {
                 "account", "MERCHANT1/test",
                 "client-id", CLIENT,
                 "client-secret", SECRET,
-                "webhook-secrets", WEBHOOK_ID,
-                "trusted-certificate", KEY.certificate());
+                "webhook-secrets", WEBHOOK_ID);
     }
 
     @Override
@@ -99,6 +100,17 @@ public final class StandInPayPal extends StandIn {
         withoutOrder.add(payment);
     }
 
+    /** Adds the payment of a subscription. It names no order, and its refunds are announced as {@code PAYMENT.SALE.REFUNDED}. */
+    public synchronized void captureSale(String payment, long captured, String currency) {
+        capture(payment, captured, currency);
+        sales.add(payment);
+    }
+
+    /** Sets the event types that its webhook is said to have, in place of all. */
+    public synchronized void subscribe(String... types) {
+        subscribed = List.of(types);
+    }
+
     @Override
     String refundId(int number) {
         return String.format(Locale.ROOT, "R%016d", number);
@@ -106,6 +118,10 @@ public final class StandInPayPal extends StandIn {
 
     @Override
     void changed(Refund refund) {
+        if (sales.contains(refund.payment())) {
+            announce(number -> event(number, "PAYMENT.SALE.REFUNDED", ofSale(refund)));
+            return;
+        }
         String type = switch (refund.status()) {
             case "COMPLETED" -> "PAYMENT.CAPTURE.REFUNDED";
             case "PENDING" -> "PAYMENT.REFUND.PENDING";
@@ -186,6 +202,14 @@ public final class StandInPayPal extends StandIn {
         if (request.path().equals(CERTIFICATE)) {
             return new Reply(200, KEY.certificate());
         }
+        if (request.path().equals("/v1/notifications/webhooks/" + WEBHOOK_ID)) {
+            return new Reply(
+                    200,
+                    subscribed.stream()
+                            .map(type -> "{\"name\":\"" + type + "\"}")
+                            .collect(Collectors.joining(
+                                    ",", "{\"url\":\"https://shop.example\",\"event_types\":[", "]}")));
+        }
         if (request.path().equals("/v1/customer/disputes")) {
             String id = request.query().getOrDefault("disputed_transaction_id", "");
             String item = disputes.containsKey(id) ? "{\"dispute_id\":\"PP-" + id + "\"}" : "";
@@ -239,12 +263,14 @@ public final class StandInPayPal extends StandIn {
 
     private String json(Payment payment) {
         long left = left(payment.id());
+        String order = ",\"supplementary_data\":{\"related_ids\":{\"order_id\":\"O" + payment.id() + "\"}}";
         return """
-            {"id":"%1$s","status":"%2$s","amount":%3$s,"supplementary_data":{"related_ids":{"order_id":"O%1$s"}}}\
+            {"id":"%s","status":"%s","amount":%s%s}\
             """.formatted(
                         payment.id(),
                         left <= 0 ? "REFUNDED" : left < payment.captured() ? "PARTIALLY_REFUNDED" : "COMPLETED",
-                        amount(payment.captured(), payment));
+                        amount(payment.captured(), payment),
+                        sales.contains(payment.id()) ? "" : order);
     }
 
     private String order(Payment payment) {
@@ -253,10 +279,15 @@ public final class StandInPayPal extends StandIn {
                 .formatted(payment.id(), json(payment), listed.isEmpty() ? "" : ",\"refunds\":[" + listed + "]");
     }
 
-    /** A refund without references of its own shows the payment's. */
+    /** A refund without references of its own shows the payment's. Its total leaves out all later refunds. */
     private String json(Refund refund) {
+        long total = of(refund.payment()).stream()
+                .filter(other -> hasMoved(other) && other.id().compareTo(refund.id()) <= 0)
+                .mapToLong(Refund::amount)
+                .sum();
         return """
             {"id":"%s","status":"%s","amount":%s,"custom_id":"%s","invoice_id":"%s","create_time":"%s",\
+            "seller_payable_breakdown":{"total_refunded_amount":%s},\
             "links":[{"href":"%s/v2/payments/captures/%s","rel":"up","method":"GET"}]}\
             """.formatted(
                         refund.id(),
@@ -265,8 +296,23 @@ public final class StandInPayPal extends StandIn {
                         refund.references().getOrDefault("custom_id", "7f9c24e8-3b12-4fef-91e0-56a2b9d1c0aa"),
                         refund.references().getOrDefault("invoice_id", "invoice-1"),
                         refund.madeAt().truncatedTo(ChronoUnit.SECONDS),
+                        amount(total, payment(refund.payment())),
                         API,
                         refund.payment());
+    }
+
+    /** In the shape of version 1 of the API, with a negative amount. */
+    private String ofSale(Refund refund) {
+        String currency = payment(refund.payment()).currency();
+        return """
+            {"id":"%s","sale_id":"%s","state":"%s","amount":{"total":"%s","currency":"%s"},"invoice_number":"%s"}\
+            """.formatted(
+                        refund.id(),
+                        refund.payment(),
+                        refund.status().toLowerCase(Locale.ROOT),
+                        BigDecimal.valueOf(-refund.amount(), decimals(currency)).toPlainString(),
+                        currency,
+                        refund.references().getOrDefault("invoice_id", ""));
     }
 
     private String dispute(Payment payment) {

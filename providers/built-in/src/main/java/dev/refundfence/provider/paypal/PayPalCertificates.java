@@ -5,35 +5,31 @@ import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.SingleAttemptHttpClient;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.CertPathValidator;
+import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
-import java.security.cert.PKIXParameters;
-import java.security.cert.TrustAnchor;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import javax.naming.InvalidNameException;
-import javax.naming.ldap.LdapName;
-import javax.net.ssl.TrustManagerFactory;
-import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Fetches and keeps the certificates that sign PayPal's webhooks. The sender of a webhook chooses the address, so only a name is taken from
- * it, and that name is asked for at the configured API. Thread-safe.
+ * it, and that name is asked for at the configured API.
+ *
+ * <p>The certificate is trusted because that API has served it, like every reply about a refund. Its chain is not checked: PayPal serves
+ * it without the intermediate certificate, which changes over the years. Thread-safe.
  */
 final class PayPalCertificates {
 
     private static final String FOLDER = "/v1/notifications/certs/";
     private static final Pattern ADDRESS = Pattern.compile("(https?://[^/]+)" + FOLDER + "(CERT-[A-Za-z0-9-]{1,100})");
+
+    private static final Pattern SUBJECT =
+            Pattern.compile("(^|,)CN=messageverificationcerts(\\.sandbox)?\\.paypal\\.com(,|$)");
 
     /** PayPal changes its certificate every year or two. */
     private static final int MOST_KEPT = 16;
@@ -44,22 +40,13 @@ final class PayPalCertificates {
     private final ProviderSettings settings;
     private final SingleAttemptHttpClient http;
     private final String domain;
-    private final Set<TrustAnchor> trusted;
     private final Map<String, X509Certificate> kept = new ConcurrentHashMap<>();
     private final Semaphore fetches = new Semaphore(MOST_FETCHES);
 
-    /** Throws {@link IllegalArgumentException} if {@code trusted-certificate} is set and unreadable. */
     PayPalCertificates(ProviderSettings settings) {
         this.settings = settings;
         this.http = settings.http(SingleAttemptHttpClient.MAX_BODY_BYTES);
         this.domain = PayPalProvider.isLive(settings) ? "paypal.com" : "sandbox.paypal.com";
-        try {
-            String own = settings.get("trusted-certificate");
-            this.trusted = (own.isEmpty() ? trustedByTheJdk() : parse(own))
-                    .stream().map(root -> new TrustAnchor(root, null)).collect(Collectors.toUnmodifiableSet());
-        } catch (GeneralSecurityException unreadable) {
-            throw new IllegalArgumentException("need a trusted-certificate in PEM, or none", unreadable);
-        }
     }
 
     /** The name of the certificate at that address; null unless that is PayPal's API of our mode, or the configured one. */
@@ -76,7 +63,7 @@ final class PayPalCertificates {
                 : null;
     }
 
-    /** The certificate, if it is PayPal's and was valid when it was fetched; null if it cannot be had now. */
+    /** The certificate; null if the API does not serve one of that name now. */
     @Nullable
     X509Certificate get(String name) {
         if (!kept.containsKey(name) && fetches.tryAcquire()) {
@@ -101,36 +88,15 @@ final class PayPalCertificates {
             return null;
         }
         try {
-            List<X509Certificate> chain = parse(reply.body());
-            var rules = new PKIXParameters(trusted);
-            // It would fetch addresses that the certificate names.
-            rules.setRevocationEnabled(false);
-            CertPathValidator.getInstance("PKIX")
-                    .validate(CertificateFactory.getInstance("X.509").generateCertPath(chain), rules);
-            return !chain.isEmpty() && isPayPals(chain.getFirst()) ? chain.getFirst() : null;
-        } catch (GeneralSecurityException | InvalidNameException notTrusted) {
+            return (X509Certificate) CertificateFactory.getInstance("X.509")
+                    .generateCertificate(new ByteArrayInputStream(reply.body().getBytes(StandardCharsets.UTF_8)));
+        } catch (CertificateException unreadable) {
             return null;
         }
     }
 
-    private boolean isPayPals(X509Certificate certificate) throws InvalidNameException {
-        return new LdapName(certificate.getSubjectX500Principal().getName())
-                .getRdns().stream()
-                        .anyMatch(part -> part.getType().equals("CN")
-                                && part.getValue().equals("messageverificationcerts." + domain));
-    }
-
-    private static List<X509Certificate> parse(String pem) throws GeneralSecurityException {
-        return CertificateFactory.getInstance("X.509")
-                .generateCertificates(new ByteArrayInputStream(pem.getBytes(StandardCharsets.UTF_8)))
-                .stream()
-                .map(X509Certificate.class::cast)
-                .toList();
-    }
-
-    private static List<X509Certificate> trustedByTheJdk() throws GeneralSecurityException {
-        TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        factory.init((KeyStore) null);
-        return List.of(((X509TrustManager) factory.getTrustManagers()[0]).getAcceptedIssuers());
+    /** Whether it is issued to the name with which PayPal signs webhooks. */
+    static boolean isForWebhooks(X509Certificate certificate) {
+        return SUBJECT.matcher(certificate.getSubjectX500Principal().getName()).find();
     }
 }

@@ -11,16 +11,23 @@ import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.Way;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderOutcome.NotFound;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.StopReason;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.net.URLEncoder;
 import java.net.http.HttpRequest;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** PayPal's adapter, for version 2 of its Payments API. A payment is a capture. Thread-safe. */
 final class PayPalGateway implements ProviderGateway {
@@ -101,19 +108,51 @@ final class PayPalGateway implements ProviderGateway {
 
     @Override
     public PaymentResult readPayment(PaymentQuery query) {
-        return new PayPalPayment(api, query).read(capture(query.providerPaymentId()));
+        return readPayment(query, List::of);
     }
 
-    /** Only a capture's order lists its refunds. PayPal forgets old orders, so a missing one says nothing. */
+    @Override
+    public PaymentResult readPayment(PaymentQuery query, Supplier<List<String>> knownRefundIds) {
+        return new PayPalPayment(api, query, knownRefundIds).read(capture(query.providerPaymentId()));
+    }
+
+    @Override
+    public List<String> unmetPrerequisites() {
+        Set<String> missing = new LinkedHashSet<>(PayPalWebhooks.REQUIRED_EVENTS);
+        for (String id : settings.webhookSecrets()) {
+            HttpResult http = api.get("/v1/notifications/webhooks/" + URLEncoder.encode(id, StandardCharsets.UTF_8));
+            if (!(http instanceof Replied reply) || reply.status() != 200) {
+                return List.of("PayPal did not show a webhook of webhook-secrets; it must be this application's.");
+            }
+            for (Json type : PayPalRefund.items(Json.of(reply.body()), "event_types")) {
+                missing.removeIf(name -> List.of(name, "*").contains(type.string("name")));
+            }
+        }
+        return missing.isEmpty()
+                ? List.of()
+                : List.of("Subscribe a webhook of webhook-secrets to " + String.join(", ", missing) + ".");
+    }
+
+    /** Only a capture's order lists its refunds. A subscription's capture has none, and PayPal forgets old orders. */
     private ProviderResult lookUpInOrder(CallOrder order) {
         Function<HttpResult, ProviderResult> onError = http -> ProviderResult.of(http, PayPalReplies::withoutRefund);
         HttpResult http = api.get(capture(order.providerPaymentId()));
-        String path = http instanceof Replied reply && reply.status() == 200
-                ? PayPalPayment.orderPath(Json.of(reply.body()))
-                : null;
-        return path == null
-                ? onError.apply(http)
-                : Listing.read(order, 1, first -> api.get(path), body -> page(order, Json.of(body)), onError);
+        Json capture = Json.of(http instanceof Replied reply && reply.status() == 200 ? reply.body() : "");
+        if (!capture.string("id").equals(order.providerPaymentId())) {
+            return onError.apply(http);
+        }
+        String path = PayPalPayment.orderPath(capture);
+        if (path == null) {
+            return noLookUp("the capture has no order, and only an order lists refunds at PayPal");
+        }
+        HttpResult listed = api.get(path);
+        return PayPalReplies.isWithheld(listed)
+                ? noLookUp("PayPal does not show the capture's order, and only an order lists refunds")
+                : Listing.read(order, 1, first -> listed, body -> page(order, Json.of(body)), onError);
+    }
+
+    private static ProviderResult noLookUp(String why) {
+        return new ProviderResult(new NotSent(StopReason.NO_LOOK_UP, why, null), null);
     }
 
     private static Listing.Page page(CallOrder order, Json body) {

@@ -6,7 +6,6 @@ import static dev.refundfence.provider.UnreadPaymentException.required;
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.HttpResult;
-import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.Json;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.PaymentQuery;
@@ -20,26 +19,38 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One read of a payment: the capture, its order with the refunds, and its disputes. */
+/**
+ * One read of a payment: the capture, its refunds and its disputes.
+ *
+ * <p>Only an order lists refunds, and a subscription's capture has none. But each refund shows the capture's refunded total. For example,
+ * our records have one refund of 10.00. If PayPal shows it with a total of 10.00, the payment is explained, and with 40.00 it is not.
+ */
 final class PayPalPayment {
 
     /** A payment with more is not read, because each takes a request. */
     private static final int MOST_DISPUTES = 5;
 
+    /** With more refunds than this outside its order's list, a payment is unexplained, because each takes a request. */
+    private static final int MOST_UNLISTED_REFUNDS = 20;
+
     private static final Set<String> BY_REFUND = Set.of("SELLER_ISSUED_REFUND", "PARTIAL_REFUND_OFFER_ACCEPTED");
 
     private final PayPalApi api;
     private final PaymentQuery query;
+    private final Supplier<List<String>> knownRefundIds;
     private final List<ProviderEvent> refunds = new ArrayList<>();
     private final List<Dispute> disputes = new ArrayList<>();
     private @Nullable PaymentHint seen;
     private boolean hasUnclearDispute;
 
-    PayPalPayment(PayPalApi api, PaymentQuery query) {
+    PayPalPayment(PayPalApi api, PaymentQuery query, Supplier<List<String>> knownRefundIds) {
         this.api = api;
         this.query = query;
+        this.knownRefundIds = knownRefundIds;
     }
 
     PaymentResult read(String capturePath) {
@@ -61,7 +72,6 @@ final class PayPalPayment {
     private PaymentRead read(Json capture) throws UnreadPaymentException {
         require(capture.string("id").equals(query.providerPaymentId()));
         Money amount = required(PayPalRefund.amount(capture, "amount"));
-        // A capture has no refunded total, so its status is all that can show a refund that the order lacks.
         String status = capture.string("status");
         // During a dispute PayPal holds the money, and shows the capture as pending.
         boolean isHeld = status.equals("PENDING")
@@ -69,6 +79,7 @@ final class PayPalPayment {
         if (!isHeld && Set.of("PENDING", "DECLINED", "FAILED").contains(status)) {
             return new PaymentRead.Shown(new Money(0, amount.currency()), null, false, Refunds.EXPLAINED);
         }
+        // The capture itself has no refunded total.
         long least = switch (status) {
             case "COMPLETED", "PENDING" -> 0;
             case "PARTIALLY_REFUNDED" -> 1;
@@ -80,7 +91,21 @@ final class PayPalPayment {
         seen = least == 0
                 ? null
                 : new PaymentHint(ids, status.equals("REFUNDED") ? amount : new Money(0, amount.currency()));
-        listRefunds(orderPath(capture));
+        List<PayPalRefund> listed = inOrder(orderPath(capture));
+        List<PayPalRefund> all = new ArrayList<>(Objects.requireNonNullElse(listed, List.of()));
+        all.forEach(refund -> refunds.add(refund.report()));
+        boolean foundAllKnown = addKnownRefunds(all);
+        if (listed == null) {
+            all.forEach(refund -> refunds.add(refund.report()));
+        }
+        long total = all.stream()
+                .flatMap(refund -> Stream.ofNullable(refund.total()))
+                .mapToLong(Money::minor)
+                .max()
+                .orElse(0);
+        if (total > least) {
+            seen = new PaymentHint(ids, new Money(total, amount.currency()));
+        }
         listDisputes();
         // PayPal shows a capture as refunded after a chargeback too.
         long lost = disputes.stream()
@@ -88,9 +113,12 @@ final class PayPalPayment {
                 .mapToLong(dispute ->
                         Objects.requireNonNullElse(dispute.amount(), amount).minor())
                 .sum();
-        // The status may stay as it was after a refund has failed.
-        Refunds verdict = Refunds.of(query, refunds, least == 1 && !refunds.isEmpty() ? 0 : least - lost);
-        if (hasUnclearDispute && verdict == Refunds.EXPLAINED) {
+        // The status may stay as it was after a refund has failed, which only an order's list can show for certain.
+        long byStatus = least == 1 && listed != null && !listed.isEmpty() ? 0 : least;
+        Refunds verdict = Refunds.of(query, refunds, Math.max(byStatus, total) - lost);
+        boolean mayLackARefund =
+                listed == null && !(foundAllKnown && all.stream().allMatch(PayPalPayment::showsTotal));
+        if ((hasUnclearDispute || mayLackARefund) && verdict == Refunds.EXPLAINED) {
             verdict = Refunds.UNEXPLAINED;
         }
         return new PaymentRead.Shown(
@@ -101,25 +129,49 @@ final class PayPalPayment {
                 verdict == Refunds.UNEXPLAINED ? seen : null);
     }
 
-    /** Lists none if the order is gone, or is another application's. */
-    private void listRefunds(@Nullable String order) throws UnreadPaymentException {
+    /** Null if there is no order, or it is gone or another application's. */
+    private @Nullable List<PayPalRefund> inOrder(@Nullable String order) throws UnreadPaymentException {
         HttpResult http = order == null ? null : api.get(order);
-        if (http != null
-                && !(http instanceof Replied reply
-                        && (PayPalReplies.isMissing(reply) || PayPalReplies.isForbidden(reply)))) {
-            required(PayPalRefund.inOrder(body(http, "order"), query.providerPaymentId(), query.key()))
-                    .forEach(refund -> refunds.add(refund.report()));
+        return http == null || PayPalReplies.isWithheld(http)
+                ? null
+                : required(PayPalRefund.inOrder(body(http, "order"), query.providerPaymentId(), query.key()));
+    }
+
+    /** Adds the refunds of our records that {@code found} lacks, each by its id. Returns whether PayPal has shown them all. */
+    private boolean addKnownRefunds(List<PayPalRefund> found) throws UnreadPaymentException {
+        List<String> unlisted = new ArrayList<>(knownRefundIds.get());
+        found.forEach(refund -> unlisted.remove(refund.id()));
+        if (unlisted.size() > MOST_UNLISTED_REFUNDS) {
+            return false;
         }
+        int expected = found.size() + unlisted.size();
+        for (String id : unlisted) {
+            HttpResult http = PayPalRefund.ID.matcher(id).matches() ? api.get("/v2/payments/refunds/" + id) : null;
+            if (http != null && !PayPalReplies.isWithheld(http)) {
+                PayPalRefund refund = required(PayPalRefund.of(body(http, "refund"), query.providerPaymentId()));
+                if (refund.id().equals(id) && refund.shown().providerPaymentId().equals(query.providerPaymentId())) {
+                    found.add(refund);
+                }
+            }
+        }
+        return found.size() == expected;
+    }
+
+    private static boolean showsTotal(PayPalRefund refund) {
+        return refund.total() != null || refund.shown().status() == Status.FAILED;
     }
 
     private void listDisputes() throws UnreadPaymentException {
         Json page = fetch("/v1/customer/disputes?disputed_transaction_id=" + query.providerPaymentId(), "disputes");
-        // PayPal may leave an empty array out, but then there must be nothing else, and no further page.
-        require(page.has() && (page.has("items") || List.of("links").containsAll(page.fields())));
+        // PayPal may leave an empty array out, but then there must be no other content, and no further page.
+        require(page.has()
+                && (page.has("items")
+                        || List.of("links", "total_items", "total_pages").containsAll(page.fields())));
         require(PayPalRefund.items(page, "links").stream()
                 .noneMatch(link -> link.string("rel").equals("next")));
         List<Json> items = page.has("items") ? required(page.items("items")) : List.of();
-        require(items.size() <= MOST_DISPUTES);
+        require(items.size() <= MOST_DISPUTES
+                && items.size() >= Objects.requireNonNullElse(page.number("total_items"), 0L));
         for (Json item : items) {
             String id = item.string("dispute_id");
             require(PayPalRefund.ID.matcher(id).matches());

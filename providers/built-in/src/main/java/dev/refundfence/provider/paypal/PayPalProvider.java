@@ -14,12 +14,13 @@ import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.ProviderType;
 import dev.refundfence.provider.WebhookReader;
 import java.net.URI;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** PayPal as a provider. Its own settings are {@code client-id}, {@code client-secret} and, for tests, {@code trusted-certificate}. */
+/** PayPal as a provider. Its own settings are {@code client-id} and {@code client-secret}. */
 public final class PayPalProvider implements ProviderType {
 
     /** Currencies that PayPal takes without decimals, although ISO 4217 gives them two. */
@@ -71,9 +72,6 @@ public final class PayPalProvider implements ProviderType {
             faults.add(
                     "contract.webhook-is-proof must not be set, because PayPal's signature does not protect the body");
         }
-        if (!settings.get("trusted-certificate").isEmpty() && !isTest(settings)) {
-            faults.add("trusted-certificate must be set only for a test account");
-        }
         return faults;
     }
 
@@ -84,7 +82,7 @@ public final class PayPalProvider implements ProviderType {
 
     @Override
     public WebhookReader webhooks(ProviderSettings settings) {
-        return new PayPalWebhooks(settings);
+        return new PayPalWebhooks(settings, Clock.systemUTC());
     }
 
     @Override

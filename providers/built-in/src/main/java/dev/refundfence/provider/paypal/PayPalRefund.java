@@ -2,8 +2,12 @@ package dev.refundfence.provider.paypal;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.ProviderKey;
+import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.Json;
+import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
+import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.provider.ShownRefund;
 import java.time.Instant;
@@ -17,21 +21,25 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A refund in a reply of PayPal's.
+ * A refund in a reply or a webhook of PayPal's. Webhooks may have the shape of version 1 of the API, whose fields have other names.
  *
+ * @param total all that was refunded of the capture, at least up to and including this refund; null if PayPal does not say, or if this
+ *     refund has failed
  * @param madeAt null if unknown
  * @param evidence its fields without the note and the shop's own references, which may be personal
  */
-record PayPalRefund(ShownRefund shown, @Nullable Instant madeAt, String evidence) {
+record PayPalRefund(
+        ShownRefund shown, @Nullable Money total, @Nullable Instant madeAt, String evidence) {
 
     /** Ids are used in addresses, and must fit their columns. */
     static final Pattern ID = Pattern.compile("[A-Za-z0-9-]{1,255}");
 
-    private static final Pattern CAPTURE_LINK = Pattern.compile(".*/payments/captures?/(" + ID + ")");
+    private static final Pattern CAPTURE_LINK = Pattern.compile(".*/payments/(?:captures?|sale)/(" + ID + ")");
 
     /** Null unless it has an id, an exact amount and a capture. {@code capture}: the one to assume if it names none; else empty. */
     static @Nullable PayPalRefund of(Json json, String capture) {
-        Money amount = amount(json, "amount");
+        boolean isVersion1 = json.has("amount", "total");
+        Money amount = isVersion1 ? unsignedAmount(json.object("amount")) : amount(json, "amount");
         String payment = captureOf(json).isEmpty() ? capture : captureOf(json);
         if (amount == null
                 || payment.isEmpty()
@@ -39,11 +47,12 @@ record PayPalRefund(ShownRefund shown, @Nullable Instant madeAt, String evidence
             return null;
         }
         // A refund that was made without these fields shows the payment's, so only a value of our form is a key.
-        String key = Stream.of(json.string("custom_id"), json.string("invoice_id"))
+        String key = Stream.of("custom_id", "invoice_id", "custom", "invoice_number")
+                .map(json::string)
                 .filter(ProviderKey::isUuid)
                 .findFirst()
                 .orElse(null);
-        String word = json.string("status");
+        String word = isVersion1 ? json.string("state").toUpperCase(Locale.ROOT) : json.string("status");
         Status status = switch (word) {
             case "COMPLETED" -> Status.SUCCEEDED;
             case "PENDING" -> Status.PENDING;
@@ -53,16 +62,29 @@ record PayPalRefund(ShownRefund shown, @Nullable Instant madeAt, String evidence
         String reason = status == Status.UNKNOWN || !json.has("status_details", "reason")
                 ? word
                 : json.string("status_details", "reason");
+        Money total = isVersion1
+                ? json.object("total_refunded_amount").decimal("value", "currency")
+                : amount(json, "seller_payable_breakdown", "total_refunded_amount");
         return new PayPalRefund(
                 new ShownRefund(json.string("id"), key, payment, amount, status, reason.toLowerCase(Locale.ROOT)),
+                total != null && total.currency().equals(amount.currency()) && status != Status.FAILED ? total : null,
                 json.time("create_time"),
                 json.keeping(
                         "id",
                         "status",
+                        "state",
                         "status_details.reason",
                         "amount.value",
                         "amount.currency_code",
+                        "amount.total",
+                        "amount.currency",
+                        "seller_payable_breakdown.total_refunded_amount.value",
                         "create_time"));
+    }
+
+    /** Version 1 writes a refund's amount with or without a minus sign. */
+    private static @Nullable Money unsignedAmount(Json amount) {
+        return Json.decimalOf(amount.string("total").replaceFirst("^-", ""), amount.string("currency"));
     }
 
     /** The order's refunds that are of that capture, or have that key; null if it lacks the capture, or a refund is unreadable. */
@@ -87,13 +109,15 @@ record PayPalRefund(ShownRefund shown, @Nullable Instant madeAt, String evidence
         return null;
     }
 
-    /** The capture that a refund or a reversal belongs to, which only its link {@code up} names; else empty. No link is followed. */
+    /** The capture that a refund or a reversal belongs to; empty if it names none. Version 2 names it only in a link, which is not followed. */
     static String captureOf(Json json) {
-        return items(json, "links").stream()
-                .filter(link -> link.string("rel").equals("up"))
+        Stream<String> linked = items(json, "links").stream()
+                .filter(link -> List.of("up", "capture", "sale").contains(link.string("rel")))
                 .map(link -> CAPTURE_LINK.matcher(link.string("href")))
                 .filter(Matcher::matches)
-                .map(link -> link.group(1))
+                .map(link -> link.group(1));
+        return Stream.concat(linked, Stream.of(json.string("sale_id"), json.string("capture_id")))
+                .filter(ID.asMatchPredicate())
                 .findFirst()
                 .orElse("");
     }
@@ -108,7 +132,43 @@ record PayPalRefund(ShownRefund shown, @Nullable Instant madeAt, String evidence
         return Objects.requireNonNullElse(json.items(path), List.of());
     }
 
+    String id() {
+        return Objects.requireNonNull(shown.id());
+    }
+
+    /** As an entry in a read of its payment. It has no hint, because a hint asks for that very read. */
     ProviderEvent report() {
-        return shown.event(Objects.requireNonNull(shown.id()), evidence, madeAt);
+        return shown.event(id(), evidence, madeAt);
+    }
+
+    /** As the content of the webhook with that id. The time in a body that anybody can forge is left out. */
+    ProviderEvent event(String eventId) {
+        return withTotal(shown.event(eventId, evidence));
+    }
+
+    /** As the answer to a look-up by its id. */
+    ProviderEvent found() {
+        return withTotal(report());
+    }
+
+    /** As the reply to a send or a look-up of that order. */
+    ProviderResult result(CallOrder order) {
+        ProviderResult result = shown.result(order, evidence);
+        return result.outcome().namedRefundId() == null
+                ? result
+                : new ProviderResult(result.outcome(), withTotal(Objects.requireNonNull(result.reply())));
+    }
+
+    private ProviderEvent withTotal(ProviderEvent event) {
+        return new ProviderEvent(event.id(), event.about(), event.meaning(), withTotal(event.reply()), event.refund());
+    }
+
+    /** A total is news only if it has more than this refund. */
+    private Reply withTotal(Reply reply) {
+        return total == null
+                        || total.minor()
+                                <= Objects.requireNonNull(shown.amount()).minor()
+                ? reply
+                : reply.with(new PaymentHint(List.of(shown.providerPaymentId()), total));
     }
 }

@@ -11,6 +11,7 @@ import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.ProviderOutcome.NotFound;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.ProviderOutcome.Pending;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReviewReason;
@@ -61,33 +62,61 @@ final class PayPalReplies {
                         moneyLeft ? new PaymentHint(List.of(order.providerPaymentId()), null) : null);
             }
         }
-        return toLookUp(order, http);
+        return ProviderResult.of(http, reply -> accepted(order, reply));
+    }
+
+    /** Amount and links are optional. The request has named the capture, and a look-up by the id shows the amount. */
+    private static ProviderResult accepted(CallOrder order, Replied reply) {
+        PayPalRefund refund = refund(reply, order.providerPaymentId());
+        if (refund != null) {
+            return refund.result(order);
+        }
+        Json body = Json.of(reply.body());
+        String id = body.string("id");
+        boolean isMinimal = isSuccess(reply)
+                && !body.has("amount")
+                && PayPalRefund.ID.matcher(id).matches()
+                && Set.of("COMPLETED", "PENDING").contains(body.string("status"));
+        return isMinimal
+                ? new ProviderResult(
+                        new Pending(id, "PayPal has accepted it, and its amount is not confirmed yet"),
+                        new Reply("pending", null, body.keeping("id", "status"), id, null))
+                : withoutRefund(reply);
     }
 
     static ProviderResult toLookUp(CallOrder order, HttpResult http) {
         return ProviderResult.of(http, reply -> {
-            PayPalRefund refund = refund(reply);
-            return refund == null ? withoutRefund(reply) : refund.shown().result(order, refund.evidence());
+            // An operator may have typed the id, so only our key can stand in for the link to the capture.
+            boolean hasOurKey = Json.of(reply.body())
+                    .string("custom_id")
+                    .equals(order.providerKey().value());
+            PayPalRefund refund = refund(reply, hasOurKey ? order.providerPaymentId() : "");
+            return refund == null ? withoutRefund(reply) : refund.result(order);
         });
     }
 
     static ProviderResult toFind(String id, HttpResult http) {
         return ProviderResult.of(http, reply -> {
-            PayPalRefund refund = refund(reply);
+            PayPalRefund refund = refund(reply, "");
             if (refund != null) {
-                return ProviderResult.found(id, refund.report());
+                return ProviderResult.found(id, refund.found());
             }
             return isMissing(reply) ? error(new NotFound("by its id"), reply, null) : withoutRefund(reply);
         });
     }
 
+    /** Whether PayPal itself says that it has no such thing, or does not show it to this application. */
+    static boolean isWithheld(HttpResult http) {
+        return http instanceof Replied reply && (isMissing(reply) || isForbidden(reply));
+    }
+
     /** Whether PayPal itself says that it has no such thing. */
-    static boolean isMissing(Replied reply) {
+    private static boolean isMissing(Replied reply) {
         return reply.status() == 404 && Json.of(reply.body()).string("name").equals("RESOURCE_NOT_FOUND");
     }
 
     /** Whether PayPal itself says that this application may not see it. */
-    static boolean isForbidden(Replied reply) {
+    private static boolean isForbidden(Replied reply) {
         return reply.status() == 403 && Json.of(reply.body()).string("name").equals("NOT_AUTHORIZED");
     }
 
@@ -99,7 +128,7 @@ final class PayPalReplies {
                     "permission_missing: the application needs the feature Customer disputes",
                     null);
         }
-        return resource.equals("capture") && (isMissing(reply) || isForbidden(reply))
+        return resource.equals("capture") && isWithheld(reply)
                 ? new NotSent(
                         StopReason.PAYMENT_NOT_FOUND,
                         "PayPal does not show the capture; the id may be its order's, or the credentials another application's",
@@ -139,8 +168,12 @@ final class PayPalReplies {
                 null);
     }
 
-    private static @Nullable PayPalRefund refund(Replied reply) {
-        return reply.status() == 200 || reply.status() == 201 ? PayPalRefund.of(Json.of(reply.body()), "") : null;
+    private static @Nullable PayPalRefund refund(Replied reply, String assumedCapture) {
+        return isSuccess(reply) ? PayPalRefund.of(Json.of(reply.body()), assumedCapture) : null;
+    }
+
+    private static boolean isSuccess(Replied reply) {
+        return reply.status() == 200 || reply.status() == 201;
     }
 
     private static @Nullable Declined refusal(String issue) {

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.Signature;
 import java.security.cert.X509Certificate;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -32,19 +33,31 @@ final class PayPalWebhooks implements WebhookReader {
     /** PayPal repeats a webhook for three days, and does not say whether it signs each repeat anew. */
     static final Duration OLDEST = Duration.ofDays(4);
 
+    /** The events without which money could leave a payment unnoticed. */
+    static final List<String> REQUIRED_EVENTS = List.of(
+            "PAYMENT.CAPTURE.REFUNDED",
+            "PAYMENT.CAPTURE.REVERSED",
+            "PAYMENT.SALE.REFUNDED",
+            "PAYMENT.SALE.REVERSED",
+            "CUSTOMER.DISPUTE.CREATED",
+            "CUSTOMER.DISPUTE.UPDATED",
+            "CUSTOMER.DISPUTE.RESOLVED");
+
     private static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
     private static final int MOST_PAYMENTS = 10;
 
     private final List<String> webhookIds;
     private final PayPalCertificates certificates;
+    private final Clock clock;
 
-    PayPalWebhooks(ProviderSettings settings) {
+    PayPalWebhooks(ProviderSettings settings, Clock clock) {
         if (!settings.webhookSecrets().stream().allMatch(id -> id.matches("[A-Z0-9]{10,50}"))) {
             throw new IllegalArgumentException(
                     "must be the ids of the application's webhooks, such as 8PT597110X687430L");
         }
         this.webhookIds = settings.webhookSecrets();
         this.certificates = new PayPalCertificates(settings);
+        this.clock = clock;
     }
 
     @Override
@@ -54,12 +67,28 @@ final class PayPalWebhooks implements WebhookReader {
         if (name == null) {
             return new Forged("its certificate is not at PayPal's API");
         }
-        if (!isRecent(header.apply("transmission-time"))) {
-            return new Forged("its time is missing, too old or in the future");
+        Instant signedAt;
+        try {
+            signedAt = Instant.parse(header.apply("transmission-time"));
+        } catch (DateTimeParseException malformed) {
+            return new Forged("the header paypal-transmission-time is missing or malformed");
+        }
+        if (!signedAt.isAfter(clock.instant().minus(OLDEST))) {
+            return new Forged("it was signed over " + OLDEST.toDays() + " days ago");
+        }
+        if (signedAt.isAfter(clock.instant().plus(CLOCK_SKEW))) {
+            return new Forged("it was signed in the future; check this machine's clock");
         }
         X509Certificate certificate = certificates.get(name);
         if (certificate == null) {
-            return new WebhookMessage.Unverifiable("its certificate could not be fetched, or is not PayPal's");
+            return new WebhookMessage.Unverifiable("its certificate could not be fetched from base-url");
+        }
+        if (!PayPalCertificates.isForWebhooks(certificate)) {
+            return new Forged("its certificate is issued to another name than that of PayPal's webhooks");
+        }
+        if (signedAt.isBefore(certificate.getNotBefore().toInstant())
+                || signedAt.isAfter(certificate.getNotAfter().toInstant())) {
+            return new Forged("its certificate was not valid when it was signed");
         }
         var checksum = new CRC32();
         checksum.update(body);
@@ -68,21 +97,11 @@ final class PayPalWebhooks implements WebhookReader {
                         .map(id -> transmission + "|" + id + "|" + checksum.getValue())
                         .anyMatch(signed -> isSigned(certificate, signed, header.apply("transmission-sig")))
                 ? read(new String(body, StandardCharsets.UTF_8))
-                : new Forged("the signature is wrong, or its certificate has expired");
-    }
-
-    private static boolean isRecent(String time) {
-        try {
-            Duration age = Duration.between(Instant.parse(time), Instant.now());
-            return age.compareTo(OLDEST) < 0 && age.negated().compareTo(CLOCK_SKEW) < 0;
-        } catch (DateTimeParseException malformed) {
-            return false;
-        }
+                : new Forged("the signature fits no webhook id in webhook-secrets");
     }
 
     private static boolean isSigned(X509Certificate certificate, String signed, String signature) {
         try {
-            certificate.checkValidity();
             Signature check = Signature.getInstance("SHA256withRSA");
             check.initVerify(certificate.getPublicKey());
             check.update(signed.getBytes(StandardCharsets.UTF_8));
@@ -99,16 +118,20 @@ final class PayPalWebhooks implements WebhookReader {
         Json resource = event.object("resource");
         String type = event.string("event_type");
         List<String> captures = List.of();
-        if (type.equals("PAYMENT.CAPTURE.REFUNDED") || type.startsWith("PAYMENT.REFUND.")) {
+        // Version 1 of the API calls a capture a sale, and still reports the payments of subscriptions.
+        if (type.matches("PAYMENT\\.((CAPTURE|SALE)\\.REFUNDED|REFUND\\..+)")) {
             // One that names no capture is only kept. As a hint it would hold up the sends of every payment.
             PayPalRefund refund = PayPalRefund.of(resource, "");
             if (refund != null) {
-                return new Authentic(refund.shown().event(id, refund.evidence()));
+                return new Authentic(refund.event(id));
             }
-        } else if (type.equals("PAYMENT.CAPTURE.REVERSED")) {
+        } else if (type.matches("PAYMENT\\.(CAPTURE|SALE)\\.REVERSED")) {
             // It looks like a refund, but is the money of a dispute or a bank's reversal. The read tells which.
-            captures = List.of(PayPalRefund.captureOf(resource));
-        } else if (type.startsWith("CUSTOMER.DISPUTE.")) {
+            String named = PayPalRefund.captureOf(resource);
+            boolean isThePayment =
+                    named.isEmpty() && !event.string("resource_type").equals("refund");
+            captures = List.of(isThePayment ? resource.string("id") : named);
+        } else if (type.matches("(CUSTOMER|RISK)\\.DISPUTE\\..+")) {
             captures = PayPalRefund.items(resource, "disputed_transactions").stream()
                     .map(disputed -> disputed.string("seller_transaction_id"))
                     .toList();

@@ -20,7 +20,7 @@ class PayPalSettingsTest {
     void its_webhooks_cannot_be_declared_proof() {
         ProviderContract trusting = paypal.contract().with(new ProviderContract.Terms(true, true, Map.of(), true));
 
-        assertThat(paypal.faults(settings("https://api-m.paypal.com", "live", trusting, "")))
+        assertThat(paypal.faults(settings("https://api-m.paypal.com", "live", trusting)))
                 .singleElement()
                 .asString()
                 .startsWith("contract.webhook-is-proof");
@@ -34,28 +34,18 @@ class PayPalSettingsTest {
         "https://proxy.example, test, false",
         "http://127.0.0.1:9, live, false"
     })
-    void only_a_certain_test_account_may_be_checked_or_trust_its_own_certificate(
-            String address, String mode, boolean isTest) {
-        ProviderSettings settings = settings(address, mode, paypal.contract(), "a certificate");
+    void only_a_certain_test_account_may_be_checked(String address, String mode, boolean isTest) {
+        ProviderSettings settings = settings(address, mode, paypal.contract());
 
         assertThat(paypal.isTest(settings)).isEqualTo(isTest);
-        assertThat(paypal.faults(settings).stream().noneMatch(fault -> fault.startsWith("trusted-certificate")))
-                .isEqualTo(isTest);
     }
 
-    private static ProviderSettings settings(
-            String address, String mode, ProviderContract contract, String certificate) {
+    private static ProviderSettings settings(String address, String mode, ProviderContract contract) {
         return new ProviderSettings(
                 URI.create(address),
                 "MERCHANT1/" + mode,
                 contract,
                 List.of(),
-                Map.of(
-                        "client-id",
-                        "a-client-id",
-                        "client-secret",
-                        "a-client-secret",
-                        "trusted-certificate",
-                        certificate));
+                Map.of("client-id", "a-client-id", "client-secret", "a-client-secret"));
     }
 }

@@ -29,8 +29,7 @@ class PayPalSuiteTest extends ProviderSuite {
     protected Map<String, String> credentials() {
         return Map.of(
                 "client-id", "the-suites-client",
-                "client-secret", "the-suites-secret",
-                "trusted-certificate", StandInPayPal.KEY.certificate());
+                "client-secret", "the-suites-secret");
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.refundfence.provider.paypal;
 
 import static dev.refundfence.provider.testkit.RawServer.answering;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +10,7 @@ import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.PaymentHint;
+import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.PaymentRead.Refunds;
 import dev.refundfence.provider.ProviderContract.Way;
@@ -20,15 +22,22 @@ import dev.refundfence.provider.ProviderOutcome.NotFound;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.provider.StopReason;
 import dev.refundfence.provider.WebhookMessage;
+import dev.refundfence.provider.WebhookMessage.Authentic;
 import dev.refundfence.provider.WebhookMessage.Forged;
 import dev.refundfence.provider.testkit.RawServer;
 import dev.refundfence.provider.testkit.TestAccount;
-import dev.refundfence.standin.SigningKey;
 import dev.refundfence.standin.StandInPayPal;
 import dev.refundfence.standin.Webhook;
 import java.io.IOException;
+import java.io.InputStream;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -137,7 +146,7 @@ class PayPalTest {
         assertThat(lookUp()).isInstanceOf(ProviderOutcome.Ambiguous.class);
 
         paypal.forgetOrder(CAPTURE);
-        assertThat(lookUp()).isInstanceOf(Unknown.class);
+        assertThat(((NotSent) lookUp()).reason()).isEqualTo(StopReason.NO_LOOK_UP);
     }
 
     @Test
@@ -251,19 +260,105 @@ class PayPalTest {
     }
 
     @Test
-    void a_certificate_that_nobody_vouches_for_or_of_another_name_verifies_nothing() throws IOException {
+    void a_certificate_without_its_chain_verifies_if_it_has_paypals_name() throws IOException {
         paypal.refundByHand(CAPTURE, 1_000);
-        Map<String, String> settings = new HashMap<>(paypal.settings());
-        settings.remove("trusted-certificate");
-        account = new TestAccount(new PayPalProvider(), paypal.address(), settings);
-        assertThat(hear(Map.of())).hasOnlyElementsOfType(WebhookMessage.Unverifiable.class);
+        assertThat(hear(Map.of())).hasOnlyElementsOfType(Authentic.class);
 
-        String other = new SigningKey("www.paypal.com").certificate();
-        settings.put("trusted-certificate", other);
-        try (var server = new RawServer(answering(200, other))) {
-            account = new TestAccount(new PayPalProvider(), server.address(), settings);
-            assertThat(hear(Map.of())).hasOnlyElementsOfType(WebhookMessage.Unverifiable.class);
+        // It certifies the same key, for www.paypal.com.
+        try (InputStream other = PayPalTest.class.getResourceAsStream("another-name.pem");
+                var server = new RawServer(answering(200, new String(other.readAllBytes(), UTF_8)))) {
+            account = new TestAccount(new PayPalProvider(), server.address(), paypal.settings());
+            assertThat(hear(Map.of())).hasOnlyElementsOfType(Forged.class);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2019-12-31T23:59:59Z, false", "2119-12-31T23:59:59Z, true", "2120-01-01T00:00:01Z, false"})
+    void the_certificate_must_have_been_valid_when_the_webhook_was_signed(Instant signedAt, boolean isAuthentic) {
+        paypal.refundByHand(CAPTURE, 1_000);
+        Webhook webhook = StandInPayPal.signed(paypal.events().getLast(), StandInPayPal.WEBHOOK_ID, signedAt);
+        Map<String, List<String>> headers = new HashMap<>();
+        webhook.headers().forEach((name, value) -> headers.put(name, List.of(value)));
+        Clock aDayLater = Clock.fixed(signedAt.plus(Duration.ofDays(1)), ZoneOffset.UTC);
+
+        WebhookMessage message = new PayPalWebhooks(account.settings(), aDayLater)
+                .read(headers, webhook.body().getBytes(UTF_8));
+
+        assertThat(message).isInstanceOf(isAuthentic ? Authentic.class : Forged.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SALE, sale_id, 30.00", "SALE, sale_id, -30.00", "CAPTURE, capture_id, -30.00"})
+    void a_refund_in_the_shape_of_version_1_is_read_with_its_total(String kind, String field, String amount) {
+        String event = """
+            {"event_type":"PAYMENT.%s.REFUNDED","resource":{"id":"R1","%s":"%s","state":"completed",\
+            "amount":{"total":"%s","currency":"EUR"},"total_refunded_amount":{"value":"40.00","currency":"EUR"}}}\
+            """.formatted(kind, field, CAPTURE, amount);
+
+        var heard =
+                (Authentic) account.hear(paypal.signed(event).headers(), event).getFirst();
+
+        assertThat(heard.event().refund())
+                .isEqualTo(new ReportedRefund("R1", List.of(CAPTURE), new Money(3_000, "EUR"), Status.SUCCEEDED));
+        assertThat(heard.event().reply().hint()).isEqualTo(new PaymentHint(List.of(CAPTURE), new Money(4_000, "EUR")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\"id\":\"R1\",\"sale_id\"", "\"id\""})
+    void the_reversal_of_a_sale_has_its_payment_read(String field) {
+        String event = "{\"event_type\":\"PAYMENT.SALE.REVERSED\",\"resource\":{%s:\"%s\"}}".formatted(field, CAPTURE);
+
+        assertThat(account.hear(paypal.signed(event).headers(), event))
+                .containsExactly(
+                        new WebhookMessage.Hinted(new PaymentHint(List.of(CAPTURE), null, PaymentHint.ANY_DISPUTE)));
+    }
+
+    /** The payment has three refunds, R…0 to R…2. Each one's total leaves out the later ones. */
+    @ParameterizedTest
+    @CsvSource({"0 1 2, EXPLAINED", "0 2, UNEXPLAINED", "2, UNEXPLAINED", "0 1 2 9, UNEXPLAINED"})
+    void without_an_order_the_known_refunds_must_add_up_to_their_highest_total(String known, Refunds verdict) {
+        paypal.captureSale(CAPTURE, 10_000, "EUR");
+        List.of(1_000L, 2_000L, 3_000L).forEach(minor -> paypal.refundByHand(CAPTURE, minor));
+
+        assertThat(readKnowing(known)).isEqualTo(verdict);
+    }
+
+    @Test
+    void an_order_that_lags_does_not_explain_the_total_of_a_known_refund() {
+        paypal.refundByHand(CAPTURE, 1_000);
+        paypal.hideRefunds(CAPTURE, 1);
+
+        assertThat(readKnowing("0")).isEqualTo(Refunds.UNEXPLAINED);
+        assertThat(readKnowing("0")).isEqualTo(Refunds.EXPLAINED);
+    }
+
+    private Refunds readKnowing(String refundNumbers) {
+        var query = new PaymentQuery("paypal", account.gateway().account(), CAPTURE, TEN, null, null);
+        List<String> ids = Stream.of(refundNumbers.split(" "))
+                .map(number -> "R000000000000000" + number)
+                .toList();
+        return ((PaymentRead.Shown)
+                        account.gateway().readPayment(query, () -> ids).read())
+                .refunds();
+    }
+
+    @Test
+    void the_reply_to_a_send_needs_neither_links_nor_an_amount() {
+        String minimal = "{\"id\":\"R1\",\"status\":\"COMPLETED\"}";
+        String withAmount = minimal.replace("}", ",\"amount\":{\"currency_code\":\"EUR\",\"value\":\"10.00\"}}");
+
+        assertThat(PayPalReplies.toSend(order, new Replied(201, Map.of(), withAmount))
+                        .outcome())
+                .isEqualTo(new Succeeded("R1"));
+        assertThat(PayPalReplies.toSend(order, new Replied(201, Map.of(), minimal))
+                        .outcome())
+                .isInstanceOfSatisfying(
+                        ProviderOutcome.Pending.class,
+                        pending -> assertThat(pending.providerRefundId()).isEqualTo("R1"));
+        assertThat(PayPalReplies.toLookUp(order, new Replied(200, Map.of(), withAmount))
+                        .outcome())
+                .as("an id that an operator has typed may be of another capture")
+                .isInstanceOf(Unknown.class);
     }
 
     private ProviderOutcome send(CallOrder sent) {
