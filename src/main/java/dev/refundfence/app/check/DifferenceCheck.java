@@ -54,7 +54,9 @@ public final class DifferenceCheck {
 
     /** Runs it, and returns a finding for each promise that such a provider makes. */
     public List<Finding> run() throws InterruptedException {
-        switch (read()) {
+        PaymentRead read = read();
+        findings.put(Promise.PREREQUISITES, Prerequisites.of(gateway, read));
+        switch (read) {
             case PaymentRead.NoAnswer(ProviderOutcome.NotSent why, var hint) ->
                 note(
                         Promise.CREDENTIALS,
@@ -62,10 +64,12 @@ public final class DifferenceCheck {
                         why.text() + ". Check the keys, --payment, --captured and base-url.");
             case PaymentRead.Shown shown -> {
                 note(Promise.CREDENTIALS, HELD, "The payment can be read.");
-                refund(shown.captured(), Objects.requireNonNull(shown.total()));
+                if (shown.unsupported() == null) {
+                    refund(shown.captured(), Objects.requireNonNull(shown.total()));
+                }
             }
         }
-        return Stream.of(Promise.CREDENTIALS, Promise.AMOUNTS, Promise.LOST_REPLY, Promise.DELAY)
+        return Stream.of(Promise.CREDENTIALS, Promise.PREREQUISITES, Promise.AMOUNTS, Promise.LOST_REPLY, Promise.DELAY)
                 .map(promise -> findings.getOrDefault(
                         promise, new Finding(promise, NOT_CHECKABLE, "It needs what failed above.")))
                 .toList();

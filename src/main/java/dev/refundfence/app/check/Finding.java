@@ -12,6 +12,7 @@ public record Finding(Promise promise, Verdict verdict, String text) {
     /** The promises, in the order of the table. */
     public enum Promise {
         CREDENTIALS("credentials and permissions"),
+        PREREQUISITES("prerequisites"),
         AMOUNTS("amounts"),
         KEY("the same key twice"),
         LOST_REPLY("a lost reply is found"),

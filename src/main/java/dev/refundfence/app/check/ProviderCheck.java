@@ -108,6 +108,7 @@ public final class ProviderCheck {
             progress.accept("reading the payment");
             PaymentResult result = gateway.readPayment(new PaymentQuery(
                     subject.provider(), gateway.account(), subject.payment(), new Money(0, "EUR"), null, null));
+            findings.put(Promise.PREREQUISITES, Prerequisites.of(gateway, result.read()));
             if (!(result.read() instanceof PaymentRead.Shown shown)) {
                 refused(((PaymentRead.NoAnswer) result.read()).notSent());
                 return null;
@@ -117,6 +118,10 @@ public final class ProviderCheck {
             }
             currency = shown.captured().currency();
             earlier = result.refunds().size();
+        } else if (contract.terms().webhookIsProof()) {
+            note(Promise.PREREQUISITES, NOT_CHECKABLE, "Only a webhook can end a refund here; see the last row.");
+        } else {
+            note(Promise.PREREQUISITES, HELD, "This provider has none.");
         }
         if (currency == null || !Money.isCurrency(currency)) {
             throw new IllegalArgumentException("--currency must name the payment's currency, such as EUR, because "
@@ -329,6 +334,9 @@ public final class ProviderCheck {
                 Promise.WEBHOOK,
                 HELD,
                 "It is authentic" + (event.onlyNamesItsRefund() ? "." : ", and says " + told.text() + "."));
+        if (!contract.terms().readsPayment() && contract.terms().webhookIsProof()) {
+            note(Promise.PREREQUISITES, HELD, "The webhook that ends a refund arrives.");
+        }
         if (told instanceof ProviderOutcome.Mismatch) {
             note(Promise.AMOUNTS, BROKEN, "The webhook says " + told.text() + ". " + REPORT_IT);
         }

@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "It takes the provider's settings as ./refunds serve does, such as REFUNDS_PROVIDERS_MOLLIE_API_KEY,",
             "and refuses those of a live account. The output has no secret. Exit status 1 if a promise is broken,",
-            "or if no refund could be made."
+            "if the prerequisites are not shown to hold, or if no refund could be made."
         })
 final class CheckCommand extends PrintingCommand {
 
@@ -125,6 +125,7 @@ final class CheckCommand extends PrintingCommand {
                                 finding.promise().title(), finding.verdict().word(), Cells.clean(finding.text()))));
         boolean failed = findings.stream()
                 .anyMatch(finding -> finding.promise() == Finding.Promise.AMOUNTS
+                                || finding.promise() == Finding.Promise.PREREQUISITES
                         ? finding.verdict() != Finding.Verdict.HELD
                         : finding.verdict() == Finding.Verdict.BROKEN);
         return failed ? ExitStatus.WRONG : ExitStatus.DONE;

@@ -14,6 +14,8 @@ import dev.refundfence.provider.ProviderType;
 import dev.refundfence.provider.testkit.TestAccount;
 import dev.refundfence.standin.StandIn;
 import dev.refundfence.standin.StandIn.Breach;
+import dev.refundfence.standin.StandInPayPal;
+import dev.refundfence.standin.StandInWithoutKeys;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -110,9 +112,40 @@ class ProviderCheckTest {
                             .flatMap(all -> Stream.of(all.split(" ")))
                             .map(Promise::valueOf)
                             .toList());
-            assertThat(with(Verdict.HELD, findings).size() == 4)
+            assertThat(with(Verdict.HELD, findings).size() == 5)
                     .as("%s", findings)
                     .isEqualTo(breach == null);
+        }
+    }
+
+    @Test
+    void the_prerequisites_name_a_missing_event_type() throws Exception {
+        try (var paypal = new StandInPayPal()) {
+            var account =
+                    new TestAccount(InstalledProviders.types().get("paypal"), paypal.address(), paypal.settings());
+            paypal.capture(paypal.paymentId(1), 10_000, "EUR");
+            paypal.subscribe("PAYMENT.CAPTURE.REFUNDED");
+
+            Finding finding =
+                    Prerequisites.of(account.gateway(), account.read(paypal.paymentId(1), new Money(10_000, "EUR")));
+
+            assertThat(finding.verdict()).isEqualTo(Verdict.BROKEN);
+            assertThat(finding.text()).contains("PAYMENT.SALE.REFUNDED").doesNotContain("PAYMENT.CAPTURE.REFUNDED");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"linepay", "ecpay", "tappay", "newebpay"})
+    void the_prerequisites_do_not_hold_for_a_payment_that_is_unknown_or_not_captured(String name) throws Exception {
+        try (var standIn = (StandInWithoutKeys) StandIn.start(name)) {
+            var account = new TestAccount(InstalledProviders.types().get(name), standIn.address(), standIn.settings());
+            standIn.authorise(standIn.paymentId(1), 150_000);
+
+            assertThat(Stream.of(standIn.paymentId(1), standIn.paymentId(2))
+                            .map(id ->
+                                    Prerequisites.of(account.gateway(), account.read(id, new Money(150_000, "TWD")))))
+                    .extracting(Finding::verdict)
+                    .containsExactly(Verdict.NOT_CHECKABLE, Verdict.BROKEN);
         }
     }
 

@@ -1,0 +1,55 @@
+package dev.refundfence.app.check;
+
+import static dev.refundfence.app.check.Finding.Verdict.BROKEN;
+import static dev.refundfence.app.check.Finding.Verdict.HELD;
+import static dev.refundfence.app.check.Finding.Verdict.NOT_CHECKABLE;
+
+import dev.refundfence.app.check.Finding.Promise;
+import dev.refundfence.app.check.Finding.Verdict;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.RefundedTotal;
+import dev.refundfence.provider.StopReason;
+import java.util.List;
+
+/** Judges what stands first under "Set it up" on a provider's page, from a test payment that was taken as the shop's real ones are. */
+final class Prerequisites {
+
+    private Prerequisites() {}
+
+    /** {@code read}: of the test payment. This may ask the provider about the account too. */
+    static Finding of(ProviderGateway gateway, PaymentRead read) {
+        return switch (read) {
+            case PaymentRead.NoAnswer missing -> {
+                StopReason.Effect effect = missing.notSent().reason().effect();
+                yield effect == StopReason.Effect.REVIEW || effect == StopReason.Effect.FAIL
+                        ? unrefundable(missing.notSent().why())
+                        : finding(NOT_CHECKABLE, "The payment could not be read.");
+            }
+            case PaymentRead.Shown shown -> of(gateway, shown);
+        };
+    }
+
+    private static Finding of(ProviderGateway gateway, PaymentRead.Shown shown) {
+        String unsupported = shown.unsupported();
+        if (unsupported != null) {
+            return unrefundable(unsupported);
+        }
+        RefundedTotal total = shown.total();
+        if (shown.captured().minor() == 0 || (total != null && total.capture() != RefundedTotal.Capture.DONE)) {
+            return finding(NOT_CHECKABLE, "The payment is not captured, and we never capture. Try again when it is.");
+        }
+        List<String> unmet = gateway.unmetPrerequisites();
+        return unmet.isEmpty()
+                ? finding(HELD, "Payments that are taken like this one can be refunded.")
+                : finding(BROKEN, String.join(" ", unmet));
+    }
+
+    private static Finding unrefundable(String why) {
+        return finding(BROKEN, "Each refund of such a payment would go to review: " + why + ".");
+    }
+
+    private static Finding finding(Verdict verdict, String text) {
+        return new Finding(Promise.PREREQUISITES, verdict, text);
+    }
+}
