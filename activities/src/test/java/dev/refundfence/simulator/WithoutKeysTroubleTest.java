@@ -9,6 +9,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.simulator.Line.Fault;
+import dev.refundfence.standin.StandInEcPay;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.Witnesses;
 import dev.refundfence.store.inbox.EvidenceInbox;
@@ -91,6 +92,21 @@ class WithoutKeysTroubleTest extends OnePaymentWithoutKeys {
         assertThat(account.provider.moved(refunded)).isEmpty();
         assertThat(till.line.sends).isEmpty();
         assertThat(till.state("a")).isEqualTo("refused_for_now");
+    }
+
+    @Test
+    void operators_can_vouch_for_a_gwsr_that_ecpay_does_not_confirm() {
+        at("ecpay", false);
+        ((StandInEcPay) account.provider).hideCardDetails();
+        refund("a", 300, ofHours(1));
+        assertThat(till.state("a")).isEqualTo("payment_unsupported");
+        assertThat(till.line.sends).isEmpty();
+
+        till.decide("a", Resolution.SEND_AGAIN);
+        passHours(2);
+
+        assertThat(till.state("a")).isEqualTo("succeeded");
+        assertThat(till.line.sends).hasSize(1);
     }
 
     @Test

@@ -36,10 +36,17 @@ public final class StandInEcPay extends StandInWithoutKeys {
     private static final long TIME_STAMP_SECONDS = 180;
     private static final Reply FORBIDDEN = new Reply(403, "Forbidden");
 
+    private boolean showsCardDetails = true;
+
     /** Starts it on a free port. */
     public StandInEcPay() throws IOException {
         super(true);
         listen();
+    }
+
+    /** From now on its JSON API knows no order, so that nothing names an order's gwsr. */
+    public synchronized void hideCardDetails() {
+        showsCardDetails = false;
     }
 
     @Override
@@ -188,7 +195,7 @@ public final class StandInEcPay extends StandInWithoutKeys {
                 new String(aes(Cipher.DECRYPT_MODE, Base64.getDecoder().decode(encrypted)), StandardCharsets.UTF_8),
                 StandardCharsets.UTF_8);
         Payment payment = find(id -> asked.contains("\"MerchantTradeNo\":\"" + id.split("/", -1)[0] + "\""));
-        String detail = payment == null
+        String detail = payment == null || !showsCardDetails
                 ? "{\"RtnCode\":10000185,\"RtnMsg\":\"no such trade\"}"
                 : "{\"RtnMsg\":\"\",\"RtnValue\":{\"TradeID\":%s,\"Amount\":%s}}"
                         .formatted(payment.id().split("/", -1)[2], payment.captured() / CENTS);
