@@ -1,10 +1,10 @@
 package dev.refundfence.spring;
 
-import java.sql.Connection;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +16,6 @@ import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.TransactionDefinition;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** The table {@code refund_outbox} in the shop's database. Times are by the shop's clock, and decide only when work is done. Thread-safe. */
@@ -39,7 +38,9 @@ final class Outbox {
     private final JdbcTemplate jdbc;
     private final TransactionTemplate own;
     private final Clock clock;
-    private final boolean isPostgres;
+    private final OpenTransactions transactions;
+    private final Dialect dialect;
+    private volatile @Nullable TableLocation relayTable;
 
     /**
      * A claimed row.
@@ -60,8 +61,9 @@ final class Outbox {
     /** The rows that are undelivered or have a problem. {@code problems}: those of the oldest few, each with its row's name. */
     record Backlog(long rows, Duration longestWait, List<String> problems) {}
 
-    Outbox(DataSource database, Clock clock) {
+    Outbox(DataSource database, OpenTransactions transactions, Clock clock) {
         this.database = database;
+        this.transactions = transactions;
         this.clock = clock;
         jdbc = new JdbcTemplate(database);
         own = new TransactionTemplate(new DataSourceTransactionManager(database));
@@ -69,15 +71,12 @@ final class Outbox {
         own.setIsolationLevel(TransactionDefinition.ISOLATION_READ_COMMITTED);
         String product =
                 jdbc.execute((ConnectionCallback<String>) c -> c.getMetaData().getDatabaseProductName());
-        if (!List.of("MySQL", "MariaDB", "PostgreSQL").contains(String.valueOf(product))) {
-            throw new IllegalStateException("the refund outbox needs MySQL, MariaDB or PostgreSQL, not " + product);
-        }
-        isPostgres = "PostgreSQL".equals(product);
+        dialect = Dialect.of(String.valueOf(product));
     }
 
     /** Creates the table if it is missing and that is allowed, and otherwise says where its definition is. */
     void requireTable(boolean mayCreate) {
-        var script = new ClassPathResource(isPostgres ? "outbox-postgresql.sql" : "outbox-mysql.sql", Outbox.class);
+        var script = new ClassPathResource(dialect.script, Outbox.class);
         try {
             inOwn(() -> jdbc.queryForList("SELECT name FROM refund_outbox WHERE FALSE"));
         } catch (BadSqlGrammarException missing) {
@@ -89,17 +88,34 @@ final class Outbox {
             }
             own.executeWithoutResult(status -> new ResourceDatabasePopulator(script).execute(database));
         }
+        // On a new thread, as the relay's are. This one may still have a tenant from the shop's migrations.
+        CompletableFuture.runAsync(this::locateRelayTable, task -> new Thread(task).start())
+                .join();
     }
 
-    /** Throws unless the current transaction can write to the outbox. Otherwise a write would be committed by itself, or never. */
+    /** Records which table the relay works on. Call it on a thread that has no tenant. */
+    void locateRelayTable() {
+        relayTable = inOwn(this::locate);
+    }
+
+    private TableLocation locate() {
+        return Objects.requireNonNull(
+                jdbc.execute((ConnectionCallback<TableLocation>) connection -> TableLocation.of(connection, dialect)));
+    }
+
+    /** Throws unless a row that this thread writes is committed with the current transaction, into the table that the relay reads. */
     void requireTransaction() {
-        if (!TransactionSynchronizationManager.isActualTransactionActive()
-                || TransactionSynchronizationManager.isCurrentTransactionReadOnly()
-                || !TransactionSynchronizationManager.hasResource(database)
-                || Boolean.TRUE.equals(jdbc.execute((ConnectionCallback<Boolean>) Connection::getAutoCommit))) {
+        if (!transactions.isOpenOnThisThread()) {
             throw new IllegalTransactionStateException(
-                    "call Refunds in the @Transactional method that makes the decision,"
-                            + " so that both are committed or neither. The primary transaction manager must write to the primary DataSource");
+                    "Refunds needs an open read-write transaction on the primary DataSource. Call it in the @Transactional method"
+                            + " that makes the decision. After a commit, as in a @TransactionalEventListener, use"
+                            + " @Transactional(propagation = REQUIRES_NEW). A JpaTransactionManager must know that DataSource");
+        }
+        TableLocation here = locate();
+        if (!here.isSameTableAs(Objects.requireNonNull(relayTable))) {
+            throw new IllegalTransactionStateException("this transaction writes to " + here
+                    + ", but refunds are sent only from refund_outbox in " + relayTable
+                    + ". For a tenant with a database or schema of its own, use a RefundClient in place of Refunds");
         }
     }
 
@@ -108,22 +124,23 @@ final class Outbox {
         requireTransaction();
         String read = "SELECT body FROM refund_outbox WHERE kind = ? AND name = ?";
         // A repeat takes no lock: a listener may hold this row while it waits for one that the caller holds.
-        if (jdbc.queryForList(read, String.class, kind, name).contains(body)) {
+        List<String> stored = jdbc.queryForList(read, String.class, kind, name);
+        if (stored.contains(body)) {
             return body;
         }
         long now = clock.millis();
-        // A duplicate must not fail: PostgreSQL would abort the caller's transaction.
-        jdbc.update(
-                "INSERT INTO refund_outbox (kind, name, payment_id, body, waiting_since, created_at, due_at)"
-                        + " VALUES (?, ?, ?, ?, ?, ?, ?) "
-                        + (isPostgres ? "ON CONFLICT DO NOTHING" : "ON DUPLICATE KEY UPDATE name = name"),
-                kind,
-                name,
-                paymentId,
-                body,
-                now,
-                now,
-                now);
+        if (stored.isEmpty()) {
+            jdbc.update(
+                    "INSERT INTO refund_outbox (kind, name, payment_id, body, waiting_since, created_at, due_at)"
+                            + " VALUES (?, ?, ?, ?, ?, ?, ?) " + dialect.ignoreDuplicate,
+                    kind,
+                    name,
+                    paymentId,
+                    body,
+                    now,
+                    now,
+                    now);
+        }
         boolean waitsInVain = !jdbc.queryForList(
                         "SELECT 1 FROM refund_outbox o JOIN refund_outbox p ON p.kind = 'payment' AND p.name = o.payment_id"
                                 + " WHERE o.kind = ? AND o.name = ? AND p.refused",
@@ -180,12 +197,14 @@ final class Outbox {
      * @return false if the claim was superseded, so that nothing was written
      */
     boolean settle(Claim claim, @Nullable String heard, @Nullable Duration dueIn) {
+        long now = clock.millis();
         return 1
                 == jdbc.update(
-                        "UPDATE refund_outbox SET delivered = TRUE, refused = FALSE, heard = ?, problem = NULL, waiting_since = NULL, due_at = ?"
-                                + FENCE,
+                        "UPDATE refund_outbox SET delivered = TRUE, refused = FALSE, heard = ?, problem = NULL, waiting_since = NULL,"
+                                + " due_at = ?, finished_at = ?" + FENCE,
                         heard,
-                        dueIn == null ? null : clock.millis() + dueIn.toMillis(),
+                        dueIn == null ? null : now + dueIn.toMillis(),
+                        dueIn == null ? now : null,
                         claim.kind(),
                         claim.name(),
                         claim.attempt());
@@ -227,6 +246,18 @@ final class Outbox {
     /** Makes every row that has work left due at time zero, and supersedes their claims. */
     void makeAllDue() {
         inOwn(() -> jdbc.update("UPDATE refund_outbox SET attempt = attempt + 1, due_at = 0 WHERE due_at IS NOT NULL"));
+    }
+
+    /**
+     * Deletes the payments and succeeded refunds that have been finished for {@code retention}. The service still knows their keys.
+     *
+     * <p>Other refunds stay. Example: 30.00 has failed, and the shop's listener has paid it under a new key. Without the row, a replay of
+     * the old request would call that listener again, and 60.00 would be paid.
+     */
+    void prune(Duration retention) {
+        inOwn(() -> jdbc.update(
+                "DELETE FROM refund_outbox WHERE finished_at < ? AND due_at IS NULL AND (kind = 'payment' OR heard LIKE 'SUCCEEDED%')",
+                clock.millis() - retention.toMillis()));
     }
 
     Backlog backlog() {

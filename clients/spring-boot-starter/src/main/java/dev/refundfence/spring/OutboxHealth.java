@@ -1,5 +1,6 @@
 package dev.refundfence.spring;
 
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -8,6 +9,9 @@ import java.util.Map;
  * Boot leaves out of the overall status, because the shop must go on while the refund service is away.
  */
 record OutboxHealth(String status, Map<String, Object> details) {
+
+    /** A row that no relay takes up has no problem, so its wait must show. */
+    private static final Duration LONGEST_NORMAL_WAIT = Duration.ofMinutes(5);
 
     static OutboxHealth of(Outbox outbox, Delivery delivery) {
         Outbox.Backlog backlog = outbox.backlog();
@@ -20,6 +24,7 @@ record OutboxHealth(String status, Map<String, Object> details) {
             details.put("error", refused);
             return new OutboxHealth("DOWN", details);
         }
-        return new OutboxHealth(backlog.problems().isEmpty() ? "UP" : "UNDELIVERED", details);
+        boolean normal = backlog.problems().isEmpty() && backlog.longestWait().compareTo(LONGEST_NORMAL_WAIT) < 0;
+        return new OutboxHealth(normal ? "UP" : "UNDELIVERED", details);
     }
 }

@@ -17,7 +17,7 @@ public final class OutboxRelay implements SmartLifecycle {
 
     private static final Logger LOG = LoggerFactory.getLogger(OutboxRelay.class);
     private static final long IDLE_MILLIS = 1_000;
-    private static final long CHECK_AGAIN_SECONDS = 30;
+    private static final long HOUSEKEEPING_SECONDS = 30;
     private static final long STOP_SECONDS = 5;
 
     private final Outbox outbox;
@@ -78,10 +78,18 @@ public final class OutboxRelay implements SmartLifecycle {
         }
     }
 
-    private void checkCredentials() {
+    private void keepHouse(ExecutorService pool) {
+        boolean credentialsAccepted = false;
         try {
-            while (!survives(delivery::checkCredentials)) {
-                TimeUnit.SECONDS.sleep(CHECK_AGAIN_SECONDS);
+            while (!pool.isShutdown()) {
+                survives(() -> {
+                    // The server and the login can both change while the shop runs.
+                    outbox.locateRelayTable();
+                    outbox.prune(settings.retention());
+                    return true;
+                });
+                credentialsAccepted = credentialsAccepted || survives(delivery::checkCredentials);
+                TimeUnit.SECONDS.sleep(HOUSEKEEPING_SECONDS);
             }
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
@@ -106,7 +114,7 @@ public final class OutboxRelay implements SmartLifecycle {
             pool.execute(() -> work(pool));
         }
         if (settings.threads() > 0) {
-            pool.execute(this::checkCredentials);
+            pool.execute(() -> keepHouse(pool));
         }
         threads = pool;
     }

@@ -9,6 +9,7 @@ import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowClientOptions;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.time.Clock;
 import java.util.Objects;
@@ -26,7 +27,10 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
+import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.web.servlet.function.RouterFunction;
 import org.springframework.web.servlet.function.RouterFunctions;
@@ -34,6 +38,7 @@ import org.springframework.web.servlet.function.ServerResponse;
 
 /** Provides {@link Refunds} and {@link OutboxRelay} over the shop's primary {@code DataSource} and transaction manager. */
 @AutoConfiguration
+@ConditionalOnProperty(name = "refund-fence.enabled", matchIfMissing = true)
 @EnableConfigurationProperties(RefundFenceProperties.class)
 public final class RefundFenceAutoConfiguration {
 
@@ -46,7 +51,7 @@ public final class RefundFenceAutoConfiguration {
         }
         try {
             return new HttpRefundClient(
-                    required(settings.url(), "url"),
+                    URI.create(required(settings.url(), "url")),
                     required(settings.scope(), "scope"),
                     required(settings.secret(), "secret"),
                     settings.timeout(),
@@ -65,8 +70,19 @@ public final class RefundFenceAutoConfiguration {
 
     @Bean
     @DependsOnDatabaseInitialization
-    Outbox refundFenceOutbox(DataSource database, RefundFenceProperties settings) {
-        Outbox outbox = new Outbox(database, Clock.systemUTC());
+    Outbox refundFenceOutbox(
+            DataSource dataSource, ObjectProvider<TransactionManager> managers, RefundFenceProperties settings) {
+        // Transaction managers bind their connection to the target of such a proxy.
+        DataSource database = dataSource instanceof TransactionAwareDataSourceProxy proxy
+                ? Objects.requireNonNull(proxy.getTargetDataSource())
+                : dataSource;
+        var transactions = new OpenTransactions(database);
+        for (TransactionManager manager : managers) {
+            if (manager instanceof ConfigurableTransactionManager observable) {
+                transactions.observe(observable);
+            }
+        }
+        Outbox outbox = new Outbox(database, transactions, Clock.systemUTC());
         outbox.requireTable(settings.outbox().createTable());
         return outbox;
     }
@@ -76,13 +92,13 @@ public final class RefundFenceAutoConfiguration {
     Delivery refundFenceDelivery(
             Outbox outbox,
             RefundClient client,
-            PlatformTransactionManager transactions,
+            PlatformTransactionManager transactionManager,
             ObjectProvider<RefundListener> listeners,
             RefundFenceProperties settings) {
         return new Delivery(
                 outbox,
                 client,
-                new TransactionTemplate(transactions),
+                new TransactionTemplate(transactionManager),
                 refund -> listeners.orderedStream().forEach(listener -> listener.onOutcome(refund)),
                 settings.outbox().watchFor());
     }
@@ -100,20 +116,18 @@ public final class RefundFenceAutoConfiguration {
     /** A nested class, so that its client is declared before the one over HTTP. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(TemporalRefundClient.class)
-    @ConditionalOnProperty("refund-fence.temporal.target")
     @ConditionalOnMissingBean(RefundClient.class)
     static class ThroughTemporal implements DisposableBean {
         // No bean, because the shop may have its own connection to Temporal.
-        private final WorkflowServiceStubs connection;
+        private @Nullable WorkflowServiceStubs connection;
 
-        ThroughTemporal(RefundFenceProperties settings) {
+        // The condition is on the method, so that the target is not resolved if the shop has its own client.
+        @Bean
+        @ConditionalOnProperty("refund-fence.temporal.target")
+        RefundClient refundFenceTemporalClient(RefundFenceProperties settings) {
             connection = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
                     .setTarget(settings.temporal().target())
                     .build());
-        }
-
-        @Bean
-        RefundClient refundFenceTemporalClient(RefundFenceProperties settings) {
             var options = WorkflowClientOptions.newBuilder()
                     .setNamespace(settings.temporal().namespace());
             return new TemporalRefundClient(
@@ -125,7 +139,9 @@ public final class RefundFenceAutoConfiguration {
 
         @Override
         public void destroy() {
-            connection.shutdownNow();
+            if (connection != null) {
+                connection.shutdownNow();
+            }
         }
     }
 

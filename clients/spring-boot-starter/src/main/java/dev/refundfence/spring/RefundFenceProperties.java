@@ -1,6 +1,5 @@
 package dev.refundfence.spring;
 
-import java.net.URI;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -10,6 +9,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * The settings under {@code refund-fence.*} (docs/how-to/spring-boot.md). Those of the connection are not read if the
  * shop has a {@code RefundClient} bean.
  *
+ * @param enabled Whether the starter is on. If false, it has no beans, creates no table and sends nothing.
  * @param url The address of the refund service, such as {@code https://refunds.example}.
  * @param scope Required. This caller's name there.
  * @param secret Required. This caller's signing secret.
@@ -20,7 +20,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  */
 @ConfigurationProperties("refund-fence")
 record RefundFenceProperties(
-        @Nullable URI url,
+        @DefaultValue("true") boolean enabled,
+        // Text, so that an unresolved placeholder does not fail a test that has a fake client.
+        @Nullable String url,
         @Nullable String scope,
         @Nullable String secret,
         @DefaultValue("8s") Duration timeout,
@@ -47,13 +49,16 @@ record RefundFenceProperties(
      *     need the same scope.
      * @param lease How long other instances leave a claimed row alone, and so the delay after a crash. Keep it longer
      *     than three calls.
-     * @param watchFor up to which age a closed refund is read again
+     * @param watchFor Up to which age a closed refund is read again.
+     * @param retention How long the row of a delivered payment, or of a succeeded refund that is no longer read, is kept.
+     *     The rows of other refunds are never deleted.
      * @param createTable Whether the table {@code refund_outbox} is created at start-up if it is missing.
      */
     record OutboxSettings(
             @DefaultValue("4") int threads,
             @DefaultValue("30s") Duration lease,
             @DefaultValue("90d") Duration watchFor,
+            @DefaultValue("365d") Duration retention,
             @DefaultValue("true") boolean createTable) {}
 
     /** Omits the secrets. */

@@ -12,8 +12,12 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * service is down. The order is sent after the commit, also after a crash, and never after a rollback. {@link RefundListener}s hear
  * the outcome.
  *
- * <p>Each method throws {@link IllegalTransactionStateException} outside a transaction that can write to the outbox's database, and
- * {@link IllegalArgumentException} for a malformed order. A repeat with the same values does nothing. Other values are taken only for an order that the service has refused as wrong. Thread-safe.
+ * <p>Each method throws {@link IllegalTransactionStateException} before it writes, unless an open read-write transaction holds a
+ * connection to the table that the relay reads. So it throws after the commit, in a transaction of another database, and for a tenant with a
+ * table of its own. It throws {@link IllegalArgumentException} for a malformed order.
+ *
+ * <p>A repeat with the same values does nothing. Other values are taken only for an order that the service has refused as wrong. Once a
+ * row is deleted ({@code refund-fence.outbox.retention}), only the service recognises a repeat, and still pays nothing twice. Thread-safe.
  */
 public final class Refunds {
 
@@ -58,12 +62,15 @@ public final class Refunds {
 
     private String add(String kind, String name, String paymentId, String body) {
         String stored = outbox.add(kind, name, paymentId, body);
-        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
-            @Override
-            public void afterCommit() {
-                relay.wake();
-            }
-        });
+        // Otherwise the relay finds the row within a second.
+        if (TransactionSynchronizationManager.isSynchronizationActive()) {
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void afterCommit() {
+                    relay.wake();
+                }
+            });
+        }
         return stored;
     }
 }

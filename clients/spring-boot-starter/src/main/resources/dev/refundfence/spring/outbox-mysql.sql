@@ -22,7 +22,10 @@ CREATE TABLE IF NOT EXISTS refund_outbox (
     created_at    BIGINT       NOT NULL,
     -- Null when nothing is left to do.
     due_at        BIGINT       NULL,
+    -- When due_at last became null. The retention counts from then.
+    finished_at   BIGINT       NULL,
     PRIMARY KEY (kind, name),
     INDEX refund_outbox_due (due_at),
-    INDEX refund_outbox_waiting (waiting_since)
+    INDEX refund_outbox_waiting (waiting_since),
+    INDEX refund_outbox_finished (finished_at)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;

@@ -1,4 +1,4 @@
--- outbox-mysql.sql explains the columns.
+-- For PostgreSQL and H2. outbox-mysql.sql explains the columns.
 CREATE TABLE IF NOT EXISTS refund_outbox (
     kind          VARCHAR(8)   NOT NULL,
     name          VARCHAR(128) NOT NULL,
@@ -12,7 +12,9 @@ CREATE TABLE IF NOT EXISTS refund_outbox (
     waiting_since BIGINT       NULL,
     created_at    BIGINT       NOT NULL,
     due_at        BIGINT       NULL,
+    finished_at   BIGINT       NULL,
     PRIMARY KEY (kind, name)
 );
 CREATE INDEX IF NOT EXISTS refund_outbox_due ON refund_outbox (due_at);
 CREATE INDEX IF NOT EXISTS refund_outbox_waiting ON refund_outbox (waiting_since);
+CREATE INDEX IF NOT EXISTS refund_outbox_finished ON refund_outbox (finished_at);

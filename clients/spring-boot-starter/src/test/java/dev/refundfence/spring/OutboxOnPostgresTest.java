@@ -1,8 +1,11 @@
 package dev.refundfence.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.core.Money;
 import dev.refundfence.services.Ports;
 import java.io.File;
 import java.io.IOException;
@@ -15,6 +18,10 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.IllegalTransactionStateException;
+import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.FileSystemUtils;
 
 /** Runs where PostgreSQL's programs are on the {@code PATH}, or where Debian puts them. */
@@ -72,6 +79,28 @@ class OutboxOnPostgresTest extends OutboxSuite {
             run("pg_ctl", "-D", "data", "-m", "immediate", "stop");
             FileSystemUtils.deleteRecursively(folder);
         }
+    }
+
+    @Test
+    void tenants_may_share_the_table_through_their_search_path_but_may_not_have_their_own() {
+        JdbcTemplate jdbc = shop.getBean(JdbcTemplate.class);
+        jdbc.execute("CREATE SCHEMA sharing");
+        jdbc.execute("CREATE SCHEMA apart CREATE TABLE refund_outbox (LIKE public.refund_outbox INCLUDING ALL)");
+
+        requestAs("sharing");
+        assertThatThrownBy(() -> requestAs("apart"))
+                .isInstanceOf(IllegalTransactionStateException.class)
+                .hasMessageContainingAll("postgres.apart", "postgres.public");
+        shop.getBean(OutboxRelay.class).drain();
+
+        assertThat(service.paid()).map(NewRefund::key).containsExactly("sharing");
+    }
+
+    private void requestAs(String tenant) {
+        shop.getBean(TransactionTemplate.class).executeWithoutResult(status -> {
+            shop.getBean(JdbcTemplate.class).execute("SET LOCAL search_path = " + tenant + ", public");
+            shop.getBean(Refunds.class).request(tenant, "pay", new Money(100, "EUR"));
+        });
     }
 
     private void run(String program, String... arguments) throws IOException, InterruptedException {

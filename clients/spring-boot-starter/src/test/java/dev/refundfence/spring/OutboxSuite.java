@@ -18,6 +18,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -51,10 +53,10 @@ abstract class OutboxSuite {
     private static final NewPayment PAYMENT = new NewPayment("pay", "stripe", "pi_1", euros(100));
 
     private final BlockingQueue<Refund> calls = new LinkedBlockingQueue<>();
-    private volatile FakeRefundClient service;
+    volatile FakeRefundClient service;
     private volatile Consumer<Refund> inListener;
     private List<String> database;
-    private ConfigurableApplicationContext shop;
+    ConfigurableApplicationContext shop;
     private Refunds refunds;
     private OutboxRelay relay;
     private JdbcTemplate jdbc;
@@ -342,6 +344,61 @@ abstract class OutboxSuite {
     }
 
     @Test
+    void a_row_that_no_relay_takes_up_shows_in_the_health() {
+        assertThat(health().getStatus().getCode()).isEqualTo("UP");
+
+        age("waiting_since", Duration.ofMinutes(6));
+
+        assertThat(health().getStatus().getCode()).isEqualTo("UNDELIVERED");
+    }
+
+    @Test
+    void only_payments_and_succeeded_refunds_are_pruned_and_only_a_year_after_they_were_finished() {
+        service.fail("failed", "declined");
+        service.review("open");
+        service.review("just-decided");
+        List.of("succeeded", "failed", "open", "just-decided", "read-again").forEach(key -> request(key, 10));
+        finishAYearAgo();
+        service.succeed("just-decided");
+        relay.recheck("read-again");
+        Outbox outbox = shop.getBean(Outbox.class);
+        jdbc.update("UPDATE refund_outbox SET due_at = 0 WHERE name = 'just-decided'");
+        shop.getBean(Delivery.class).advance(outbox.claim(0, Duration.ZERO));
+
+        outbox.prune(Duration.ofDays(365));
+
+        assertThat(rows()).containsExactlyInAnyOrder("failed", "open", "just-decided", "read-again");
+    }
+
+    @Test
+    void after_pruning_no_key_is_paid_twice_and_no_failure_is_heard_twice() throws Exception {
+        service.fail("failed", "declined");
+        List.of("repeated", "reused", "failed").forEach(key -> request(key, 10));
+        finishAYearAgo();
+        var background = new OutboxRelay(
+                shop.getBean(Outbox.class),
+                shop.getBean(Delivery.class),
+                new RefundFenceProperties.OutboxSettings(1, Duration.ZERO, Duration.ZERO, Duration.ofDays(365), false),
+                Clock.systemUTC());
+        background.start();
+        while (rows().size() > 1) {
+            TimeUnit.MILLISECONDS.sleep(10);
+        }
+        background.stop();
+        jdbc.update("DELETE FROM heard");
+
+        commit(() -> refunds.register(PAYMENT));
+        request("repeated", 10);
+        request("reused", 11);
+        request("failed", 10);
+        relay.drain();
+
+        assertThat(service.paid()).map(NewRefund::amount).containsExactly(euros(10), euros(10));
+        assertThat(heard()).containsExactly("repeated SUCCEEDED");
+        assertThat(problems()).singleElement().asString().contains("reused: operation_key_conflict");
+    }
+
+    @Test
     void another_instance_takes_up_what_is_left_and_hears_of_a_return_by_a_signed_event() throws Exception {
         request("one", 30);
         try (var other = start(database)) {
@@ -372,6 +429,20 @@ abstract class OutboxSuite {
                             HttpResponse.BodyHandlers.discarding())
                     .statusCode();
         }
+    }
+
+    private void finishAYearAgo() {
+        age("created_at", Duration.ofDays(500));
+        relay.drain();
+        age("finished_at", Duration.ofDays(366));
+    }
+
+    private void age(String column, Duration by) {
+        jdbc.update("UPDATE refund_outbox SET %1$s = %1$s - %2$d".formatted(column, by.toMillis()));
+    }
+
+    private List<String> rows() {
+        return jdbc.queryForList("SELECT name FROM refund_outbox", String.class);
     }
 
     private void request(String key, long euros) {

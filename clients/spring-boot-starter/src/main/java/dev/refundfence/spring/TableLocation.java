@@ -1,0 +1,39 @@
+package dev.refundfence.spring;
+
+import java.sql.Connection;
+import java.sql.DatabaseMetaData;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+
+/**
+ * Which table a connection means by {@code refund_outbox}. The connection is asked, and not the {@code DataSource}, so it does not matter
+ * how the shop routes its tenants or which proxies hide the routing.
+ *
+ * @param schema the name of the table's database and schema
+ * @param server identifies the server that answers
+ * @param login the JDBC URL and the user; may contain a password
+ */
+record TableLocation(String schema, String server, String login) {
+
+    static TableLocation of(Connection connection, Dialect dialect) throws SQLException {
+        DatabaseMetaData metadata = connection.getMetaData();
+        String login = metadata.getURL() + " " + metadata.getUserName();
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(dialect.locate)) {
+            row.next();
+            return new TableLocation(row.getString(1), row.getString(2), login);
+        }
+    }
+
+    /** A second pool reaches the same server with another login. After a failover, the same login reaches another server. */
+    boolean isSameTableAs(TableLocation other) {
+        return schema.equals(other.schema) && (server.equals(other.server) || login.equals(other.login));
+    }
+
+    /** Omits the login. */
+    @Override
+    public String toString() {
+        return schema + " (server " + server + ")";
+    }
+}

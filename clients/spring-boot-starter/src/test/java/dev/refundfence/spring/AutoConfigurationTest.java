@@ -1,0 +1,64 @@
+package dev.refundfence.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.client.testkit.FakeRefundClient;
+import dev.refundfence.services.Folders;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/** The starter behaves like other starters. */
+class AutoConfigurationTest {
+
+    private final ApplicationContextRunner shop = new ApplicationContextRunner()
+            .withConfiguration(AutoConfigurations.of(
+                    DataSourceAutoConfiguration.class,
+                    DataSourceTransactionManagerAutoConfiguration.class,
+                    RefundFenceAutoConfiguration.class))
+            .withPropertyValues("refund-fence.outbox.threads=0");
+
+    @Test
+    void switched_off_it_has_no_beans_and_creates_no_table() {
+        shop.withPropertyValues("refund-fence.enabled=false").run(context -> {
+            assertThat(context).doesNotHaveBean(Refunds.class).doesNotHaveBean(OutboxRelay.class);
+            assertThat(new JdbcTemplate(context.getBean(DataSource.class)).queryForList("SHOW TABLES"))
+                    .isEmpty();
+        });
+    }
+
+    @Test
+    void an_address_is_needed_only_without_a_client_bean() {
+        shop.withBean(FakeRefundClient.class)
+                .withPropertyValues("refund-fence.url=${UNSET}", "refund-fence.temporal.target=${UNSET}")
+                .run(context -> assertThat(context).hasSingleBean(Refunds.class));
+        shop.withPropertyValues("refund-fence.url=${UNSET}")
+                .run(context -> assertThat(context).getFailure().hasMessageContaining("refund-fence.url"));
+    }
+
+    @Test
+    void an_editor_finds_the_settings_with_their_descriptions() {
+        assertThat(Path.of("target/classes/META-INF/spring-configuration-metadata.json"))
+                .content()
+                .contains("\"refund-fence.enabled\"", "\"refund-fence.outbox.retention\"", "Whether the starter is on");
+    }
+
+    @Test
+    void the_guide_shows_the_table_that_the_starter_creates_and_a_shop_test_that_runs() throws IOException {
+        String guide = Files.readString(Folders.home().resolve("docs/how-to/spring-boot.md"));
+        String table =
+                new ClassPathResource("outbox-mysql.sql", Refunds.class).getContentAsString(StandardCharsets.UTF_8);
+        String test = Files.readString(Path.of("src/test/java/com/example/shop/ReturnsTest.java"));
+
+        assertThat(guide).contains(table, test.substring(test.indexOf("@SpringBootTest")));
+    }
+}
