@@ -37,6 +37,7 @@ public record Outflow(
     // No payment's id has a blank.
     private static final String AWAITS = " awaits dispute ";
     private static final String POLL = " is polled";
+    private static final String UNCOLLECTED = " was not collected: ";
 
     /** The reference of a payment's unexplained money. {@code disputeId}: as in {@link dev.refundfence.provider.PaymentHint}. */
     public static String unexplainedReference(String providerPaymentId, @Nullable String disputeId) {
@@ -46,6 +47,17 @@ public record Outflow(
     /** The reference of unexplained money of no amount, whose look-ups go on reading a payment that has no webhooks. */
     public static String pollReference(String providerPaymentId) {
         return providerPaymentId + POLL;
+    }
+
+    /** The reference of unexplained money that stands for a payment which, by the provider's event of that type, was never collected. */
+    public static String uncollectedReference(String providerPaymentId, String eventType) {
+        return providerPaymentId + UNCOLLECTED + eventType;
+    }
+
+    /** The event type in an {@link #uncollectedReference}; null for any other reference. */
+    public static @Nullable String uncollectedBy(String reference) {
+        int at = reference.indexOf(UNCOLLECTED);
+        return at < 0 ? null : reference.substring(at + UNCOLLECTED.length());
     }
 
     /** Of unexplained money: the {@code disputeId} in its reference; null if it has none. */
@@ -229,6 +241,9 @@ public record Outflow(
 
     /** For people, such as {@code refund re_1 of 25.00 EUR}. */
     public String describe() {
+        if (uncollectedBy(reference) != null) {
+            return "an uncollected amount (" + uncollectedBy(reference) + ")";
+        }
         String of = amount == null || amount.minor() == 0 ? "" : " of " + amount;
         return kind == Kind.UNEXPLAINED ? "an unexplained outflow" + of : kind.word() + " " + reference + of;
     }

@@ -143,7 +143,13 @@ public final class PaymentBooks {
             Outflow.Source source,
             ReportedRefund.@Nullable Status proven,
             boolean inDoubt,
-            @Nullable Instant since) {}
+            @Nullable Instant since) {
+
+        /** The provider's event that says that the payment was never collected; null if it stands for money that has left. */
+        public @Nullable String uncollectedBy() {
+            return Outflow.uncollectedBy(reference);
+        }
+    }
 
     private final Money captured;
     private final @Nullable Instant firstRefusedAt;

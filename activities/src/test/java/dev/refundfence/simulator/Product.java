@@ -254,7 +254,8 @@ class Product {
             case WebhookMessage.Authentic authentic -> inbox.store(source, authentic.event());
             case WebhookMessage.Disputed disputed -> inbox.store(source, disputed.dispute());
             case WebhookMessage.Hinted hinted -> inbox.store(source, hinted.hint());
-            case WebhookMessage.Forged forged -> {}
+            case WebhookMessage.Uncollected uncollected -> inbox.store(source, uncollected);
+            case WebhookMessage.Rejected rejected -> {}
             case WebhookMessage.Ignored ignored -> {}
         }
     }

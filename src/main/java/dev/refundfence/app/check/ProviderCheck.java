@@ -29,7 +29,6 @@ import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.provider.WebhookMessage.Authentic;
-import dev.refundfence.provider.WebhookMessage.Forged;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
@@ -316,10 +315,8 @@ public final class ProviderCheck {
         long end = System.nanoTime() + subject.patience().toNanos();
         WebhookMessage message = listener.next(subject.patience());
         for (; message != null; message = listener.next(Duration.ofNanos(end - System.nanoTime()))) {
-            if (message instanceof Forged(String why)) {
-                note(Promise.WEBHOOK, BROKEN, "One was refused: " + why + ". Check webhook-secrets.");
-            } else if (message instanceof WebhookMessage.Unverifiable(String why)) {
-                note(Promise.WEBHOOK, BROKEN, "One could not be verified: " + why + ". " + REPORT_IT);
+            if (message instanceof WebhookMessage.Rejected rejected) {
+                note(Promise.WEBHOOK, BROKEN, "One was refused: " + rejected.why() + ".");
             } else if (message instanceof Authentic(ProviderEvent event)
                     && id.equals(event.about().providerRefundId())) {
                 judge(event, order);

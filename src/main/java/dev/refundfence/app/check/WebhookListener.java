@@ -3,7 +3,6 @@ package dev.refundfence.app.check;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.refundfence.provider.WebhookMessage;
-import dev.refundfence.provider.WebhookMessage.Forged;
 import dev.refundfence.provider.WebhookReader;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -24,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 /** Takes a provider's webhooks on this machine while a check runs, and stores nothing. Thread-safe. */
 public final class WebhookListener implements AutoCloseable {
 
-    private static final int MAX_BODY_BYTES = 256 * 1024;
     private static final int MOST_KEPT = 1_000;
 
     private final HttpServer server;
@@ -54,11 +52,11 @@ public final class WebhookListener implements AutoCloseable {
             Map<String, List<String>> headers = new HashMap<>();
             exchange.getRequestHeaders().forEach((name, values) -> headers.put(name.toLowerCase(Locale.ROOT), values));
             WebhookMessage message =
-                    reader.read(headers, exchange.getRequestBody().readNBytes(MAX_BODY_BYTES));
+                    reader.read(headers, exchange.getRequestBody().readNBytes(WebhookReader.MAX_BODY_BYTES));
             List<WebhookMessage> messages =
                     message instanceof WebhookMessage.Batch batch ? batch.messages() : List.of(message);
             boolean taken = messages.stream().allMatch(heard::offer)
-                    && !(message instanceof Forged || message instanceof WebhookMessage.Unverifiable);
+                    && !(message instanceof WebhookMessage.Rejected);
             byte[] reply =
                     Objects.requireNonNullElse(reader.acknowledgement(), "").getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(taken ? 200 : 503, 0);

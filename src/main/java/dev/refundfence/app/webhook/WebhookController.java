@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,16 +35,16 @@ import org.springframework.web.bind.annotation.RestController;
 /**
  * Receives providers' webhooks. It verifies the signature on the raw bytes without using the database, stores the
  * evidence, and then responds. A duplicate is acknowledged too, because providers repeat a webhook until one succeeds.
+ * Every refusal is logged with its cause.
  */
 @RestController
 class WebhookController {
-
-    static final int MAX_BODY_BYTES = 256 * 1024;
 
     private static final Logger LOG = LoggerFactory.getLogger(WebhookController.class);
 
     // By provider. One without webhook secrets has none.
     private final Map<String, Endpoint> endpoints = new HashMap<>();
+    private final Set<String> providerNames;
     private final EvidenceInbox inbox;
     private final WorkflowWaker waker;
     private final Bulkhead bulkhead;
@@ -84,13 +85,14 @@ class WebhookController {
                         name, new Endpoint(source, provider.installedType().webhooks(settings)));
             }
         });
+        this.providerNames = properties.enabledProviders().keySet();
         this.inbox = inbox;
         this.waker = waker;
         this.bulkhead = bulkhead;
     }
 
     /**
-     * Takes a webhook of up to 256 KiB from the provider of that name, and stores what it reports. It is authenticated
+     * Takes a webhook of up to 1 MiB from the provider of that name, and stores what it reports. It is authenticated
      * in the provider's own way. A provider without {@code webhook-secrets} gets a 404.
      *
      * @return 204, or 200 with the text that the provider expects.
@@ -99,12 +101,20 @@ class WebhookController {
     ResponseEntity<String> take(@PathVariable String provider, HttpServletRequest request) {
         Endpoint endpoint = endpoints.get(provider);
         if (endpoint == null) {
+            if (providerNames.contains(provider)) {
+                logRefusal(provider, "webhook-secrets is not set");
+            }
             throw new ProblemException(RequestProblem.NOT_FOUND, "no provider of this name sends webhooks here");
         }
-        byte[] body = RequestReader.body(request, MAX_BODY_BYTES);
-        WebhookMessage message = endpoint.reader().read(headers(request), body);
-        if (!(message instanceof WebhookMessage.Forged || message instanceof WebhookMessage.Unverifiable)) {
-            bulkhead.admit(Bulkhead.Principal.provider(provider), request);
+        WebhookMessage message;
+        try {
+            message = endpoint.reader().read(headers(request), RequestReader.body(request, WebhookReader.MAX_BODY_BYTES));
+            if (needsDatabase(message)) {
+                bulkhead.admit(Bulkhead.Principal.provider(provider), request);
+            }
+        } catch (ProblemException refused) {
+            LOG.warn("A webhook for {} was refused: {}", provider, refused.getMessage());
+            throw refused;
         }
         store(endpoint, message);
         String acknowledgement = endpoint.reader().acknowledgement();
@@ -113,18 +123,34 @@ class WebhookController {
                 : ResponseEntity.ok().contentType(MediaType.TEXT_PLAIN).body(acknowledgement);
     }
 
+    private static boolean needsDatabase(WebhookMessage message) {
+        return message instanceof WebhookMessage.Batch batch
+                ? batch.messages().stream().anyMatch(WebhookController::needsDatabase)
+                : !(message instanceof WebhookMessage.Rejected || message instanceof WebhookMessage.Ignored);
+    }
+
+    private static void logRefusal(String provider, String why) {
+        LOG.warn("A webhook for {} was refused: {} (our settings are under refunds.providers.{})", provider, why, provider);
+    }
+
+    /** Only a sender that has authenticated itself is told the cause. */
+    private static ProblemException problem(String provider, WebhookMessage.Rejected rejected) {
+        return switch (rejected) {
+            case WebhookMessage.Forged forged ->
+                new ProblemException(RequestProblem.SIGNATURE_INVALID, "the signature is not valid for " + provider);
+            case WebhookMessage.Unverifiable unverifiable ->
+                new ProblemException(WebhookProblem.SIGNATURE_UNVERIFIABLE, "repeat the webhook later");
+            case WebhookMessage.WrongFormat(String why) -> new ProblemException(RequestProblem.BODY_INVALID, why);
+        };
+    }
+
     private void store(Endpoint endpoint, WebhookMessage message) {
         String provider = endpoint.source().provider();
         switch (message) {
             case WebhookMessage.Batch batch -> batch.messages().forEach(each -> store(endpoint, each));
-            case WebhookMessage.Forged forged -> {
-                LOG.warn("A webhook for {} was refused: {}", provider, forged.why());
-                throw new ProblemException(
-                        RequestProblem.SIGNATURE_INVALID, "the signature is not valid for " + provider);
-            }
-            case WebhookMessage.Unverifiable unverifiable -> {
-                LOG.warn("A webhook for {} could not be verified: {}", provider, unverifiable.why());
-                throw new ProblemException(WebhookProblem.SIGNATURE_UNVERIFIABLE, "repeat the webhook later");
+            case WebhookMessage.Rejected rejected -> {
+                logRefusal(provider, rejected.why());
+                throw problem(provider, rejected);
             }
             case WebhookMessage.Authentic authentic -> store(endpoint, authentic.event());
             case WebhookMessage.Disputed(Dispute dispute) -> {
@@ -135,6 +161,13 @@ class WebhookController {
                 stored.wake().forEach(waker::wake);
             }
             case WebhookMessage.Hinted hinted -> inbox.store(endpoint.source(), hinted.hint());
+            case WebhookMessage.Uncollected uncollected -> inbox.store(endpoint.source(), uncollected);
+            case WebhookMessage.Ignored ignored
+            when ignored.warning() != null ->
+                LOG.warn(
+                        "A webhook for {} was ignored, but one about a refund would be refused: {}",
+                        provider,
+                        ignored.warning());
             case WebhookMessage.Ignored ignored -> LOG.debug("A webhook from {} is not about refunds", provider);
         }
     }
@@ -146,6 +179,13 @@ class WebhookController {
             case InboxAnswer.Unmatched stored
             when event.onlyNamesItsRefund() ->
                 LOG.info("{} named a refund that is not known yet: observation {}", provider, stored.observationId());
+            case InboxAnswer.Unmatched stored
+            when event.isUnreadable() ->
+                LOG.warn(
+                        "{} sent an event that we do not understand. It is stored whole as orphan {}."
+                                + " If the webhook sends thin or simple payloads, choose full ones",
+                        provider,
+                        stored.observationId());
             case InboxAnswer.Unmatched stored ->
                 LOG.warn(
                         "{} reported a refund that matches none of ours: observation {}",

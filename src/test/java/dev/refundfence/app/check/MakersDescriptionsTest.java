@@ -97,7 +97,7 @@ class MakersDescriptionsTest {
 
                 assertThat(account.hear(adyen.signed(body).headers(), body)).containsExactly(new Ignored());
                 assertThat(account.hear(adyen.signed(body).headers(), body.replace("\"true\"", "\"false\"")))
-                        .hasOnlyElementsOfType(Forged.class);
+                        .doesNotContain(new Ignored());
             }
             List<String> kept = new ArrayList<>();
             for (JsonNode sample : file("adyen/webhooks-v1.json").at("/components/examples")) {

@@ -124,7 +124,7 @@ class LostReplyIT {
 
         assertThat(shop.webhook("ledger", "{\"type\":\"refund.succeeded\"}")).isEqualTo("401 signature_invalid");
         assertThat(shop.webhook("nobody", "{}")).isEqualTo("404 not_found");
-        assertThat(shop.webhook("ledger", "x".repeat(256 * 1024 + 1))).isEqualTo("413 body_too_large");
+        assertThat(shop.webhook("ledger", "x".repeat(1024 * 1024 + 1))).isEqualTo("413 body_too_large");
 
         assertThat(shop.observationsOfNoRefund()).isEqualTo(before);
     }

@@ -14,6 +14,7 @@ import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.SettlementLine;
+import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Outflow;
@@ -252,6 +253,14 @@ public final class EvidenceInbox {
     /** Counts a provider's word about a payment's money, if the payment is ours, until the payment has been read. */
     public void store(EvidenceSource source, PaymentHint hint) {
         transactions.write(sql -> count(sql, source.origin(Outflow.Source.EVENT), hint));
+    }
+
+    /** Counts a payment that was never collected as unexplained money, now or once it is registered, until operators decide. */
+    public void store(EvidenceSource source, WebhookMessage.Uncollected event) {
+        transactions.write(sql -> {
+            Outflows.uncollected(sql, source.origin(Outflow.Source.EVENT).asHint(), event);
+            return true;
+        });
     }
 
     // The read before a first send finds what was said about a payment before it was registered.

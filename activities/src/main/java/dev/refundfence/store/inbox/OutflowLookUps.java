@@ -336,7 +336,10 @@ public final class OutflowLookUps {
             }
             boolean wasOverdue = outflow.row().getOverdue();
             conclude(outflow, result.apply(outflow), unshown, contract);
-            if (outflow.row().getScope() == null && outflow.row().getOverdue() && !wasOverdue) {
+            if (outflow.row().getScope() == null
+                    && outflow.outflow().kind() != Outflow.Kind.UNEXPLAINED
+                    && outflow.row().getOverdue()
+                    && !wasOverdue) {
                 Transactions.afterCommit(
                         sql,
                         () -> LOG.warn(

@@ -8,6 +8,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.OutflowStatus;
 import dev.refundfence.rules.PaymentBooks;
@@ -282,6 +283,32 @@ public final class Outflows {
         }
     }
 
+    /** Counts the whole payment as gone. One that is not registered yet gets an orphan, which its registration adopts. */
+    public static void uncollected(DSLContext sql, Origin origin, WebhookMessage.Uncollected event) {
+        String id = event.providerPaymentId();
+        String reference = Outflow.uncollectedReference(id, event.eventType());
+        PaymentsRecord payment =
+                sql.fetchOne(PAYMENTS, Balances.is(new Payment.At(origin.provider(), origin.account(), id)));
+        if (payment != null && !isOnlyTheRest(event.amount(), payment)) {
+            count(sql, origin, payment, reference, null);
+        } else if (payment == null && event.wasAuthorised()) {
+            LockedOutflow orphan = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.UNEXPLAINED, reference);
+            orphan.learn(new ReportedRefund(reference, List.of(id), event.amount(), Status.UNKNOWN), origin, null);
+            orphan.save();
+            orphan.recount();
+        }
+    }
+
+    /**
+     * Example: a shop authorises 100.00, and captures and registers 60.00. The event that ends the rest names 40.00 or 100.00, and must
+     * not stop refunds of the 60.00.
+     */
+    private static boolean isOnlyTheRest(@Nullable Money uncollected, PaymentsRecord payment) {
+        return uncollected != null
+                && uncollected.currency().equals(payment.getCurrency())
+                && uncollected.minor() != payment.getCapturedMinor();
+    }
+
     private static void count(
             DSLContext sql, Origin origin, PaymentsRecord payment, String reference, @Nullable Money unexplained) {
         LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.UNEXPLAINED, reference);
@@ -316,7 +343,15 @@ public final class Outflows {
                 .toList();
         for (long id : ids) {
             LockedOutflow outflow = LockedOutflow.lock(sql, id);
-            outflow.belongTo(sql.fetchSingle(PAYMENTS, Balances.is(at)));
+            PaymentsRecord payment = sql.fetchSingle(PAYMENTS, Balances.is(at));
+            boolean isUncollected = Outflow.uncollectedBy(outflow.row().getReference()) != null;
+            if (isUncollected && isOnlyTheRest(outflow.outflow().amount(), payment)) {
+                continue;
+            }
+            outflow.belongTo(payment);
+            if (isUncollected) {
+                outflow.setAmount(null);
+            }
             outflow.save();
             outflow.recount();
             // A file's reversal may be for a part only of a loss that we never heard of.

@@ -32,21 +32,20 @@ final class PaperWebhooks implements WebhookReader {
         if (secrets.stream()
                 .noneMatch(secret ->
                         MessageDigest.isEqual(given, sign(secret, body).getBytes(StandardCharsets.UTF_8)))) {
-            return new WebhookMessage.Forged("the signature is wrong");
+            return new WebhookMessage.Forged("its signature matches none of webhook-secrets: set that to Paper's secret");
         }
         // Paper gives its events no id. A redelivery has the same bytes.
         String id = Sha256.hex(body);
         List<WebhookMessage> messages = new ArrayList<>();
-        for (JsonNode item :
-                PaperJson.parse(new String(body, StandardCharsets.UTF_8)).path("refunds")) {
+        String text = new String(body, StandardCharsets.UTF_8);
+        for (JsonNode item : PaperJson.parse(text).path("refunds")) {
             ShownRefund refund = PaperJson.refund(item);
             String itemId = id + "/" + messages.size();
-            String evidence = PaperJson.evidence(item);
             messages.add(new WebhookMessage.Authentic(
-                    refund == null ? ProviderEvent.unreadable(itemId, evidence) : refund.event(itemId, evidence)));
+                    refund == null ? ProviderEvent.unreadable(itemId, item.toString()) : refund.event(itemId, PaperJson.evidence(item))));
         }
         return messages.isEmpty()
-                ? new WebhookMessage.Authentic(ProviderEvent.unreadable(id, ""))
+                ? new WebhookMessage.Authentic(ProviderEvent.unreadable(id, text))
                 : new WebhookMessage.Batch(messages);
     }
 

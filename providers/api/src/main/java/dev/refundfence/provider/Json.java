@@ -132,6 +132,11 @@ public final class Json {
         return kept.toString();
     }
 
+    /** This object with all its fields, as JSON. It may contain personal data. */
+    public String whole() {
+        return node.toString();
+    }
+
     private JsonNode at(String... path) {
         JsonNode found = node;
         for (String field : path) {

@@ -28,6 +28,8 @@ public record ProviderEvent(
     /** The outcome of an event that reports a change without saying what changed. */
     public static final ProviderOutcome.Unknown CHANGED = new ProviderOutcome.Unknown("changed");
 
+    private static final ProviderOutcome.Unknown UNREADABLE = new ProviderOutcome.Unknown("unreadable_event");
+
     /** An event with the outcome {@link #CHANGED}. It calls for a look-up. */
     public static ProviderEvent changed(String id, String providerRefundId) {
         return new ProviderEvent(
@@ -38,10 +40,18 @@ public record ProviderEvent(
                 new ReportedRefund(providerRefundId, List.of(), null, ReportedRefund.Status.UNKNOWN));
     }
 
-    /** An authentic webhook that cannot be read. It says nothing, and {@code payload} is kept for people. */
+    /**
+     * An authentic webhook that we do not understand. It says nothing, and is listed among the orphans.
+     *
+     * @param payload the whole event, because the provider will not repeat it and we cannot tell which parts matter
+     */
     public static ProviderEvent unreadable(String id, String payload) {
-        var nothing = new ProviderOutcome.Unknown("unreadable_event");
-        return new ProviderEvent(id, About.NONE, order -> nothing, new Reply(nothing.why(), null, payload));
+        return new ProviderEvent(id, About.NONE, order -> UNREADABLE, new Reply(UNREADABLE.why(), null, payload));
+    }
+
+    /** Whether it was made by {@link #unreadable}. */
+    public boolean isUnreadable() {
+        return about.equals(About.NONE) && reply.statusWord().equals(UNREADABLE.why());
     }
 
     /** Whether it was made by {@link #changed}. */

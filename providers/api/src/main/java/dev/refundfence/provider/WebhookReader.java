@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface WebhookReader {
 
+    /** The largest body that is read. An event that we ignore, such as an invoice with its lines, must fit too. */
+    int MAX_BODY_BYTES = 1024 * 1024;
+
     /**
      * Reads one webhook. Never throws for its content.
      *

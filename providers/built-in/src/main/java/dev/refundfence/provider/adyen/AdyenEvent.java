@@ -1,6 +1,7 @@
 package dev.refundfence.provider.adyen;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.core.Sha256;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.Json;
 import dev.refundfence.provider.PaymentHint;
@@ -38,6 +39,12 @@ record AdyenEvent(Json item) {
             case "REFUNDED_REVERSED" -> happened ? reversal() : unreadable();
             case "POSTPONED_REFUND" -> refund(happened ? Status.PENDING : Status.UNKNOWN);
             case "CANCEL_OR_REFUND", "REVERSAL" -> happened ? cancelOrRefund(code) : new Ignored();
+            case "CANCELLATION", "TECHNICAL_CANCEL", "EXPIRE" ->
+                success.equals("false") ? new Ignored() : uncollected(AdyenAmounts.fromWire(item), true);
+            // Its amount may be that of one capture among several, so any amount counts.
+            case "CAPTURE_FAILED" -> success.equals("false") ? new Ignored() : uncollected(null, true);
+            case "AUTHORISATION" -> success.equals("false") ? uncollected(null, false) : new Ignored();
+            case "OFFER_CLOSED" -> uncollected(null, false);
             // The customer has the money; only Adyen's own settlement is open.
             case "REFUND_NOT_CLEARED" -> new Ignored();
             // Which refund it names is not documented. That refund goes on counting, which is the safe side.
@@ -47,7 +54,7 @@ record AdyenEvent(Json item) {
                 if (status != null && (happened || status == Dispute.Status.OPEN)) {
                     yield dispute(status);
                 }
-                if (status != null || code.contains("CHARGEBACK") || code.contains("ARBITRATION")) {
+                if (status != null || code.matches(".*(CHARGEBACK|ARBITRATION|DISPUTE).*")) {
                     yield unreadable();
                 }
                 yield code.contains("REFUND") ? refund(Status.UNKNOWN) : new Ignored();
@@ -91,9 +98,21 @@ record AdyenEvent(Json item) {
         return switch (item.string("additionalData", "modification.action")) {
             case "refund" -> refund(Status.SUCCEEDED);
             // A REVERSAL may also have cancelled a refund.
-            case "cancel" -> code.equals("REVERSAL") ? unreadable() : new Ignored();
+            case "cancel" -> code.equals("REVERSAL") ? unreadable() : uncollected(AdyenAmounts.fromWire(item), true);
             default -> refund(Status.UNKNOWN);
         };
+    }
+
+    private WebhookMessage uncollected(@Nullable Money amount, boolean wasAuthorised) {
+        String code = item.string("eventCode");
+        // A modification has a reference of its own. These three are about the authorisation itself.
+        boolean isOfAuthorisation =
+                List.of("AUTHORISATION", "OFFER_CLOSED", "EXPIRE").contains(code)
+                        && item.string("originalReference").isEmpty();
+        String payment = item.string(isOfAuthorisation ? "pspReference" : "originalReference");
+        return isReference(payment)
+                ? new WebhookMessage.Uncollected(payment, code, amount, wasAuthorised)
+                : unreadable();
     }
 
     /**
@@ -194,7 +213,7 @@ record AdyenEvent(Json item) {
     }
 
     WebhookMessage unreadable() {
-        return new Authentic(ProviderEvent.unreadable(id(), evidence()));
+        return new Authentic(ProviderEvent.unreadable(Sha256.hex(item.whole()), item.whole()));
     }
 
     /** Events have no id. The date is a part of ours, because a refund can fail and be paid more than once; a repeat with a new date does no harm. */

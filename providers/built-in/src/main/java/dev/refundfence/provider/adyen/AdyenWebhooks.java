@@ -1,14 +1,13 @@
 package dev.refundfence.provider.adyen;
 
-import dev.refundfence.core.Sha256;
 import dev.refundfence.provider.Hmac;
 import dev.refundfence.provider.Json;
-import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.WebhookMessage;
-import dev.refundfence.provider.WebhookMessage.Authentic;
+import dev.refundfence.provider.WebhookMessage.Batch;
 import dev.refundfence.provider.WebhookMessage.Forged;
 import dev.refundfence.provider.WebhookMessage.Ignored;
+import dev.refundfence.provider.WebhookMessage.WrongFormat;
 import dev.refundfence.provider.WebhookReader;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -16,7 +15,6 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Collectors;
 
 /**
@@ -54,35 +52,58 @@ final class AdyenWebhooks implements WebhookReader {
     @Override
     public WebhookMessage read(Map<String, List<String>> headers, byte[] body) {
         String given = String.join(",", headers.getOrDefault("authorization", List.of()));
+        if (given.isEmpty()) {
+            return new Forged("it has no basic authentication: in Adyen's Customer Area, give the webhook the values of"
+                    + " webhook-user and webhook-password");
+        }
         if (!MessageDigest.isEqual(authorization, bytes(given))) {
-            return new Forged("the basic authentication is missing or wrong");
+            return new Forged(
+                    "its basic authentication is wrong: set webhook-user and webhook-password to the webhook's");
         }
         String text = WebhookReader.text(body);
-        if (text == null) {
-            return new Forged("not UTF-8");
+        if (text == null || !text.stripLeading().startsWith("{")) {
+            return new WrongFormat("its body is not JSON: in Adyen's Customer Area, set the webhook's method to JSON");
         }
         Json webhook = Json.of(text);
-        List<Json> items = Objects.requireNonNullElse(webhook.items("notificationItems"), List.<Json>of()).stream()
-                .map(wrapper -> wrapper.object("NotificationRequestItem"))
+        if (!webhook.has()) {
+            return new WrongFormat("its JSON is cut off or malformed: let every proxy pass the body on unchanged");
+        }
+        List<Json> wrappers = webhook.items("notificationItems");
+        if (wrappers == null) {
+            // Adyen's other kinds of webhook, such as those about terminals or balance accounts, have these two fields.
+            return webhook.has("type") && webhook.has("data")
+                    ? new Ignored()
+                    : new WrongFormat(
+                            "it has no notificationItems: in Adyen's Customer Area, choose a Standard webhook");
+        }
+        List<WebhookMessage> messages = wrappers.stream()
+                .map(wrapper -> verified(wrapper.object("NotificationRequestItem"), webhook.scalar("live")))
                 .toList();
-        if (items.isEmpty()) {
-            return new Authentic(ProviderEvent.unreadable(Sha256.hex(text), webhook.keeping("type", "live")));
+        return messages.stream().filter(Forged.class::isInstance).findFirst().orElseGet(() -> new Batch(messages));
+    }
+
+    /** An item that we ignore needs no signature. Adyen holds all later events back while one is rejected. */
+    private WebhookMessage verified(Json item, String mode) {
+        WebhookMessage message = message(item, mode);
+        if (isSigned(item)) {
+            return message;
         }
-        if (!items.stream().allMatch(this::isSigned)) {
-            return new Forged("a signature is missing or wrong");
-        }
-        return new WebhookMessage.Batch(items.stream()
-                .map(item -> message(item, webhook.scalar("live")))
-                .toList());
+        String why = item.has("additionalData", "hmacSignature")
+                ? "an item's signature matches none of webhook-secrets: set that to the webhook's HMAC key"
+                : "an item has no signature: in Adyen's Customer Area, generate an HMAC key, and set webhook-secrets to it";
+        return message instanceof Ignored ? new Ignored(why) : new Forged(why);
     }
 
     private WebhookMessage message(Json item, String mode) {
-        if (mode.equals(Boolean.toString(!live))
-                || !item.string("merchantAccountCode").equals(merchantAccount)) {
+        String account = item.string("merchantAccountCode");
+        var event = new AdyenEvent(item);
+        WebhookMessage message = event.message();
+        if (message instanceof Ignored
+                || mode.equals(Boolean.toString(!live))
+                || !(account.isEmpty() || account.equals(merchantAccount))) {
             return new Ignored();
         }
-        var event = new AdyenEvent(item);
-        return mode.equals(Boolean.toString(live)) ? event.message() : event.unreadable();
+        return mode.equals(Boolean.toString(live)) && !account.isEmpty() ? message : event.unreadable();
     }
 
     /** Older endpoints insist on this text. */

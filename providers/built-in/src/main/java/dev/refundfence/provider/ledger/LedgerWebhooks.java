@@ -9,6 +9,7 @@ import dev.refundfence.provider.WebhookMessage.Authentic;
 import dev.refundfence.provider.WebhookMessage.Forged;
 import dev.refundfence.provider.WebhookReader;
 import dev.refundfence.signature.WebhookSecret;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
@@ -22,6 +23,9 @@ public final class LedgerWebhooks implements WebhookReader {
     public static final int MAX_SECRETS = 2;
 
     private static final String ID = "webhook-id";
+
+    /** The library's own limit, which it does not export. */
+    private static final long TOLERANCE_SECONDS = 300;
 
     private final List<Webhook> verifiers;
 
@@ -48,13 +52,23 @@ public final class LedgerWebhooks implements WebhookReader {
 
     @Override
     public WebhookMessage read(Map<String, List<String>> headers, byte[] body) {
+        String time = String.join(",", headers.getOrDefault("webhook-timestamp", List.of()));
+        if (!headers.containsKey(ID) || !headers.containsKey("webhook-signature") || !time.matches("\\d{1,12}")) {
+            return new Forged("it lacks one of the three Webhook-* headers: let every proxy pass them on");
+        }
         String text = WebhookReader.text(body);
         if (text == null) {
-            return new Forged("not UTF-8");
+            return new Forged("its body is not UTF-8: let every proxy pass the body on unchanged");
         }
-        return verifiers.stream().anyMatch(verifier -> isSignedBy(verifier, headers, text))
-                ? authentic(headers.getOrDefault(ID, List.of()).getFirst(), LedgerBody.ofEvent(text))
-                : new Forged("signature or time is wrong");
+        if (verifiers.stream().anyMatch(verifier -> isSignedBy(verifier, headers, text))) {
+            String id = headers.getOrDefault(ID, List.of()).getFirst();
+            ProviderEvent event = LedgerReplies.report(id, LedgerBody.ofEvent(text));
+            return new Authentic(event == null ? ProviderEvent.unreadable(id, text) : event);
+        }
+        return new Forged(
+                Math.abs(Instant.now().getEpochSecond() - Long.parseLong(time)) > TOLERANCE_SECONDS
+                        ? "its time is more than five minutes from ours: correct the two servers' clocks"
+                        : "its signature matches none of webhook-secrets: set that to the secret of the ledger's webhook");
     }
 
     private static boolean isSignedBy(Webhook verifier, Map<String, List<String>> headers, String text) {
@@ -64,11 +78,5 @@ public final class LedgerWebhooks implements WebhookReader {
         } catch (WebhookVerificationException wrong) {
             return false;
         }
-    }
-
-    private static WebhookMessage authentic(String id, LedgerBody body) {
-        ProviderEvent event = LedgerReplies.report(id, body);
-        return new Authentic(
-                event == null ? ProviderEvent.unreadable(id, body.webhookReply().payload()) : event);
     }
 }

@@ -38,18 +38,24 @@ final class MollieWebhooks implements WebhookReader {
 
     @Override
     public WebhookMessage read(Map<String, List<String>> headers, byte[] body) {
+        String text = new String(body, StandardCharsets.UTF_8);
+        List<String> signatures = headers.getOrDefault("x-mollie-signature", List.of());
+        if (signatures.isEmpty()) {
+            return new Forged(
+                    text.startsWith("id=")
+                            ? "it is a classic webhook, which has no signature: point the payments' webhookUrl at your"
+                                    + " shop, and create a next-gen webhook for this address"
+                            : "it has no X-Mollie-Signature header: let every proxy pass that header on");
+        }
         // While a secret is rotated the header comes twice, and a proxy may join the two.
-        boolean signed = headers.getOrDefault("x-mollie-signature", List.of()).stream()
+        boolean signed = signatures.stream()
                 .flatMap(header -> Stream.of(header.split(",", 3)))
                 .limit(4)
                 .anyMatch(signature -> Hmac.matches(
                         secrets, body, mac -> "sha256=" + HexFormat.of().formatHex(mac), signature.strip()));
-        if (!signed) {
-            return new Forged("no valid signature; a classic webhook has none");
-        }
-        String text = new String(body, StandardCharsets.UTF_8);
-        Json event = Json.of(text);
-        return read(event.string("id").isEmpty() ? Sha256.hex(text) : event.string("id"), event);
+        return signed
+                ? read(text)
+                : new Forged("its signature matches none of webhook-secrets: set that to the webhook's secret");
     }
 
     /** Mollie documents only 200 as an acknowledgement. */
@@ -58,7 +64,9 @@ final class MollieWebhooks implements WebhookReader {
         return "";
     }
 
-    private WebhookMessage read(String id, Json event) {
+    private WebhookMessage read(String text) {
+        Json event = Json.of(text);
+        String id = event.string("id").isEmpty() ? Sha256.hex(text) : event.string("id");
         Json entity = event.object("_embedded", "entity");
         String type = event.string("type");
         String named = event.string("entityId");
@@ -73,7 +81,7 @@ final class MollieWebhooks implements WebhookReader {
             if (MollieRefund.ID.matcher(named).matches()) {
                 return new Authentic(ProviderEvent.changed(id, named));
             }
-        } else if (type.startsWith("chargeback.")) {
+        } else if (type.startsWith("chargeback.") || type.startsWith("dispute.")) {
             Dispute chargeback = MollieRefund.chargeback(entity, event.time("createdAt"));
             if (chargeback != null) {
                 return new WebhookMessage.Disputed(chargeback);
@@ -81,6 +89,6 @@ final class MollieWebhooks implements WebhookReader {
         } else if (!type.isEmpty()) {
             return new Ignored();
         }
-        return new Authentic(ProviderEvent.unreadable(id, event.keeping("id", "type", "entityId", "createdAt")));
+        return new Authentic(ProviderEvent.unreadable(id, text));
     }
 }

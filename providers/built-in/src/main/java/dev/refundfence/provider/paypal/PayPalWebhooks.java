@@ -65,7 +65,7 @@ final class PayPalWebhooks implements WebhookReader {
         UnaryOperator<String> header = name -> String.join(",", headers.getOrDefault("paypal-" + name, List.of()));
         String name = certificates.name(header.apply("cert-url"));
         if (name == null) {
-            return new Forged("its certificate is not at PayPal's API");
+            return new Forged("its certificate is not at the PayPal API of this mode: set account and base-url to the webhook's mode");
         }
         Instant signedAt;
         try {
@@ -81,7 +81,10 @@ final class PayPalWebhooks implements WebhookReader {
         }
         X509Certificate certificate = certificates.get(name);
         if (certificate == null) {
-            return new WebhookMessage.Unverifiable("its certificate could not be fetched from base-url");
+            String why = "its certificate could not be fetched from base-url";
+            return read(new String(body, StandardCharsets.UTF_8)) instanceof Ignored
+                    ? new Ignored(why)
+                    : new WebhookMessage.Unverifiable(why);
         }
         if (!PayPalCertificates.isForWebhooks(certificate)) {
             return new Forged("its certificate is issued to another name than that of PayPal's webhooks");
@@ -141,7 +144,7 @@ final class PayPalWebhooks implements WebhookReader {
         if (captures.isEmpty()
                 || captures.size() > MOST_PAYMENTS
                 || !captures.stream().allMatch(PayPalRefund.ID.asMatchPredicate())) {
-            return new Authentic(ProviderEvent.unreadable(id, event.keeping("id", "event_type", "resource.id")));
+            return new Authentic(ProviderEvent.unreadable(id, text));
         }
         boolean isOpenInquiry = resource.string("dispute_life_cycle_stage").equals("INQUIRY")
                 && !resource.string("status").equals("RESOLVED");

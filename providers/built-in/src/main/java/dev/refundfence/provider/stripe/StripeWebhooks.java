@@ -5,8 +5,6 @@ import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.Hmac;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.ProviderEvent;
-import dev.refundfence.provider.ProviderEvent.About;
-import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.provider.WebhookMessage.Authentic;
 import dev.refundfence.provider.WebhookMessage.Forged;
@@ -63,22 +61,24 @@ public final class StripeWebhooks implements WebhookReader {
 
     @Override
     public WebhookMessage read(Map<String, List<String>> headers, byte[] body) {
-        String text = WebhookReader.text(body);
-        if (text == null) {
-            return new Forged("not UTF-8");
-        }
         String header = String.join(",", headers.getOrDefault(SIGNATURE, List.of()));
         Matcher signed = SIGNED.matcher(header);
         if (!signed.matches()) {
-            return new Forged("no signature");
+            return new Forged("it has no well-formed Stripe-Signature header: let every proxy pass that header on");
+        }
+        String text = WebhookReader.text(body);
+        if (text == null) {
+            return new Forged("its body is not UTF-8: let every proxy pass the body on unchanged");
+        }
+        if (!hasOurSignature(header, signed.group(1) + "." + text)) {
+            return new Forged(
+                    "its signature matches none of webhook-secrets: set that to the endpoint's signing secret");
         }
         long age = clock.instant().getEpochSecond() - Long.parseLong(signed.group(1));
-        if (age < -TOLERANCE_SECONDS) {
-            return new Forged("signed in the future");
-        }
-        return age <= TOLERANCE_SECONDS && hasOurSignature(header, signed.group(1) + "." + text)
+        return Math.abs(age) <= TOLERANCE_SECONDS
                 ? StripeEvents.read(account, text)
-                : new Forged("signature or time is wrong");
+                : new Forged("it was signed more than five minutes " + (age > 0 ? "ago" : "from now")
+                        + ": correct this server's clock");
     }
 
     /** During the rotation of a secret, the header has one {@code v1} for each secret. Other schemes, such as {@code v0}, do not count. */
@@ -104,13 +104,14 @@ public final class StripeWebhooks implements WebhookReader {
             String id = event.string("id").isEmpty() ? Sha256.hex(text) : event.string("id");
             String type = event.string("type").replaceFirst("^v1\\.", "");
             StripeBody object = event.ofEvent();
+            var whole = new Authentic(ProviderEvent.unreadable(id, text));
             if (type.startsWith("charge.dispute.")) {
-                return object.isInquiry() ? new WebhookMessage.Ignored() : ofDispute(id, event);
+                return object.isInquiry() ? new WebhookMessage.Ignored() : ofDispute(event, whole);
             }
-            boolean aboutRefund = type.isEmpty() || type.startsWith("refund.") || type.startsWith("charge.refund.");
+            boolean aboutRefund = type.isEmpty() || type.startsWith("refund.") || type.startsWith("charge.refund");
             PaymentHint hint = object.hint();
             ProviderEvent refund = StripeReplies.report(id, object.refund(), hint);
-            if (refund != null && (aboutRefund || type.equals("charge.refunded"))) {
+            if (refund != null && aboutRefund) {
                 return new Authentic(refund);
             }
             if (hint != null && !hint.providerPaymentIds().isEmpty()) {
@@ -119,20 +120,22 @@ public final class StripeWebhooks implements WebhookReader {
             if (!aboutRefund) {
                 return new WebhookMessage.Ignored();
             }
+            // A thin event only names its object. That of charge.refunded is a charge, by which no payment is
+            // registered.
             String relatedId = event.string("related_object", "id");
-            return isId(relatedId)
+            return isId(relatedId) && !type.equals("charge.refunded")
                     ? new Authentic(ProviderEvent.changed(id, relatedId))
-                    : unreadable(id, event, "unreadable_event");
+                    : whole;
         }
 
-        private static WebhookMessage ofDispute(String id, StripeBody event) {
+        private static WebhookMessage ofDispute(StripeBody event, WebhookMessage whole) {
             StripeBody object = event.ofEvent();
             Dispute dispute = object.dispute(event.madeAt());
             if (dispute != null) {
                 return new WebhookMessage.Disputed(dispute);
             }
             return object.paymentIds().isEmpty()
-                    ? unreadable(id, event, "unreadable_dispute")
+                    ? whole
                     : new WebhookMessage.Hinted(new PaymentHint(object.paymentIds(), null));
         }
 
@@ -142,10 +145,6 @@ public final class StripeWebhooks implements WebhookReader {
             Boolean live = event.flag("livemode");
             return (!named.isEmpty() && !account.startsWith(named + "/"))
                     || (live != null && !account.endsWith(live ? "/live" : "/test"));
-        }
-
-        private static WebhookMessage unreadable(String id, StripeBody event, String why) {
-            return new Authentic(new ProviderEvent(id, About.NONE, order -> new Unknown(why), event.reply(why)));
         }
 
         private static boolean isId(String text) {

@@ -126,6 +126,15 @@ class AdyenTest {
         "REFUND_NOT_CLEARED, true, ignored",
         "THIRD_CHARGEBACK, true, kept",
         "REQUEST_FOR_INFORMATION, true, ignored",
+        "DISPUTE_OF_A_NEW_KIND, true, kept",
+        "CAPTURE_FAILED, true, uncollected",
+        "CANCELLATION, true, uncollected",
+        "CANCELLATION, false, ignored",
+        "TECHNICAL_CANCEL, true, uncollected",
+        "EXPIRE, true, uncollected",
+        "OFFER_CLOSED, true, uncollected",
+        "CAPTURE, false, ignored",
+        "AUTHORISATION, false, uncollected",
         "AUTHORISATION, true, ignored"
     })
     void events(String code, String success, String expected) {
@@ -203,6 +212,31 @@ class AdyenTest {
                 .hasOnlyElementsOfType(Authentic.class);
         assertThat(hear(genuine.replace(wrapper, wrapper + "," + wrapper.replace("\"true\"", "\"false\""))))
                 .hasOnlyElementsOfType(Forged.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"hmacSignature\":\", hmacSignature\":\"x, matches none", "hmacSignature, other, has no signature"})
+    void a_bad_signature_refuses_only_what_we_would_not_ignore(String part, String changed, String cause) {
+        assertThat(hear(item("", "REFUND", "true").replace(part, changed)).getFirst())
+                .isInstanceOfSatisfying(
+                        Forged.class, forged -> assertThat(forged.why()).contains(cause, "webhook-secrets"));
+        assertThat(hear(item("", "REPORT_AVAILABLE", "true").replace(part, changed))
+                        .getFirst())
+                .isInstanceOfSatisfying(
+                        Ignored.class, ignored -> assertThat(ignored.warning()).contains(cause));
+    }
+
+    @Test
+    void another_kind_of_webhook_is_ignored_but_an_item_without_fields_is_not() {
+        assertThat(hear("{\"type\":\"merchant.updated\",\"data\":{}}")).containsExactly(new Ignored());
+        assertThat(hear("{\"live\":\"false\",\"notificationItems\":[{\"eventCode\":\"REFUND\"}]}"))
+                .hasOnlyElementsOfType(Forged.class);
+    }
+
+    @Test
+    void an_item_that_is_not_understood_is_stored_whole() {
+        assertThat(event(item("order-1", "VOID_PENDING_REFUND", "true")).reply().payload())
+                .contains("\"merchantReference\":\"order-1\"", "additionalData");
     }
 
     private static String item(String reference, String code, String success) {

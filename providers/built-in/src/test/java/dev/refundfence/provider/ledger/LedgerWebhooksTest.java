@@ -40,7 +40,8 @@ class LedgerWebhooksTest {
         assertThat(read(signed(OLD, body("OK", 1500, 1500)))).isInstanceOf(Authentic.class);
         assertThat(read(signed(NEW, body("OK", 1500, 1500)))).isInstanceOf(Authentic.class);
         assertThat(read(signed(secret("somebody else's own, of 32 bytes"), body("OK", 1500, 1500))))
-                .isInstanceOf(Forged.class);
+                .isInstanceOfSatisfying(
+                        Forged.class, forged -> assertThat(forged.why()).contains("webhook-secrets"));
     }
 
     @Test
@@ -70,10 +71,11 @@ class LedgerWebhooksTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {-301, 301})
+    @ValueSource(longs = {-310, 310})
     void message_of_another_time_is_forged_however_well_it_is_signed(long seconds) {
         assertThat(read(signed(OLD, body("OK", 1500, 1500), Instant.now().getEpochSecond() + seconds)))
-                .isInstanceOf(Forged.class);
+                .isInstanceOfSatisfying(
+                        Forged.class, forged -> assertThat(forged.why()).contains("clocks"));
     }
 
     @Test

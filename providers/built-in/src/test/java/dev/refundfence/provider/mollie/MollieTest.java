@@ -210,7 +210,19 @@ class MollieTest {
                 .isInstanceOfSatisfying(
                         Authentic.class,
                         thin -> assertThat(thin.event().onlyNamesItsRefund()).isTrue());
-        assertThat(account.hear(Map.of(), "id=tr_1")).hasOnlyElementsOfType(Forged.class);
+    }
+
+    @Test
+    void a_refusal_names_its_one_cause() {
+        assertThat(List.of(
+                        account.hear(Map.of(), "id=tr_1"),
+                        account.hear(Map.of(), "{}"),
+                        account.hear(mollie.signed("{ }").headers(), "{}")))
+                .map(heard -> ((Forged) heard.getFirst()).why())
+                .satisfiesExactly(
+                        why -> assertThat(why).contains("classic", "webhookUrl"),
+                        why -> assertThat(why).contains("X-Mollie-Signature"),
+                        why -> assertThat(why).contains("webhook-secrets").doesNotContain("classic"));
     }
 
     private ProviderOutcome send(CallOrder order) {

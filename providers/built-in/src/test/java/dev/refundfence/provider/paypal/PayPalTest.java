@@ -361,6 +361,17 @@ class PayPalTest {
                 .isInstanceOf(Unknown.class);
     }
 
+    @Test
+    void an_event_that_we_ignore_is_not_refused_while_the_certificate_cannot_be_fetched() throws IOException {
+        String event = "{\"event_type\":\"CHECKOUT.ORDER.APPROVED\"}";
+        try (var server = new RawServer(answering(503, ""))) {
+            account = new TestAccount(new PayPalProvider(), server.address(), paypal.settings());
+
+            assertThat(account.hear(paypal.signed(event).headers(), event))
+                    .hasOnlyElementsOfType(WebhookMessage.Ignored.class);
+        }
+    }
+
     private ProviderOutcome send(CallOrder sent) {
         return account.gateway().send(sent).outcome();
     }

@@ -90,6 +90,29 @@ class StripeWebhooksTest {
     }
 
     @Test
+    void a_refusal_names_its_one_cause() {
+        assertThat(List.of("", signed("whsec_" + "x".repeat(32), "{}", NOW - 301), signed(OLD, "{}", NOW - 301)))
+                .map(header -> ((Forged) read(header, "{}")).why())
+                .satisfiesExactly(
+                        why -> assertThat(why).contains("Stripe-Signature"),
+                        why -> assertThat(why).contains("webhook-secrets").doesNotContain("clock"),
+                        why -> assertThat(why).contains("clock").doesNotContain("webhook-secrets"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "v1.charge.refunded, ch_1, true",
+        "v1.charge.dispute.closed, dp_1, true",
+        "v1.refund.failed, re_1, false"
+    })
+    void a_thin_event_is_stored_whole_unless_it_names_a_refund(String type, String object, boolean isStoredWhole) {
+        String thin = "{\"id\":\"evt_1\",\"type\":\"%s\",\"related_object\":{\"id\":\"%s\"}}".formatted(type, object);
+
+        assertThat(event(thin).reply().payload().equals(thin)).isEqualTo(isStoredWhole);
+        assertThat(event(thin).about().providerRefundId()).isEqualTo(isStoredWhole ? null : object);
+    }
+
+    @Test
     void a_header_of_very_many_parts_does_not_overflow_the_stack() {
         assertThat(read("t=" + NOW + ",a=0".repeat(100_000), "{}")).isInstanceOf(Forged.class);
     }
@@ -167,8 +190,7 @@ class StripeWebhooksTest {
 
         assertThat(StripeEvents.read("acct_1/test", body("charge.dispute.created", withoutId)))
                 .isEqualTo(new WebhookMessage.Hinted(hint(null)));
-        assertThat(event(body("charge.dispute.created", "{}")).reply().statusWord())
-                .isEqualTo("unreadable_dispute");
+        assertThat(event(body("charge.dispute.created", "{}")).isUnreadable()).isTrue();
     }
 
     @ParameterizedTest
@@ -225,7 +247,6 @@ class StripeWebhooksTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "charge.refunded",
                 "charge.succeeded",
                 "application_fee.refund.updated",
                 "v1.payout.paid",

@@ -259,7 +259,9 @@ public abstract class ProviderSuite extends ProviderFixture {
         for (RefundCase reported : RefundCase.values()) {
             cases.put("a webhook shows " + reported, () -> {
                 ProviderEvent event = authentic(event(reported));
-                check(reported, event.meaning().apply(order()), event.reply());
+                // What is not understood is stored whole, with its personal data.
+                Reply evidence = event.isUnreadable() ? new Reply("", null, "") : event.reply();
+                check(reported, event.meaning().apply(order()), evidence);
                 if (reported == RefundCase.DONE) {
                     assertThat(event.about().providerKey())
                             .isEqualTo(order().providerKey().value());
@@ -277,10 +279,16 @@ public abstract class ProviderSuite extends ProviderFixture {
                     .filter(then -> !then.equals(now))
                     .forEach(then -> assertThat(read(then, body)).isInstanceOf(WebhookMessage.Forged.class));
         });
-        cases.put("an authentic webhook that cannot be read is kept, and says nothing", () -> {
-            for (String body : List.of("", "[]", "{}", "no JSON")) {
-                assertThat(authentic(body).id()).isNotEmpty();
-                assertThat(authentic(body).meaning().apply(order())).isInstanceOf(Unknown.class);
+        cases.put("an authentic webhook that cannot be read is stored whole, or refused for its format", () -> {
+            String done = event(RefundCase.DONE);
+            for (String body :
+                    List.of("", "[]", "{}", "id=1", "<a/>", "x".repeat(5_000), done.substring(0, done.length() / 4))) {
+                if (!(read(signed(body, Instant.now()), body) instanceof WebhookMessage.WrongFormat)) {
+                    ProviderEvent event = authentic(body);
+                    assertThat(event.id()).isNotEmpty();
+                    assertThat(event.reply().payload()).isEqualTo(body);
+                    assertThat(event.meaning().apply(order())).isInstanceOf(Unknown.class);
+                }
             }
         });
     }

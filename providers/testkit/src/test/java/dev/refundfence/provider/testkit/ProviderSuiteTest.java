@@ -144,7 +144,7 @@ class ProviderSuiteTest {
                 ShownRefund refund = shown(body);
                 return headers.equals(signed(body, Instant.EPOCH))
                         ? new WebhookMessage.Authentic(
-                                refund == null ? ProviderEvent.unreadable("e", "") : refund.event("e", ""))
+                                refund == null ? ProviderEvent.unreadable("e", body) : refund.event("e", ""))
                         : new WebhookMessage.Forged("signature");
             };
         }
