@@ -67,11 +67,11 @@ public final class ProviderCall {
     @Nullable
     ProviderOutcome make(Fence fence, NextAction kind) {
         long started = nanoClock.getAsLong();
-        BeginAnswer answer = calls.begin(fence, kind, this::request);
+        BeginAnswer answer = calls.begin(fence, kind, order -> request(order, PaymentRead.NONE));
         if (FencedCalls.needsRead(answer)) {
             PaymentRead read = readPayment(fence);
             started = nanoClock.getAsLong();
-            answer = calls.begin(fence, kind, read, this::request);
+            answer = calls.begin(fence, kind, read, order -> request(order, read));
         }
         return switch (answer) {
             case Refused refused when refused.reason() == StopReason.SUPERSEDED -> null;
@@ -115,11 +115,11 @@ public final class ProviderCall {
         return read;
     }
 
-    private @Nullable String request(CallOrder order) {
+    private @Nullable String request(CallOrder order, PaymentRead read) {
         ProviderGateway gateway = providers.get(order.provider());
         String stored = order.sentRequest();
         if (stored == null) {
-            return gateway.render(order);
+            return gateway.render(order, read);
         }
         if (gateway.isRequestFor(order, stored)) {
             return stored;

@@ -138,7 +138,8 @@ public final class SendRules {
             return new Refused(StopReason.CAPTURED_LESS, difference(shown, read));
         }
         String unsupported = shown.unsupported();
-        if (unsupported != null && !read.overruled().contains(StopReason.PAYMENT_UNSUPPORTED)) {
+        // Operators cannot overrule this: only the account's settings say whether a seller bears the refund.
+        if (unsupported != null) {
             return new Refused(StopReason.PAYMENT_UNSUPPORTED, unsupported);
         }
         RefundedTotal total = shown.total();

@@ -156,6 +156,7 @@ class PaymentReadTest {
         sendAgain(job);
         assertThat(turn(job)).isEqualTo("manual_review payment_unsupported");
         assertThat(provider.refunds).isEmpty();
+        answer = shown(9_000, null, Refunds.EXPLAINED);
         sendAgain(job);
         assertThat(turn(job)).isEqualTo("succeeded");
     }

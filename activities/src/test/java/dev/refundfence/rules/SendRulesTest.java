@@ -93,7 +93,7 @@ class SendRulesTest {
             30  | nothing                    | CAPTURED_LESS       |
             29  | nothing                    | CAPTURED_LESS       | CAPTURED_LESS
             99  | seller                     | CAPTURED_LESS       | PAYMENT_UNSUPPORTED
-            100 | seller                     | PAYMENT_UNSUPPORTED |
+            100 | seller                     | PAYMENT_UNSUPPORTED | PAYMENT_UNSUPPORTED
             100 | unexplained                |                     | REFUNDS_UNEXPLAINED
             100 | unexplained                | REFUNDS_UNEXPLAINED |
             100 | lists it, disputed         |                     | UNREAD_EVIDENCE

@@ -55,8 +55,7 @@ public final class WebhookListener implements AutoCloseable {
                     reader.read(headers, exchange.getRequestBody().readNBytes(WebhookReader.MAX_BODY_BYTES));
             List<WebhookMessage> messages =
                     message instanceof WebhookMessage.Batch batch ? batch.messages() : List.of(message);
-            boolean taken = messages.stream().allMatch(heard::offer)
-                    && !(message instanceof WebhookMessage.Rejected);
+            boolean taken = messages.stream().allMatch(heard::offer) && !(message instanceof WebhookMessage.Rejected);
             byte[] reply =
                     Objects.requireNonNullElse(reader.acknowledgement(), "").getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(taken ? 200 : 503, 0);

@@ -74,7 +74,7 @@ class RefundsController {
      * @param paymentId Your id of a registered payment.
      * @param amountMinor The amount to refund.
      * @param currency The payment's currency.
-     * @param reason Your own text. A repeat is not compared with it; the first request's is kept.
+     * @param reason Your own text, which the customer may see if the provider has the setting send-reason. A repeat is not compared with it; the first request's is kept.
      * @param metadata Your own labels, each with a text as its value. The first request's are kept.
      */
     @Schema(example = """

@@ -108,7 +108,8 @@ class WebhookController {
         }
         WebhookMessage message;
         try {
-            message = endpoint.reader().read(headers(request), RequestReader.body(request, WebhookReader.MAX_BODY_BYTES));
+            message =
+                    endpoint.reader().read(headers(request), RequestReader.body(request, WebhookReader.MAX_BODY_BYTES));
             if (needsDatabase(message)) {
                 bulkhead.admit(Bulkhead.Principal.provider(provider), request);
             }
@@ -130,7 +131,11 @@ class WebhookController {
     }
 
     private static void logRefusal(String provider, String why) {
-        LOG.warn("A webhook for {} was refused: {} (our settings are under refunds.providers.{})", provider, why, provider);
+        LOG.warn(
+                "A webhook for {} was refused: {} (our settings are under refunds.providers.{})",
+                provider,
+                why,
+                provider);
     }
 
     /** Only a sender that has authenticated itself is told the cause. */

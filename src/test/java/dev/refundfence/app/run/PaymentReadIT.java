@@ -66,8 +66,7 @@ class PaymentReadIT {
     }
 
     @Test
-    void a_destination_charge_goes_to_review_and_the_sellers_events_are_not_listed() {
-        STRIPE.captureForSeller("pi_market", 10_000, "eur");
+    void the_events_of_a_seller_or_of_the_other_mode_are_not_listed() {
         STRIPE.capture("pi_ofseller", 3_000, "eur");
         STRIPE.refundByHand("pi_ofseller", 3_000);
         long orphans = SHOP.observationsOfNoRefund();
@@ -79,8 +78,6 @@ class PaymentReadIT {
         }
 
         assertThat(SHOP.observationsOfNoRefund()).isEqualTo(orphans);
-        assertThat(refunded("market", "manual_review")).isEqualTo("manual_review payment_unsupported, moved []");
-        assertThat(caller.get("/v1/refunds/market").text("pending_reason")).contains("Connect destination charge");
     }
 
     @Test

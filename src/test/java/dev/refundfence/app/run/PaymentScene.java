@@ -8,6 +8,7 @@ import dev.refundfence.app.orders.OrdersCaller.Response;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.core.Money;
 import dev.refundfence.services.Stack;
+import dev.refundfence.services.StackOperators.Operator;
 import dev.refundfence.standin.StandInStripe;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -57,14 +58,20 @@ record PaymentScene(Shop shop, String scope, String name, Money captured) {
                 .isEqualTo("accepted");
     }
 
+    /** The second operator approves the first refund, which must wait for that. */
+    void approve() {
+        decide(STACK.operators().second(), "/approve", "");
+    }
+
     /** Rejects the first refund, which must wait for an approval. */
     void reject() {
+        decide(STACK.operators().first(), "/reject", ",\"reason\":\"a mistake\"");
+    }
+
+    private void decide(Operator operator, String decision, String moreFields) {
         String path = "/approvals/" + scope + "/" + name;
-        String body = "{\"digest\":\"" + OPERATORS.get(path).text("digest") + "\",\"reason\":\"a mistake\"}";
-        assertThat(OPERATORS
-                        .post(STACK.operators().first(), path + "/reject", body)
-                        .status())
-                .isEqualTo(200);
+        String body = "{\"digest\":\"" + OPERATORS.get(path).text("digest") + "\"" + moreFields + "}";
+        assertThat(OPERATORS.post(operator, path + decision, body).status()).isEqualTo(200);
     }
 
     Response propose(String resolution, String moreFields) {

@@ -56,6 +56,12 @@ final class SharedStack {
             }
             // Else a lost reply would reach a person only after an hour.
             others.put("REFUNDS_PROVIDERS_ECPAY_CONTRACT_MAX_IN_FLIGHT", "1s");
+            for (String name : List.of("STRIPE", "ADYEN", "PAYPAL", "MOLLIE")) {
+                others.put("REFUNDS_PROVIDERS_" + name + "_SEND_REASON", "true");
+                others.put("REFUNDS_PROVIDERS_" + name + "_ORDER_NUMBER_FROM", "metadata.order");
+            }
+            others.put("REFUNDS_PROVIDERS_STRIPE_REVERSE_TRANSFER", "true");
+            others.put("REFUNDS_PROVIDERS_STRIPE_REFUND_APPLICATION_FEE", "true");
             STRIPE = new StandInStripe();
             RECEIVER = Receiver.open();
         } catch (IOException e) {

@@ -75,6 +75,19 @@ class FileCheckTest {
     }
 
     @Test
+    void our_key_is_found_behind_an_order_number_at_adyen_and_in_the_custom_field_at_paypal() throws IOException {
+        String key = "k".repeat(52);
+        String adyen = FILES.get(SampleFormat.ADYEN).replace("abcdefgh23456789", "order-1001/" + key);
+        String paypal = FILES.get(SampleFormat.PAYPAL)
+                .replace("\"Invoice ID\"", "\"Invoice ID\",\"Custom Field\"")
+                .replace("\"abcdefgh23456789\"", "\"order-1001/3f2a9c1b\",\"" + key + "\"")
+                .replace(",\"\",\"", ",\"\",\"\",\"");
+
+        assertThat(lines(check(SampleFormat.ADYEN, adyen)).getFirst()).endsWith(" " + key);
+        assertThat(lines(check(SampleFormat.PAYPAL, paypal)).getFirst()).endsWith(" " + key);
+    }
+
+    @Test
     void adyens_chargebacks_are_read_and_a_second_one_in_the_same_batch_is_no_repetition() throws IOException {
         String row = "Shop,8801,2026-12-23 12:00:00,CET,%s,8809,EUR,%s,,,7\n";
         String rows = row.formatted("Chargeback", "47.00,")

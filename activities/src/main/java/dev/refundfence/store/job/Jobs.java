@@ -2,6 +2,8 @@ package dev.refundfence.store.job;
 
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
@@ -15,8 +17,11 @@ import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * {@link #markSwept} is the one write here.
  */
 public final class Jobs {
+    private static final ObjectReader METADATA = new ObjectMapper().readerForMapOf(String.class);
+
     private Jobs() {}
 
     public static Condition is(RefundKey key) {
@@ -62,7 +69,21 @@ public final class Jobs {
                 amount(row),
                 row.getProviderRefundId(),
                 row.getSentRequest(),
-                row.getCreatedAt());
+                row.getCreatedAt(),
+                new CallOrder.ShopFields(
+                        row.getPaymentId(),
+                        row.getRequestedBy() == null ? Objects.requireNonNullElse(row.getReason(), "") : "",
+                        metadata(row.getOperationKey(), row.getMetadata())));
+    }
+
+    /** Parses the column {@code metadata} of the refund with that key. */
+    public static Map<String, String> metadata(String operationKey, @Nullable String json) {
+        try {
+            return json == null ? Map.of() : METADATA.readValue(json);
+        } catch (IOException e) {
+            // Without the cause, which quotes the text.
+            throw new IllegalStateException("the metadata of refund " + operationKey + " is unreadable");
+        }
     }
 
     /** When the next claim may be made; null if there is nothing to claim. */

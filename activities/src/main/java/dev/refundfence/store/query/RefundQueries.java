@@ -9,8 +9,6 @@ import static dev.refundfence.schema.Tables.REFUND_TRANSITIONS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 import static dev.refundfence.schema.Tables.UNREAD_EVIDENCE;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.ObjectReader;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Scope;
 import dev.refundfence.refund.RefundRequest;
@@ -23,7 +21,6 @@ import dev.refundfence.store.job.RefundHistory;
 import dev.refundfence.store.review.Approvals;
 import dev.refundfence.store.review.OtherRefunds;
 import dev.refundfence.store.review.Reviews;
-import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -82,8 +79,6 @@ public final class RefundQueries {
                     REFUND_JOBS.CLOSED_AT)
             .mapping(RefundDetails.Refund::new);
 
-    private static final ObjectReader LABELS = new ObjectMapper().readerForMapOf(String.class);
-
     private final Transactions transactions;
 
     public RefundQueries(Transactions transactions) {
@@ -133,13 +128,7 @@ public final class RefundQueries {
     }
 
     private static Ordered ordered(RefundDetails.Refund refund, @Nullable String reason, @Nullable String metadata) {
-        try {
-            return new Ordered(
-                    refund, new RefundRequest.Extras(reason, metadata == null ? Map.of() : LABELS.readValue(metadata)));
-        } catch (IOException e) {
-            // Without the cause, which quotes the text.
-            throw new IllegalStateException("the metadata of refund " + refund.operationKey() + " is unreadable");
-        }
+        return new Ordered(refund, new RefundRequest.Extras(reason, Jobs.metadata(refund.operationKey(), metadata)));
     }
 
     /** Everything about that refund; null if there is none. */

@@ -51,6 +51,11 @@ public final class Json {
         return MAPPER.getNodeFactory().textNode(text).toString();
     }
 
+    /** A further field of a request's object, with its leading comma; empty if the text is. */
+    public static String optionalField(String name, String text) {
+        return text.isEmpty() ? "" : "," + quoted(name) + ":" + quoted(text);
+    }
+
     /** The object at that path. */
     public Json object(String... path) {
         return new Json(at(path));

@@ -24,6 +24,7 @@ public sealed interface PaymentRead {
      * @param disputeOpen whether it has a dispute that is not decided
      * @param hint its refunded total, which must be followed up if the list shows less; else null
      * @param total null unless the contract {@link ProviderContract#goesByDifference}
+     * @param split how a marketplace has shared the payment with a seller
      */
     record Shown(
             Money captured,
@@ -31,8 +32,20 @@ public sealed interface PaymentRead {
             boolean disputeOpen,
             Refunds refunds,
             @Nullable PaymentHint hint,
-            @Nullable RefundedTotal total)
+            @Nullable RefundedTotal total,
+            Split split)
             implements PaymentRead {
+
+        /** For a payment that is shared with no seller. */
+        public Shown(
+                Money captured,
+                @Nullable String unsupported,
+                boolean disputeOpen,
+                Refunds refunds,
+                @Nullable PaymentHint hint,
+                @Nullable RefundedTotal total) {
+            this(captured, unsupported, disputeOpen, refunds, hint, total, Split.NONE);
+        }
 
         /** For a provider that lists refunds with their keys. */
         public Shown(
@@ -70,6 +83,15 @@ public sealed interface PaymentRead {
         public NoAnswer(NotSent notSent) {
             this(notSent, null);
         }
+    }
+
+    /** What a refund could take back besides the customer's money. */
+    enum Split {
+        NONE,
+        /** The payment was transferred to a seller. */
+        TRANSFER,
+        /** It was transferred to a seller, who paid the marketplace a fee. */
+        TRANSFER_AND_FEE
     }
 
     /** What is known about the total that the provider has refunded of the payment. */

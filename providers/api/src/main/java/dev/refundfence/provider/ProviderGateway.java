@@ -34,12 +34,17 @@ public interface ProviderGateway {
         return true;
     }
 
-    /** Renders the request without secrets, to be stored before the first send. The same order must give the same text. */
+    /** Renders the request without secrets, to be stored before the first send. The same order and settings must give the same text. */
     String render(CallOrder order);
+
+    /** What the application calls. Override it if the request depends on what {@link #readPayment} has just shown. */
+    default String render(CallOrder order, PaymentRead read) {
+        return render(order);
+    }
 
     /**
      * Whether a stored request matches this order. Checked before sending it, because the database user can modify that text.
-     * Override this if {@link #render} may change between releases.
+     * Override this if {@link #render} may change between releases, or depends on settings or on the read.
      */
     default boolean isRequestFor(CallOrder order, String stored) {
         return render(order).equals(stored);

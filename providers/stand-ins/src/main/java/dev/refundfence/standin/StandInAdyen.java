@@ -26,6 +26,7 @@ public final class StandInAdyen extends StandIn {
     private static final String API_KEY = "AQE-stand-in-key";
     private static final String HMAC_KEY = "5A".repeat(32);
     private static final String LOGIN = "adyen:stand-in-password";
+    private static final Set<String> REASONS = Set.of("FRAUD", "CUSTOMER REQUEST", "RETURN", "DUPLICATE", "OTHER");
     private static final Map<String, Integer> DECIMALS = Map.of("CLP", 2, "ISK", 2, "CVE", 0, "IDR", 0);
 
     public StandInAdyen() throws IOException {
@@ -143,6 +144,8 @@ public final class StandInAdyen extends StandIn {
                 currency,
                 Map.of(
                         "reference", body.path("reference").asText(),
+                        "merchantRefundReason",
+                                body.path("merchantRefundReason").asText("OTHER"),
                         "merchantAccount", body.path("merchantAccount").asText()));
     }
 
@@ -150,6 +153,10 @@ public final class StandInAdyen extends StandIn {
     Reply execute(Order order) {
         if (!MERCHANT.equals(order.references().get("merchantAccount"))) {
             return error(403, "901", "security");
+        }
+        if (order.references().getOrDefault("reference", "").length() > 80
+                || !REASONS.contains(order.references().get("merchantRefundReason"))) {
+            return error(422, "702", "validation");
         }
         if (!payments.containsKey(order.payment())) {
             return error(422, "167", "validation");

@@ -3,6 +3,7 @@ package dev.refundfence.standin;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -74,7 +75,11 @@ public final class StandInMollie extends StandIn {
                 request.header("idempotency-key"),
                 value.scale() == decimals(currency) ? value.unscaledValue().longValueExact() : 0,
                 currency,
-                Map.of("metadata", body.path("metadata").toString()));
+                Map.of(
+                        "metadata",
+                        body.path("metadata").toString(),
+                        "description",
+                        body.path("description").asText()));
     }
 
     @Override
@@ -82,6 +87,10 @@ public final class StandInMollie extends StandIn {
         Payment payment = payments.get(order.payment());
         if (payment == null) {
             return error(Refusal.NOT_FOUND);
+        }
+        if (order.references().getOrDefault("description", "").length() > 255
+                || order.references().getOrDefault("metadata", "").getBytes(StandardCharsets.UTF_8).length > 1_024) {
+            return error(422, "Unprocessable Entity", "The description or the metadata is too long");
         }
         if (order.amount() < 1 || !order.currency().equals(payment.currency())) {
             return error(422, "Unprocessable Entity", "The amount has a wrong currency or number of decimals");

@@ -162,7 +162,9 @@ public final class StandInPayPal extends StandIn {
                         "custom_id",
                         body.path("custom_id").asText(),
                         "invoice_id",
-                        body.path("invoice_id").asText()));
+                        body.path("invoice_id").asText(),
+                        "note_to_payer",
+                        body.path("note_to_payer").asText("none")));
     }
 
     @Override
@@ -170,6 +172,10 @@ public final class StandInPayPal extends StandIn {
         Payment payment = payments.get(order.payment());
         if (payment == null) {
             return error(Refusal.NOT_FOUND);
+        }
+        if (!order.references().getOrDefault("invoice_id", "").matches(".{1,127}")
+                || !order.references().getOrDefault("note_to_payer", "").matches(".{1,255}")) {
+            return error(400, "INVALID_REQUEST", "The request is not well-formed.", "INVALID_STRING_LENGTH");
         }
         String issue = null;
         if (made(order).isPresent()) {
@@ -247,7 +253,9 @@ public final class StandInPayPal extends StandIn {
 
     private Optional<Refund> made(Order order) {
         return of(order.payment()).stream()
-                .filter(refund -> refund.references().equals(order.references()))
+                .filter(refund -> order.references()
+                        .getOrDefault("invoice_id", "")
+                        .equals(refund.references().get("invoice_id")))
                 .findFirst();
     }
 

@@ -21,7 +21,7 @@ public final class StandInStripe extends StandIn {
     private static final String ASKS_FOR_BANK_DETAILS =
             "\"next_action\":{\"type\":\"display_details\",\"display_details\":{\"expires_at\":1800000000}},";
 
-    private final Set<String> forSellers = new HashSet<>();
+    private final Map<String, Long> applicationFees = new HashMap<>();
     private final Set<String> withoutTotal = new HashSet<>();
     private final Map<String, String> refusals = new HashMap<>();
     private final Map<String, String> refundCurrencies = new HashMap<>();
@@ -58,10 +58,10 @@ public final class StandInStripe extends StandIn {
         refundByHand(payment, rest);
     }
 
-    /** Adds a Connect destination charge, whose money went to a seller. */
-    public synchronized void captureForSeller(String payment, long captured, String currency) {
+    /** Adds a Connect destination charge, whose money went to a seller. {@code applicationFee}: zero for none. */
+    public synchronized void captureForSeller(String payment, long captured, String currency, long applicationFee) {
         capture(payment, captured, currency);
-        forSellers.add(payment);
+        applicationFees.put(payment, applicationFee);
     }
 
     /** This payment's refunds are shown in another currency than the payment. */
@@ -145,11 +145,33 @@ public final class StandInStripe extends StandIn {
         if (!payments.containsKey(order.payment())) {
             return error(Refusal.NOT_FOUND);
         }
+        String invalid = invalidParameter(order);
+        if (invalid != null) {
+            return error(400, "invalid_request_error", "\"message\":\"" + invalid + "\"");
+        }
         long left = left(order.payment());
         if (left == 0) {
             return error(400, "invalid_request_error", "\"code\":\"charge_already_refunded\"");
         }
         return order.amount() > left ? error(400, "invalid_request_error", "\"param\":\"amount\"") : make(order);
+    }
+
+    private @Nullable String invalidParameter(Order order) {
+        Map<String, String> fields = order.references();
+        boolean reversesTransfer = "true".equals(fields.get("reverse_transfer"));
+        if (reversesTransfer && !applicationFees.containsKey(order.payment())) {
+            return "Cannot reverse transfer on charge ch_1 because it does not have an associated transfer.";
+        }
+        if ("true".equals(fields.get("refund_application_fee"))
+                && (!reversesTransfer || applicationFees.getOrDefault(order.payment(), 0L) == 0)) {
+            return "Attempting to refund_application_fee on ch_1, but it has no application fee or keeps its transfer";
+        }
+        if (!fields.getOrDefault("reason", "duplicate").matches("duplicate|fraudulent|requested_by_customer")) {
+            return "Invalid reason";
+        }
+        return fields.values().stream().anyMatch(value -> value.length() > 500)
+                ? "Metadata values can have up to 500 characters"
+                : null;
     }
 
     @Override
@@ -200,19 +222,21 @@ public final class StandInStripe extends StandIn {
         String id = payment.id();
         long rest = released.getOrDefault(id, 0L);
         String charge = """
-            {"id":"ch_1","object":"charge","amount":%s,"amount_captured":%s,"amount_refunded":%s,"disputed":%s}\
+            {"id":"ch_1","object":"charge","amount":%s,"amount_captured":%s,"amount_refunded":%s,"disputed":%s,\
+            "application_fee_amount":%s}\
             """.formatted(
                         payment.captured() + rest,
                         payment.captured(),
                         withoutTotal.contains(id) ? 0 : rest + refunded(id),
-                        disputes.containsKey(id));
+                        disputes.containsKey(id),
+                        applicationFees.get(id));
         return new Reply(200, """
             {"id":"%s","object":"payment_intent","amount_received":%s,"currency":"%s",%s"latest_charge":%s}\
             """.formatted(
                         id,
                         payment.captured(),
                         currency(id),
-                        forSellers.contains(id) ? "\"transfer_data\":{\"destination\":\"acct_seller\"}," : "",
+                        applicationFees.containsKey(id) ? "\"transfer_data\":{\"destination\":\"acct_seller\"}," : "",
                         withCharge ? charge : "\"ch_1\""));
     }
 

@@ -12,6 +12,7 @@ import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.ProviderSettings;
+import dev.refundfence.provider.RefundLabels;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.provider.ReviewReason;
@@ -20,6 +21,7 @@ import dev.refundfence.provider.SingleAttemptHttpClient;
 import dev.refundfence.provider.StopReason;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -36,6 +38,11 @@ final class AdyenGateway implements ProviderGateway {
 
     /** The payment is unknown, or of the other mode. If these were final, one wrong setting would fail every refund. */
     private static final Set<String> FIXABLE = Set.of("167", "906");
+
+    private static final int LONGEST_REFERENCE = 80;
+
+    /** Adyen takes no free text as a reason. */
+    private static final Set<String> REASONS = Set.of("FRAUD", "CUSTOMER REQUEST", "RETURN", "DUPLICATE", "OTHER");
 
     private final ProviderSettings settings;
     private final SingleAttemptHttpClient http;
@@ -66,13 +73,26 @@ final class AdyenGateway implements ProviderGateway {
     /** Throws {@link IllegalArgumentException} for a malformed payment id, or an amount that Adyen cannot express. */
     @Override
     public String render(CallOrder order) {
+        return body(order, RefundLabels.of(order, settings));
+    }
+
+    @Override
+    public boolean isRequestFor(CallOrder order, String stored) {
+        return RefundLabels.underAnySettings(order)
+                .anyMatch(labels -> body(order, labels).equals(stored));
+    }
+
+    private String body(CallOrder order, RefundLabels labels) {
         requirePaymentId(order.providerPaymentId());
-        return "{\"merchantAccount\":%s,\"amount\":{\"currency\":\"%s\",\"value\":%s},\"reference\":\"%s\"}"
+        String key = order.providerKey().value();
+        String reason = labels.reason().toUpperCase(Locale.ROOT).replace('_', ' ');
+        return "{\"merchantAccount\":%s,\"amount\":{\"currency\":\"%s\",\"value\":%s},\"reference\":\"%s\"%s}"
                 .formatted(
                         Json.quoted(AdyenProvider.merchantAccount(settings)),
                         order.amount().currency(),
                         AdyenAmounts.toWire(order.amount()),
-                        order.providerKey());
+                        labels.orderNumber().isEmpty() ? key : labels.reference(key, LONGEST_REFERENCE),
+                        Json.optionalField("merchantRefundReason", REASONS.contains(reason) ? reason : ""));
     }
 
     @Override
@@ -88,9 +108,10 @@ final class AdyenGateway implements ProviderGateway {
                 http.exchange(post, "POST", body.getBytes(StandardCharsets.UTF_8)), reply -> read(order, reply));
     }
 
-    /** Our key, if the reference has its form; else null. A refund from the Customer Area shows the payment's own reference. */
+    /** Our key, which may follow an order number and a slash; else null. A refund from the Customer Area shows the payment's own reference. */
     static @Nullable String key(String reference) {
-        return reference.matches("[a-z2-7]{" + ProviderKey.MAX_LENGTH + "}") ? reference : null;
+        String key = reference.substring(reference.lastIndexOf('/') + 1);
+        return key.matches("[a-z2-7]{" + ProviderKey.MAX_LENGTH + "}") ? key : null;
     }
 
     private static ProviderResult read(CallOrder order, Replied reply) {

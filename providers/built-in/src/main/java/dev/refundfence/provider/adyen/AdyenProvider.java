@@ -11,6 +11,7 @@ import dev.refundfence.provider.ProviderContract.Wire;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.ProviderType;
+import dev.refundfence.provider.RefundLabels;
 import dev.refundfence.provider.WebhookReader;
 import java.net.URI;
 import java.time.Duration;
@@ -18,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Adyen as a provider. Its own settings are {@code api-key}, {@code webhook-user} and {@code webhook-password}. */
+/** Adyen as a provider. {@code docs/providers/adyen.md} describes its settings. */
 public final class AdyenProvider implements ProviderType {
 
     private static final URI TEST = URI.create("https://checkout-test.adyen.com");
@@ -54,7 +55,7 @@ public final class AdyenProvider implements ProviderType {
 
     @Override
     public List<String> faults(ProviderSettings settings) {
-        List<String> faults = new ArrayList<>();
+        List<String> faults = new ArrayList<>(RefundLabels.faults(settings));
         if (!settings.get("api-key").matches("[!-~]{10,500}")) {
             faults.add("api-key must be the key of an API credential from Adyen's Customer Area");
         }

@@ -99,7 +99,7 @@ public final class AdyenReport extends Report {
         String batch = String.join("", Fields.ids(row, "batch number"));
         return new SettlementLine(
                 row.number(),
-                status.isOfDispute() ? null : Fields.key(row, "modification merchant reference"),
+                status.isOfDispute() ? null : key(row),
                 Fields.id(row, "modification reference"),
                 Fields.decimal(row, amount, "gross currency"),
                 status,
@@ -108,6 +108,11 @@ public final class AdyenReport extends Report {
                 row.text("type").equalsIgnoreCase("secondchargeback") ? "second " + batch : batch,
                 false,
                 at);
+    }
+
+    private static @Nullable String key(CsvRow row) {
+        String column = "modification merchant reference";
+        return row.text(column).contains("/") ? AdyenGateway.key(row.text(column)) : Fields.key(row, column);
     }
 
     /** Recognises and opens such a file. */

@@ -3,6 +3,7 @@ package dev.refundfence.provider.mollie;
 import static dev.refundfence.provider.UnreadPaymentException.require;
 import static dev.refundfence.provider.UnreadPaymentException.required;
 
+import dev.refundfence.core.Bounded;
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.Dispute;
@@ -20,6 +21,7 @@ import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderOutcome.NotFound;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.ProviderSettings;
+import dev.refundfence.provider.RefundLabels;
 import dev.refundfence.provider.SingleAttemptHttpClient;
 import dev.refundfence.provider.UnreadPaymentException;
 import java.math.BigDecimal;
@@ -37,6 +39,11 @@ final class MollieGateway implements ProviderGateway {
     private static final int MAX_BODY_BYTES = 2 * 1024 * 1024;
 
     private static final String LARGEST_PAGE = "?limit=" + MollieRefund.PAGE_SIZE;
+
+    private static final int LONGEST_DESCRIPTION = 255;
+
+    /** The metadata may have 1 kB, and Mollie may store a character as an escape of six bytes. */
+    private static final int LONGEST_ORDER_NUMBER = 128;
 
     private final ProviderSettings settings;
     private final SingleAttemptHttpClient http;
@@ -65,15 +72,30 @@ final class MollieGateway implements ProviderGateway {
 
     @Override
     public String render(CallOrder order) {
+        return body(order, RefundLabels.of(order, settings));
+    }
+
+    @Override
+    public boolean isRequestFor(CallOrder order, String stored) {
+        return RefundLabels.underAnySettings(order)
+                .anyMatch(labels -> body(order, labels).equals(stored));
+    }
+
+    private String body(CallOrder order, RefundLabels labels) {
         requirePaymentId(order.providerPaymentId());
         Money amount = order.amount();
-        return "{\"amount\":{\"currency\":\"%s\",\"value\":\"%s\"},\"metadata\":{\"%s\":\"%s\"}}"
+        String orderNumber = labels.orderNumber(LONGEST_ORDER_NUMBER);
+        String description =
+                orderNumber + (orderNumber.isEmpty() || labels.reason().isEmpty() ? "" : ": ") + labels.reason();
+        return "{\"amount\":{\"currency\":\"%s\",\"value\":\"%s\"},\"metadata\":{\"%s\":\"%s\"%s}%s}"
                 .formatted(
                         amount.currency(),
                         BigDecimal.valueOf(amount.minor(), Money.decimals(amount.currency()))
                                 .toPlainString(),
                         MollieRefund.KEY,
-                        order.providerKey());
+                        order.providerKey(),
+                        Json.optionalField("order_number", orderNumber),
+                        Json.optionalField("description", Bounded.text(description, LONGEST_DESCRIPTION)));
     }
 
     @Override

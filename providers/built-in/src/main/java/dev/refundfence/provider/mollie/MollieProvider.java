@@ -13,6 +13,7 @@ import dev.refundfence.provider.ProviderContract.Wire;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.ProviderType;
+import dev.refundfence.provider.RefundLabels;
 import dev.refundfence.provider.WebhookReader;
 import java.net.URI;
 import java.time.Duration;
@@ -21,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Mollie as a provider. Its own setting is {@code api-key}. */
+/** Mollie as a provider. {@code docs/providers/mollie.md} describes its settings. */
 public final class MollieProvider implements ProviderType {
 
     // The key is kept for an hour, which is less than a request may be in flight, so nothing is ever resent.
@@ -57,7 +58,7 @@ public final class MollieProvider implements ProviderType {
 
     @Override
     public List<String> faults(ProviderSettings settings) {
-        List<String> faults = new ArrayList<>();
+        List<String> faults = new ArrayList<>(RefundLabels.faults(settings));
         if (!KEY.matcher(settings.get("api-key")).matches()) {
             faults.add("api-key must be the API key of a website profile, live_… or test_…");
         } else if (!settings.account().matches(".+/" + mode(settings))) {

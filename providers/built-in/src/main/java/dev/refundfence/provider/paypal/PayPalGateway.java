@@ -14,6 +14,7 @@ import dev.refundfence.provider.ProviderOutcome.NotFound;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.ProviderSettings;
+import dev.refundfence.provider.RefundLabels;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.StopReason;
 import java.math.BigDecimal;
@@ -31,6 +32,10 @@ import java.util.function.Supplier;
 
 /** PayPal's adapter, for version 2 of its Payments API. A payment is a capture. Thread-safe. */
 final class PayPalGateway implements ProviderGateway {
+
+    private static final int LONGEST_INVOICE_ID = 127;
+    private static final int LONGEST_NOTE = 255;
+    private static final int KEY_IN_INVOICE_ID = 8;
 
     final PayPalApi api;
     private final ProviderSettings settings;
@@ -62,6 +67,16 @@ final class PayPalGateway implements ProviderGateway {
     /** Throws {@link IllegalArgumentException} for a malformed payment id, or an amount that PayPal cannot express. */
     @Override
     public String render(CallOrder order) {
+        return body(order, RefundLabels.of(order, settings));
+    }
+
+    @Override
+    public boolean isRequestFor(CallOrder order, String stored) {
+        return RefundLabels.underAnySettings(order)
+                .anyMatch(labels -> body(order, labels).equals(stored));
+    }
+
+    private String body(CallOrder order, RefundLabels labels) {
         requirePaymentId(order.providerPaymentId());
         String currency = order.amount().currency();
         BigDecimal major = BigDecimal.valueOf(order.amount().minor(), Money.decimals(currency));
@@ -69,12 +84,20 @@ final class PayPalGateway implements ProviderGateway {
         if (major.stripTrailingZeros().scale() > decimals) {
             throw new IllegalArgumentException("PayPal cannot express " + order.amount());
         }
-        // Without an amount PayPal refunds all that is left. It refuses a repeated invoice id, which is a second guard.
-        return "{\"amount\":{\"currency_code\":\"%s\",\"value\":\"%s\"},\"custom_id\":\"%3$s\",\"invoice_id\":\"%3$s\"}"
+        // PayPal refuses a repeated invoice id. That guards against a double refund, but an order number alone would
+        // also stop the order's second partial refund.
+        String key = order.providerKey().value();
+        String invoiceId = labels.orderNumber().isEmpty()
+                ? key
+                : labels.reference(key.substring(0, KEY_IN_INVOICE_ID), LONGEST_INVOICE_ID);
+        // Without an amount PayPal refunds all that is left.
+        return "{\"amount\":{\"currency_code\":\"%s\",\"value\":\"%s\"},\"custom_id\":\"%s\",\"invoice_id\":\"%s\"%s}"
                 .formatted(
                         currency,
                         major.setScale(decimals, RoundingMode.UNNECESSARY).toPlainString(),
-                        order.providerKey());
+                        key,
+                        invoiceId,
+                        Json.optionalField("note_to_payer", labels.reason(LONGEST_NOTE)));
     }
 
     @Override

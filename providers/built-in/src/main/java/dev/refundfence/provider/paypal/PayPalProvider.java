@@ -12,6 +12,7 @@ import dev.refundfence.provider.ProviderContract.Wire;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.ProviderType;
+import dev.refundfence.provider.RefundLabels;
 import dev.refundfence.provider.WebhookReader;
 import java.net.URI;
 import java.time.Clock;
@@ -20,7 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** PayPal as a provider. Its own settings are {@code client-id} and {@code client-secret}. */
+/** PayPal as a provider. {@code docs/providers/paypal.md} describes its settings. */
 public final class PayPalProvider implements ProviderType {
 
     /** Currencies that PayPal takes without decimals, although ISO 4217 gives them two. */
@@ -54,7 +55,7 @@ public final class PayPalProvider implements ProviderType {
 
     @Override
     public List<String> faults(ProviderSettings settings) {
-        List<String> faults = new ArrayList<>();
+        List<String> faults = new ArrayList<>(RefundLabels.faults(settings));
         for (String key : List.of("client-id", "client-secret")) {
             if (!settings.get(key).matches("[A-Za-z0-9_-]{10,250}")) {
                 faults.add(key + " must be that of the application that took the payments, from PayPal's dashboard:"

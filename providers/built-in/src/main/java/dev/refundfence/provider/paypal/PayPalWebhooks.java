@@ -65,7 +65,8 @@ final class PayPalWebhooks implements WebhookReader {
         UnaryOperator<String> header = name -> String.join(",", headers.getOrDefault("paypal-" + name, List.of()));
         String name = certificates.name(header.apply("cert-url"));
         if (name == null) {
-            return new Forged("its certificate is not at the PayPal API of this mode: set account and base-url to the webhook's mode");
+            return new Forged(
+                    "its certificate is not at the PayPal API of this mode: set account and base-url to the webhook's mode");
         }
         Instant signedAt;
         try {

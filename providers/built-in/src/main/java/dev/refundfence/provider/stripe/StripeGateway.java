@@ -3,16 +3,20 @@ package dev.refundfence.provider.stripe;
 import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.PaymentRead.Split;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.Way;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderSettings;
+import dev.refundfence.provider.RefundLabels;
 import dev.refundfence.provider.SingleAttemptHttpClient;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * Stripe's adapter, for version 1 of its API. Stripe's library is not used to send, because its HTTP client repeats a POST whose
@@ -51,12 +55,21 @@ final class StripeGateway implements ProviderGateway {
     /** Throws {@link IllegalArgumentException} for a malformed payment id, or an amount that Stripe cannot express. */
     @Override
     public String render(CallOrder order) {
-        return StripeRequest.of(order).toString();
+        return render(order, PaymentRead.NONE);
+    }
+
+    @Override
+    public String render(CallOrder order, PaymentRead read) {
+        Split split = read instanceof PaymentRead.Shown shown ? shown.split() : Split.NONE;
+        return StripeRequest.of(order, RefundLabels.of(order, settings), SellersShare.takenBack(settings, split))
+                .toString();
     }
 
     @Override
     public boolean isRequestFor(CallOrder order, String stored) {
-        return StripeRequest.of(order).hasSameParameters(stored);
+        return RefundLabels.underAnySettings(order)
+                .flatMap(labels -> Stream.of(Split.values()).map(split -> StripeRequest.of(order, labels, split)))
+                .anyMatch(request -> request.hasSameParameters(stored));
     }
 
     @Override
@@ -92,7 +105,15 @@ final class StripeGateway implements ProviderGateway {
     @Override
     public PaymentResult readPayment(PaymentQuery query) {
         requirePaymentId(query.providerPaymentId());
-        return StripePayments.read(query, contract().lookup().maxRequests(), this::get);
+        PaymentResult result = StripePayments.read(query, contract().lookup().maxRequests(), this::get);
+        if (result.read() instanceof PaymentRead.Shown shown
+                && shown.split() != Split.NONE
+                && !SellersShare.isDecided(settings)) {
+            var undecided = new PaymentRead.Shown(
+                    shown.captured(), SellersShare.UNDECIDED, shown.disputeOpen(), shown.refunds(), shown.hint());
+            return new PaymentResult(undecided, result.refunds(), result.disputes());
+        }
+        return result;
     }
 
     @Override

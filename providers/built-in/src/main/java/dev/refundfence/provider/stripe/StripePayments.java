@@ -14,6 +14,7 @@ import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.PaymentRead.Refunds;
+import dev.refundfence.provider.PaymentRead.Split;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderGateway.PaymentResult;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
@@ -157,13 +158,22 @@ final class StripePayments {
                 asInBooks && refunded == 0 ? Refunds.EXPLAINED : explain(query, charge, captured.currency(), asInBooks);
         return new PaymentRead.Shown(
                 captured,
-                intent.idIn("transfer_data", "destination").isEmpty()
-                        ? null
-                        : "it is a Connect destination charge: the seller would keep the money, and the refund would be"
-                                + " paid from our own balance",
+                null,
                 disputes.stream().anyMatch(dispute -> dispute.status() == Dispute.Status.OPEN),
                 refunds,
-                isListShort ? seen : null);
+                isListShort ? seen : null,
+                null,
+                splitOf(intent, charge));
+    }
+
+    private static Split splitOf(StripeBody intent, StripeBody charge) {
+        if (intent.idIn("transfer_data", "destination").isEmpty()
+                && charge.idIn("transfer_data", "destination").isEmpty()) {
+            return Split.NONE;
+        }
+        // A capture may have changed the fee, so the charge's counts. One of zero is no fee.
+        Long fee = charge.number("application_fee_amount");
+        return fee == null || fee == 0 ? Split.TRANSFER : Split.TRANSFER_AND_FEE;
     }
 
     /** Returns the charge's refunded total in Stripe's unit, and leaves it in {@link #seen}. */

@@ -4,13 +4,14 @@ import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.ProviderType;
+import dev.refundfence.provider.RefundLabels;
 import dev.refundfence.provider.WebhookReader;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Stripe as a provider. Its own setting is {@code api-key}. */
+/** Stripe as a provider. {@code docs/providers/stripe.md} describes its settings. */
 public final class StripeProvider implements ProviderType {
 
     // A publishable key (pk_) cannot refund, and a line break would corrupt the header.
@@ -33,7 +34,7 @@ public final class StripeProvider implements ProviderType {
 
     @Override
     public List<String> faults(ProviderSettings settings) {
-        List<String> faults = new ArrayList<>();
+        List<String> faults = new ArrayList<>(RefundLabels.faults(settings));
         boolean isKey = KEY.matcher(settings.get("api-key")).matches();
         if (!isKey) {
             faults.add("api-key must be a secret (sk_…) or restricted (rk_…) key from Stripe's dashboard");
@@ -45,6 +46,7 @@ public final class StripeProvider implements ProviderType {
             faults.add("account must name the merchant account and end with the key's mode, for example"
                     + " acct_1A2b3C/live or acct_1A2b3C/test");
         }
+        SellersShare.fault(settings).ifPresent(faults::add);
         return faults;
     }
 

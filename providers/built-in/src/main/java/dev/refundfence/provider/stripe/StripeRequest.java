@@ -1,11 +1,15 @@
 package dev.refundfence.provider.stripe;
 
 import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.PaymentRead.Split;
+import dev.refundfence.provider.RefundLabels;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -25,6 +29,11 @@ record StripeRequest(String version, String form) {
 
     static final String OPERATION_KEY = "operation_key";
 
+    private static final int LONGEST_METADATA_VALUE = 500;
+
+    /** Stripe's third reason, {@code fraudulent}, also blocks the customer's card and e-mail address, which no free text should do. */
+    private static final Set<String> REASONS = Set.of("duplicate", "requested_by_customer");
+
     private static final Pattern PAYMENT_INTENT = Pattern.compile("pi_[A-Za-z0-9_]{1,250}");
     private static final String VERSION = "Stripe-Version: ";
     private static final String END_OF_HEAD = "\n\n";
@@ -32,16 +41,24 @@ record StripeRequest(String version, String form) {
             Pattern.compile(VERSION + "\\d{4}-\\d\\d-\\d\\d(?:\\.[a-z]+)?" + END_OF_HEAD + "(.*)");
 
     /** Always sets the amount: without one, Stripe refunds whatever is left. */
-    static StripeRequest of(CallOrder order) {
+    static StripeRequest of(CallOrder order, RefundLabels labels, Split takenBack) {
         requirePaymentIntent(order.providerPaymentId());
-        String form = String.join(
-                "&",
-                parameter("amount", Long.toString(StripeAmounts.toWire(order.amount()))),
-                parameter(
-                        "metadata[" + OPERATION_KEY + "]",
-                        order.key().operationKey().value()),
-                parameter("metadata[" + PROVIDER_KEY + "]", order.providerKey().value()),
-                parameter("payment_intent", order.providerPaymentId()));
+        String form = Stream.of(
+                        parameter("amount", Long.toString(StripeAmounts.toWire(order.amount()))),
+                        parameter(
+                                "metadata[" + OPERATION_KEY + "]",
+                                order.key().operationKey().value()),
+                        parameter(
+                                "metadata[" + PROVIDER_KEY + "]",
+                                order.providerKey().value()),
+                        parameter("payment_intent", order.providerPaymentId()),
+                        parameter("metadata[order_number]", labels.orderNumber(LONGEST_METADATA_VALUE)),
+                        parameter("metadata[reason]", labels.reason(LONGEST_METADATA_VALUE)),
+                        parameter("reason", REASONS.contains(labels.reason()) ? labels.reason() : ""),
+                        parameter("reverse_transfer", takenBack == Split.NONE ? "" : "true"),
+                        parameter("refund_application_fee", takenBack == Split.TRANSFER_AND_FEE ? "true" : ""))
+                .filter(parameter -> !parameter.endsWith("="))
+                .collect(Collectors.joining("&"));
         return new StripeRequest(API_VERSION, form);
     }
 

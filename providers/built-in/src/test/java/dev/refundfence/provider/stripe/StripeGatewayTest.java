@@ -21,11 +21,13 @@ import com.stripe.net.FormEncoder;
 import com.stripe.param.RefundCreateParams;
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.PaymentRead.Split;
 import dev.refundfence.provider.ProviderContract.Way;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.RefundLabels;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.testkit.RawServer;
 import dev.refundfence.provider.testkit.RawServer.Reaction;
@@ -68,7 +70,9 @@ class StripeGatewayTest {
                 .putMetadata("operation_key", order.key().operationKey().value())
                 .build();
 
-        assertThat(StripeRequest.of(order).form().split("&"))
+        assertThat(StripeRequest.of(order, new RefundLabels("", ""), Split.NONE)
+                        .form()
+                        .split("&"))
                 .containsExactlyInAnyOrder(
                         FormEncoder.createQueryString(library.toMap()).split("&"));
     }

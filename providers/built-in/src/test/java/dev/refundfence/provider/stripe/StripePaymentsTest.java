@@ -130,14 +130,6 @@ class StripePaymentsTest extends ScriptedPayment {
         assertThat(shown(read(0, unpaid)).captured()).isEqualTo(new Money(0, "EUR"));
     }
 
-    @Test
-    void a_destination_charge_is_not_supported() {
-        String ofSeller = intent(9000, 0, false)
-                .replace("\"transfer_data\":null", "\"transfer_data\":{\"destination\":\"acct_2\"}");
-
-        assertThat(shown(read(0, ofSeller)).unsupported()).contains("Connect destination charge");
-    }
-
     /** The listed amounts are newest first. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

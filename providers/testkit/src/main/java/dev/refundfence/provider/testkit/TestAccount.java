@@ -56,11 +56,17 @@ public final class TestAccount {
 
     /** A rendered order under a new key. */
     public CallOrder order(String payment, Money amount) {
+        return order(payment, amount, CallOrder.ShopFields.NONE);
+    }
+
+    /** The same with these fields of the caller's request. */
+    public CallOrder order(String payment, Money amount, CallOrder.ShopFields fields) {
         var key = new RefundKey(
                 new Scope("shop"), new OperationKey(UUID.randomUUID().toString()));
         ProviderKey ours = type.contract().key().keyOf(key);
-        String request = gateway.render(new CallOrder(key, type.name(), ours, payment, amount, null, null, null));
-        return new CallOrder(key, type.name(), ours, payment, amount, null, request, null);
+        String request =
+                gateway.render(new CallOrder(key, type.name(), ours, payment, amount, null, null, null, fields));
+        return new CallOrder(key, type.name(), ours, payment, amount, null, request, null, fields);
     }
 
     /** Reads the order's payment as before its send, with nothing in our books. */

@@ -1,0 +1,88 @@
+package dev.refundfence.provider;
+
+import dev.refundfence.core.Bounded;
+import dev.refundfence.provider.CallOrder.ShopFields;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The shop's order number and reason, as far as the settings {@code order-number-from} and {@code send-reason} let them reach the provider.
+ * Each is one line of text, and empty if it is not to be sent. They may hold personal data. Immutable.
+ */
+public record RefundLabels(String orderNumber, String reason) {
+
+    private static final String ORDER_NUMBER_FROM = "order-number-from";
+    private static final String SEND_REASON = "send-reason";
+    private static final String METADATA = "metadata.";
+
+    /** Replaces line breaks and other control characters, which PayPal refuses, with a blank. */
+    public RefundLabels {
+        orderNumber = oneLine(orderNumber);
+        reason = oneLine(reason);
+    }
+
+    /** The labels for a first send, under settings without {@link #faults}. */
+    public static RefundLabels of(CallOrder order, ProviderSettings settings) {
+        ShopFields fields = order.shopFields();
+        String source = settings.get(ORDER_NUMBER_FROM);
+        String orderNumber = switch (source) {
+            case "" -> "";
+            case "payment-id" -> fields.paymentId();
+            case "operation-key" -> order.key().operationKey().value();
+            default -> fields.metadata().getOrDefault(source.substring(METADATA.length()), "");
+        };
+        return new RefundLabels(orderNumber, settings.get(SEND_REASON).equals("true") ? fields.reason() : "");
+    }
+
+    /**
+     * The labels under every possible setting. A resend must repeat the first request even if the settings have changed since, so
+     * {@link ProviderGateway#isRequestFor} accepts a request with any of these.
+     */
+    public static Stream<RefundLabels> underAnySettings(CallOrder order) {
+        ShopFields fields = order.shopFields();
+        return Stream.concat(
+                        Stream.of(
+                                "",
+                                fields.paymentId(),
+                                order.key().operationKey().value()),
+                        fields.metadata().values().stream())
+                .flatMap(number -> Stream.of(new RefundLabels(number, ""), new RefundLabels(number, fields.reason())));
+    }
+
+    /** The faults of the two settings, for {@link ProviderType#faults}. */
+    public static List<String> faults(ProviderSettings settings) {
+        List<String> faults = new ArrayList<>();
+        if (!settings.get(ORDER_NUMBER_FROM).matches("(payment-id|operation-key|metadata\\..+)?")) {
+            faults.add(
+                    ORDER_NUMBER_FROM + " must be payment-id, operation-key, or a label such as metadata.order_number");
+        }
+        if (!settings.get(SEND_REASON).matches("(true|false)?")) {
+            faults.add(SEND_REASON + " must be true or false");
+        }
+        return faults;
+    }
+
+    /** The order number, cut to that many characters. */
+    public String orderNumber(int longest) {
+        return Bounded.text(orderNumber, longest);
+    }
+
+    /** The reason, cut to that many characters. */
+    public String reason(int longest) {
+        return Bounded.text(reason, longest);
+    }
+
+    /**
+     * A reference that is unique to the refund, such as {@code A-1001/3f2a9c1b}. The order number is cut so that the whole has at most
+     * {@code longest} characters, and each character outside {@code A-Z a-z 0-9 . _ # -} becomes an underscore.
+     */
+    public String reference(String uniquePart, int longest) {
+        return Bounded.text(orderNumber.replaceAll("[^A-Za-z0-9._#-]", "_"), longest - uniquePart.length() - 1) + "/"
+                + uniquePart;
+    }
+
+    private static String oneLine(String text) {
+        return text.replaceAll("[\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}]+", " ").strip();
+    }
+}

@@ -1,0 +1,113 @@
+package dev.refundfence.provider;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.CallOrder.ShopFields;
+import dev.refundfence.provider.ProviderOutcome.Pending;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import dev.refundfence.provider.testkit.TestAccount;
+import dev.refundfence.standin.StandIn;
+import dev.refundfence.standin.Webhook;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.ServiceLoader;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The shop's order number and reason reach a provider only by a setting, and never get in the way of a refund. */
+@ParameterizedClass
+@ValueSource(strings = {"stripe", "adyen", "paypal", "mollie"})
+class RefundLabelsTest {
+
+    private static final ShopFields FIELDS = new ShopFields("pay-7", "Return", Map.of("order", "A-1001"));
+
+    private final ProviderType type;
+    private StandIn provider;
+
+    RefundLabelsTest(String name) {
+        type = ServiceLoader.load(ProviderType.class).stream()
+                .map(ServiceLoader.Provider::get)
+                .filter(installed -> installed.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @BeforeEach
+    void start() throws IOException {
+        provider = StandIn.start(type.name());
+        provider.capture(provider.paymentId(1), 10_000, "EUR");
+    }
+
+    @AfterEach
+    void stop() {
+        provider.close();
+    }
+
+    @Test
+    void nothing_is_sent_without_its_setting() {
+        assertThat(order(account("", ""), FIELDS, 100).sentRequest())
+                .doesNotContain("pay-7", "A-1001")
+                .doesNotContainIgnoringCase("return");
+        assertThat(order(account("payment-id", "false"), FIELDS, 100).sentRequest())
+                .contains("pay-7")
+                .doesNotContainIgnoringCase("return");
+        assertThat(type.faults(account("order", "yes").settings()))
+                .satisfiesExactly(
+                        fault -> assertThat(fault).startsWith("order-number-from"),
+                        fault -> assertThat(fault).startsWith("send-reason"));
+    }
+
+    @Test
+    void two_refunds_of_one_order_with_long_and_odd_texts_are_paid_and_their_webhooks_name_our_key() {
+        TestAccount account = account("metadata.order", "true");
+        String odd = "退\"款\\:/&=\r\n\u2028😀".repeat(60);
+
+        for (long minor : List.of(100L, 200L)) {
+            CallOrder order = order(account, new ShopFields("pay-7", odd, Map.of("order", odd)), minor);
+            account.read(order);
+
+            assertThat(account.gateway().send(order).outcome()).isInstanceOfAny(Succeeded.class, Pending.class);
+            Webhook webhook = provider.signed(provider.events().getLast());
+            ProviderEvent event = ((WebhookMessage.Authentic)
+                            account.hear(webhook.headers(), webhook.body()).getFirst())
+                    .event();
+            assertThat(event.about().providerKey())
+                    .isEqualTo(order.providerKey().value());
+            assertThat(event.reply().payload() + order).doesNotContain("退");
+        }
+        assertThat(provider.moved(provider.paymentId(1))).containsExactly(100L, 200L);
+    }
+
+    @Test
+    void a_stored_request_is_resent_after_the_settings_have_changed_but_not_with_a_text_of_somebody_else() {
+        List<TestAccount> accounts =
+                List.of(account("", ""), account("metadata.order", "true"), account("operation-key", "false"));
+
+        for (TestAccount first : accounts) {
+            CallOrder order = order(first, FIELDS, 100);
+            assertThat(accounts).allMatch(later -> later.gateway().isRequestFor(order, order.sentRequest()));
+        }
+        CallOrder order = order(accounts.get(1), FIELDS, 100);
+        assertThat(accounts.get(1)
+                        .gateway()
+                        .isRequestFor(order, order.sentRequest().replace("A-1001", "B-1001")))
+                .isFalse();
+    }
+
+    private TestAccount account(String orderNumberFrom, String sendReason) {
+        Map<String, String> settings = new HashMap<>(provider.settings());
+        settings.put("order-number-from", orderNumberFrom);
+        settings.put("send-reason", sendReason);
+        return new TestAccount(type, provider.address(), settings);
+    }
+
+    private CallOrder order(TestAccount account, ShopFields fields, long minor) {
+        return account.order(provider.paymentId(1), new Money(minor, "EUR"), fields);
+    }
+}

@@ -1,0 +1,90 @@
+package dev.refundfence.provider.stripe;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import dev.refundfence.provider.testkit.TestAccount;
+import dev.refundfence.standin.StandInStripe;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A destination charge is refunded only as the account's settings say, and no other payment is affected by them. */
+class DestinationChargeTest {
+
+    private static final Money TEN = new Money(1_000, "EUR");
+
+    private static StandInStripe stripe;
+
+    @BeforeAll
+    static void start() throws IOException {
+        stripe = new StandInStripe();
+        stripe.capture("pi_plain", 10_000, "EUR");
+        stripe.captureForSeller("pi_nofee", 10_000, "EUR", 0);
+        stripe.captureForSeller("pi_fee", 10_000, "EUR", 500);
+    }
+
+    @AfterAll
+    static void stop() {
+        stripe.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "pi_fee, true, true, true, true",
+        "pi_fee, true, false, true, false",
+        "pi_fee, false, false, false, false",
+        "pi_nofee, true, true, true, false",
+        "pi_plain, true, true, false, false"
+    })
+    void only_a_transfer_or_fee_that_exists_is_taken_back(
+            String payment, String transfer, String fee, boolean reversed, boolean feeRefunded) {
+        TestAccount account = account(transfer, fee);
+        CallOrder order = account.order(payment, TEN);
+        var read = (PaymentRead.Shown) account.read(order).read();
+        String request = account.gateway().render(order, read);
+        var rendered = new CallOrder(order.key(), "stripe", order.providerKey(), payment, TEN, null, request, null);
+
+        assertThat(read.unsupported()).isNull();
+        assertThat(account.gateway().send(rendered).outcome()).isInstanceOf(Succeeded.class);
+        assertThat(request.contains("reverse_transfer=true")).isEqualTo(reversed);
+        assertThat(request.contains("refund_application_fee=true")).isEqualTo(feeRefunded);
+        assertThat(account("false", "false").gateway().isRequestFor(order, request))
+                .as("a resend after the settings have changed")
+                .isTrue();
+    }
+
+    @Test
+    void without_the_settings_the_refusal_names_them() {
+        TestAccount account = account("", "");
+
+        assertThat(((PaymentRead.Shown) account.read("pi_fee", TEN)).unsupported())
+                .contains("reverse-transfer", "refund-application-fee");
+        assertThat(((PaymentRead.Shown) account.read("pi_plain", TEN)).unsupported())
+                .isNull();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, ''", "'', false", "yes, true", "false, true"})
+    void half_a_decision_stops_the_start(String transfer, String fee) {
+        assertThat(new StripeProvider().faults(account(transfer, fee).settings()))
+                .singleElement()
+                .asString()
+                .contains("reverse-transfer", "refund-application-fee");
+    }
+
+    private static TestAccount account(String transfer, String fee) {
+        Map<String, String> settings = new HashMap<>(stripe.settings());
+        settings.put("reverse-transfer", transfer);
+        settings.put("refund-application-fee", fee);
+        return new TestAccount(new StripeProvider(), stripe.address(), settings);
+    }
+}
