@@ -138,8 +138,10 @@ public final class SendRules {
             return new Refused(StopReason.CAPTURED_LESS, difference(shown, read));
         }
         String unsupported = shown.unsupported();
-        // Operators cannot overrule this: only the account's settings say whether a seller bears the refund.
-        if (unsupported != null) {
+        // Operators can vouch for a payment, but only the account's settings say whether a seller bears the refund.
+        if (unsupported != null
+                && (shown.split() != PaymentRead.Split.NONE
+                        || !read.overruled().contains(StopReason.PAYMENT_UNSUPPORTED))) {
             return new Refused(StopReason.PAYMENT_UNSUPPORTED, unsupported);
         }
         RefundedTotal total = shown.total();

@@ -149,14 +149,13 @@ class PaymentReadTest {
 
     @Test
     void operators_overrule_only_what_they_were_shown() {
-        answer = shown(9_000, "a seller has the money", Refunds.EXPLAINED);
+        answer = shown(9_000, "its numbers are not confirmed", Refunds.EXPLAINED);
         long job = books.accept(3_000);
 
         assertThat(turn(job)).isEqualTo("manual_review captured_less");
         sendAgain(job);
         assertThat(turn(job)).isEqualTo("manual_review payment_unsupported");
         assertThat(provider.refunds).isEmpty();
-        answer = shown(9_000, null, Refunds.EXPLAINED);
         sendAgain(job);
         assertThat(turn(job)).isEqualTo("succeeded");
     }

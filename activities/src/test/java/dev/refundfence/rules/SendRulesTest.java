@@ -110,7 +110,10 @@ class SendRulesTest {
                         new Money(captured, facts.contains("USD") ? "USD" : "EUR"),
                         facts.contains("seller") ? "a seller has the money" : null,
                         facts.contains("open at provider"),
-                        refunds);
+                        refunds,
+                        null,
+                        null,
+                        facts.contains("seller") ? PaymentRead.Split.TRANSFER : PaymentRead.Split.NONE);
 
         Refused refusal = SendRules.refusal(
                 new SendRules.Route(

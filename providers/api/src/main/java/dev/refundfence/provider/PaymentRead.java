@@ -20,7 +20,8 @@ public sealed interface PaymentRead {
      * The provider has described the payment.
      *
      * @param captured zero if nothing is captured yet
-     * @param unsupported for people: why our request would not refund this kind of payment properly; null if it would
+     * @param unsupported for people: why our request may not refund this payment properly; null if it would. Operators can overrule it
+     *     unless the payment has a {@code split}
      * @param disputeOpen whether it has a dispute that is not decided
      * @param hint its refunded total, which must be followed up if the list shows less; else null
      * @param total null unless the contract {@link ProviderContract#goesByDifference}

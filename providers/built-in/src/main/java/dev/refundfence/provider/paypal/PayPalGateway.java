@@ -166,16 +166,18 @@ final class PayPalGateway implements ProviderGateway {
         }
         String path = PayPalPayment.orderPath(capture);
         if (path == null) {
-            return noLookUp("the capture has no order, and only an order lists refunds at PayPal");
+            return noLookUp(capture, "the capture has no order, and only an order lists refunds at PayPal");
         }
         HttpResult listed = api.get(path);
         return PayPalReplies.isWithheld(listed)
-                ? noLookUp("PayPal does not show the capture's order, and only an order lists refunds")
+                ? noLookUp(capture, "PayPal does not show the capture's order, and only an order lists refunds")
                 : Listing.read(order, 1, first -> listed, body -> page(order, Json.of(body)), onError);
     }
 
-    private static ProviderResult noLookUp(String why) {
-        return new ProviderResult(new NotSent(StopReason.NO_LOOK_UP, why, null), null);
+    private static ProviderResult noLookUp(Json capture, String why) {
+        return new ProviderResult(
+                new NotSent(StopReason.NO_LOOK_UP, why, null),
+                new Reply("no_order", null, capture.keeping("id", "status")));
     }
 
     private static Listing.Page page(CallOrder order, Json body) {

@@ -110,7 +110,13 @@ final class StripeGateway implements ProviderGateway {
                 && shown.split() != Split.NONE
                 && !SellersShare.isDecided(settings)) {
             var undecided = new PaymentRead.Shown(
-                    shown.captured(), SellersShare.UNDECIDED, shown.disputeOpen(), shown.refunds(), shown.hint());
+                    shown.captured(),
+                    SellersShare.UNDECIDED,
+                    shown.disputeOpen(),
+                    shown.refunds(),
+                    shown.hint(),
+                    null,
+                    shown.split());
             return new PaymentResult(undecided, result.refunds(), result.disputes());
         }
         return result;

@@ -324,12 +324,22 @@ class PayPalTest {
     }
 
     @Test
-    void an_order_that_lags_does_not_explain_the_total_of_a_known_refund() {
-        paypal.refundByHand(CAPTURE, 1_000);
-        paypal.hideRefunds(CAPTURE, 1);
+    void an_order_that_lags_does_not_explain_the_total_of_a_known_refund() throws IOException {
+        String capture = """
+            {"id":"%s","status":"COMPLETED","amount":{"currency_code":"EUR","value":"100.00"},\
+            "supplementary_data":{"related_ids":{"order_id":"O1"}}}""".formatted(CAPTURE);
+        String itsOrder = "{\"purchase_units\":[{\"payments\":{\"captures\":[" + capture + "]}}]}";
+        String refund = """
+            {"id":"R0000000000000000","status":"COMPLETED","amount":{"currency_code":"EUR","value":"10.00"},\
+            "seller_payable_breakdown":{"total_refunded_amount":{"currency_code":"EUR","value":"40.00"}}}""";
+        try (var server =
+                new RawServer(Stream.of("{\"access_token\":\"t\",\"expires_in\":9000}", capture, itsOrder, refund, "{}")
+                        .map(body -> answering(200, body))
+                        .toArray(RawServer.Reaction[]::new))) {
+            account = new TestAccount(new PayPalProvider(), server.address(), paypal.settings());
 
-        assertThat(readKnowing("0")).isEqualTo(Refunds.UNEXPLAINED);
-        assertThat(readKnowing("0")).isEqualTo(Refunds.EXPLAINED);
+            assertThat(readKnowing("0")).isEqualTo(Refunds.UNEXPLAINED);
+        }
     }
 
     private Refunds readKnowing(String refundNumbers) {

@@ -68,6 +68,9 @@ class DestinationChargeTest {
 
         assertThat(((PaymentRead.Shown) account.read("pi_fee", TEN)).unsupported())
                 .contains("reverse-transfer", "refund-application-fee");
+        assertThat(((PaymentRead.Shown) account.read("pi_fee", TEN)).split())
+                .as("what keeps operators from overruling that")
+                .isEqualTo(PaymentRead.Split.TRANSFER_AND_FEE);
         assertThat(((PaymentRead.Shown) account.read("pi_plain", TEN)).unsupported())
                 .isNull();
     }
