@@ -43,6 +43,7 @@ class DestinationChargeTest {
         "pi_fee, true, false, true, false",
         "pi_fee, false, false, false, false",
         "pi_nofee, true, true, true, false",
+        "pi_plain, true, false, false, false",
         "pi_plain, true, true, false, false"
     })
     void only_a_transfer_or_fee_that_exists_is_taken_back(
