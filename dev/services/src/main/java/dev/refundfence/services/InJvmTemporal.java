@@ -36,8 +36,31 @@ final class InJvmTemporal implements ServerControl {
     /** Without time skipping: our workflows wait for real databases and providers. */
     @Override
     public void start() {
-        close = listen(port);
-        new TemporalProbe("127.0.0.1:" + port).registerSearchAttributes();
+        TestServicesStarter temporal = new TestServicesStarter(true, 0);
+        try {
+            registerSearchAttributes(temporal);
+            Server server = listen(temporal, port);
+            close = () -> {
+                server.shutdownNow();
+                temporal.close();
+            };
+        } catch (IOException e) {
+            temporal.close();
+            throw new ServiceMissingException("the Temporal test server cannot listen on port " + port, e);
+        }
+    }
+
+    /**
+     * On a port that no client knows, because after a restart the clients are already calling. If a workflow's start names an unknown search
+     * attribute, the test server (1.38) keeps a run without a history under that id, and the workflow can never be started again.
+     */
+    private static void registerSearchAttributes(TestServicesStarter temporal) throws IOException {
+        Server hidden = listen(temporal, 0);
+        try {
+            new TemporalProbe("127.0.0.1:" + hidden.getPort()).registerSearchAttributes();
+        } finally {
+            hidden.shutdownNow();
+        }
     }
 
     @Override
@@ -51,9 +74,8 @@ final class InJvmTemporal implements ServerControl {
         close = () -> {};
     }
 
-    /** Like {@code TestServer.createPortBoundServer}, but on the loopback address only. Returns the action that stops it. */
-    private static Runnable listen(int port) {
-        TestServicesStarter temporal = new TestServicesStarter(true, 0);
+    /** Like {@code TestServer.createPortBoundServer}, but on the loopback address only. */
+    private static Server listen(TestServicesStarter temporal, int port) throws IOException {
         HealthStatusManager health = new HealthStatusManager();
         health.setStatus(WorkflowServiceGrpc.SERVICE_NAME, ServingStatus.SERVING);
         NettyServerBuilder builder = NettyServerBuilder.forAddress(
@@ -61,16 +83,7 @@ final class InJvmTemporal implements ServerControl {
                 .addService(health.getHealthService())
                 .intercept(new Workarounds());
         temporal.getServices().forEach(builder::addService);
-        try {
-            Server server = builder.build().start();
-            return () -> {
-                server.shutdownNow();
-                temporal.close();
-            };
-        } catch (IOException e) {
-            temporal.close();
-            throw new ServiceMissingException("the Temporal test server cannot listen on port " + port, e);
-        }
+        return builder.build().start();
     }
 
     /** For two faults of the test server (1.38) that show when a worker is killed. */
