@@ -6,5 +6,7 @@
   </appender>
   <!-- The embedded Temporal server prints a stack trace for each call that times out with a killed worker. -->
   <logger name="io.temporal.internal.testservice.TestWorkflowMutableStateImpl" level="OFF"/>
+  <!-- Testcontainers logs an error on a machine without Docker, where demo and up simply take other servers. -->
+  <logger name="org.testcontainers.dockerclient.DockerClientProviderStrategy" level="OFF"/>
   <root level="ERROR"><appender-ref ref="err"/></root>
 </configuration>
