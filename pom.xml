@@ -257,7 +257,8 @@
       <activation><property><name>test</name></property></activation>
       <properties>
         <excludedGroups>long</excludedGroups>
-        <skipITs>true</skipITs>
+        <!-- Matches no class. A -Dit.test on the command line overrides it. -->
+        <it.test>none</it.test>
       </properties>
     </profile>
 
@@ -265,15 +266,10 @@
       <!-- -Dit.test=LostReplyIT likewise, after the jars are packaged. -->
       <id>one-integration-test</id>
       <activation><property><name>it.test</name></property></activation>
-      <properties><excludedGroups>long</excludedGroups></properties>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration><skip>true</skip></configuration>
-          </plugin>
-        </plugins>
-      </build>
+      <properties>
+        <excludedGroups>long</excludedGroups>
+        <test>none</test>
+      </properties>
     </profile>
 
     <profile>
