@@ -46,8 +46,16 @@ groups:
           summary: "Nothing is sent to {{ $labels.provider }}"
           runbook: docs/how-to/runbook.md#refundproviderpaused
 
+      - alert: RefundBalanceLow
+        expr: max by (provider, currency) (refund_balance_missing) > 0
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: 'Refunds wait for a top-up of {{ $value | printf "%.2f" }} {{ $labels.currency }} at {{ $labels.provider }}'
+          runbook: docs/how-to/runbook.md#refundbalancelow
+
       - alert: RefundReviewsWaiting
-        expr: sum(max by (reason) (refund_review_open)) > 0
+        expr: sum(max by (reason) (refund_review_open{reason!="insufficient_balance"})) > 0
         for: 1h
         labels: {severity: ticket}
         annotations:

@@ -28,9 +28,10 @@ tests:
       - {series: 'refund_requests_total{instance="a",answer="signature_missing"}', values: '0x560 1x40'}
       - {series: 'refund_review_open{instance="a",reason="request_altered"}', values: '0x560 1x40'}
       - {series: 'refund_events_dead{instance="a"}', values: '1x600'}
+      - {series: 'refund_balance_missing{instance="a",provider="adyen",currency="EUR"}', values: '225x600'}
       - {series: 'refund_stale_attempts_blocked_total{instance="a",cause="write"}', values: '0+1x600'}
     promql_expr_test:
-      - {expr: 'count(count by (alertname) (ALERTS{alertstate="firing"}))', eval_time: 145m, exp_samples: [{labels: '{}', value: 21}]}
+      - {expr: 'count(count by (alertname) (ALERTS{alertstate="firing"}))', eval_time: 145m, exp_samples: [{labels: '{}', value: 22}]}
       - {expr: 'sum(max by (reason) (refund_review_open))', eval_time: 145m, exp_samples: [{labels: '{}', value: 10}]}
 
   # A worker died, some money came back yesterday, a case was closed and a transfer was approved.

@@ -24,7 +24,7 @@ CREATE TABLE refund_jobs (
     payment_id         VARCHAR(128) NOT NULL,
     provider           VARCHAR(32)  NOT NULL,
     provider_account   VARCHAR(128) NOT NULL,
-    -- The idempotency key that the provider sees.
+    -- The idempotency key that the provider sees. It is replaced only after the provider has refused it for good (KeyRenewal).
     provider_key       VARCHAR(64)  NOT NULL,
     amount_minor       BIGINT       NOT NULL,
     currency           CHAR(3)      NOT NULL,
@@ -54,6 +54,10 @@ CREATE TABLE refund_jobs (
     -- What happened. A resend repeats sent_request byte for byte.
     first_sent_at      DATETIME(6)  NULL,
     sent_request       MEDIUMTEXT   NULL,
+    -- The last attempt under an earlier provider key; 0 if the key was never replaced.
+    key_renewed_after  BIGINT       NOT NULL DEFAULT 0,
+    -- Set while it waits for a top-up of the merchant's balance, in review or queued at the provider: when its last send was claimed.
+    low_balance_since  DATETIME(6)  NULL,
     -- The newest epoch of database_identity whose lost commits are known not to concern this refund.
     cleared_epoch      BIGINT       NOT NULL DEFAULT 0,
     -- Its caller has cancelled it while the database was in doubt. It is never sent, and is closed as soon as that is safe.
@@ -101,6 +105,7 @@ CREATE INDEX ix_refund_jobs_scope ON refund_jobs (scope, id);
 -- Operators' lists and searches. Whoever searches by the provider's id may not know the account.
 CREATE INDEX ix_refund_jobs_provider_state ON refund_jobs (provider, state, id);
 CREATE INDEX ix_refund_jobs_hold ON refund_jobs (hold);
+CREATE INDEX ix_refund_jobs_low_balance ON refund_jobs (low_balance_since);
 CREATE INDEX ix_refund_jobs_find_by_provider_id ON refund_jobs (provider_refund_id, scope);
 CREATE INDEX ix_refund_jobs_amount ON refund_jobs (amount_minor);
 
@@ -337,8 +342,11 @@ CREATE TABLE provider_observations (
     provider_payment_id VARCHAR(255) NULL,
     outcome             VARCHAR(32)  NOT NULL,
     detail              VARCHAR(500) NULL,
-    -- Of a declined send: what can be fixed (null if the refusal is final), and whether the reply was a stored one.
-    temporary_reason    VARCHAR(32)  NULL,
+    -- The provider's own sentence about a refusal, a failure or an error. For operators only: it may quote personal data.
+    reason              VARCHAR(500) NULL,
+    -- Why a refused or failed refund needs an operator (null if that is final); insufficient_balance also for a queued one.
+    -- replayed: whether a refusal was the provider's stored reply.
+    review_reason       VARCHAR(32)  NULL,
     replayed            BOOLEAN      NOT NULL DEFAULT FALSE,
     -- The status in the provider's own word.
     status_word         VARCHAR(64)  NULL,
@@ -579,6 +587,9 @@ CREATE TABLE provider_controls (
     calls_per_second DECIMAL(10,3) NULL,
     changed_by       VARCHAR(128)  NOT NULL,
     changed_at       DATETIME(6)   NOT NULL,
+    -- When an operator last said that the merchant's balance there is topped up, and who; null if nobody has.
+    topped_up_at     DATETIME(6)   NULL,
+    topped_up_by     VARCHAR(128)  NULL,
     -- The end of its newest lock-out; null if it never had one.
     locked_until     DATETIME(6)   NULL,
     CONSTRAINT pk_provider_controls PRIMARY KEY (provider),

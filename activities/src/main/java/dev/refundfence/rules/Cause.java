@@ -26,7 +26,7 @@ public enum Cause {
     REOPENED,
     /** An operator requested another look-up. */
     LOOK_UP_AGAIN,
-    /** An operator requested another send, with the same key. */
+    /** An operator requested another send, by a resolution or by reporting a top-up of the balance. */
     SEND_AGAIN,
     /** An operator has proof that the money moved. */
     CONFIRM_SUCCEEDED,

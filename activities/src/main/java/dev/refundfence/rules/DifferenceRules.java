@@ -67,7 +67,7 @@ public final class DifferenceRules {
     /**
      * Why this read cannot be the baseline of a send; null if it can.
      *
-     * @param justDeclined whether the last send was declined for now, and nothing has explained that since
+     * @param justDeclined whether the last send was declined for an unclear reason, and nothing has explained that since
      */
     public static @Nullable Refused refusal(RefundedTotal total, Money booked, boolean justDeclined) {
         if (total.capture() == RefundedTotal.Capture.AWAITED) {

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * The history of a refund, as {@link RefundPolicy} needs it. All times are database time.
  *
  * @param action what the current claim is for
- * @param firstSentAt when the first send began; null if none has
- * @param calls all claims, oldest first; the last is the current one, with its call's outcome already recorded
+ * @param firstSentAt when the first send under the present provider key began; null if none has
+ * @param calls all claims under that key, oldest first; the last is the current one, with its call's outcome already recorded
  * @param pauseChangedAt when sends to the provider were last paused or resumed; null if never
  * @param doubt what the database may have lost about it; null if nothing
  * @param lockOuts the provider's, since the refund was accepted
@@ -136,6 +136,11 @@ public record RefundFacts(
         return begunSends().anyMatch(Call::isDeclined);
     }
 
+    /** Whether the provider has answered a send with the refund that it made of it. */
+    boolean hasAcceptedSend() {
+        return begunSends().anyMatch(Call::isAccepted);
+    }
+
     /** Whether there are open sends and all were declined, so that no money moved or will move. */
     public boolean everySendWasDeclined() {
         return hasDeclinedSend() && openSends().stream().allMatch(Call::isDeclined);
@@ -230,6 +235,7 @@ public record RefundFacts(
         private static final String NOT_SENT = new ProviderOutcome.NotSent("").word();
         private static final String NOT_FOUND = new ProviderOutcome.NotFound("").word();
         private static final String SUCCEEDED = new ProviderOutcome.Succeeded("").word();
+        private static final String PENDING = new ProviderOutcome.Pending(null, "").word();
         private static final String FAILED = new ProviderOutcome.Failed("", "").word();
         private static final String DECLINED = new ProviderOutcome.Declined("").word();
         private static final Set<String> INCONCLUSIVE =
@@ -256,6 +262,10 @@ public record RefundFacts(
                     && NOT_FOUND.equals(outcome)
                     && calledAt != null
                     && calledAt.isAfter(time);
+        }
+
+        private boolean isAccepted() {
+            return PENDING.equals(outcome) || SUCCEEDED.equals(outcome) || FAILED.equals(outcome);
         }
 
         private boolean waitedForPayment() {

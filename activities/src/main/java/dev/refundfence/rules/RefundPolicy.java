@@ -90,7 +90,8 @@ public final class RefundPolicy {
     }
 
     private Decision onPending(Pending pending) {
-        String text = "pending at the provider: " + pending.reason();
+        String text = "pending at the provider: " + pending.reason()
+                + (pending.awaitsFunds() ? "; it waits for a top-up of the balance" : "");
         Why why = new Why(text, pending.providerRefundId());
         // A pending refund has its own time limit, counted from the first send.
         if (hasExpired(contract.timeLimits().pendingFor(), facts.underWaySince())) {
@@ -104,13 +105,32 @@ public final class RefundPolicy {
         // pay when another arrives, so wait until none can arrive any more.
         boolean another = facts.openSends().size() > 1 || facts.doubt() != null;
         if (!another || contract.key().resend().leavesFailedAlone() || isFailureFinal()) {
-            return new Fail(failed.code());
+            return onFinalFailure(failed);
         }
         String text = "failed (" + failed.code() + "), but another send may have arrived since";
         if (isUnknownForTooLong()) {
             return review(ReviewReason.OUTCOME_UNKNOWN, text);
         }
         return reconcile(Backoff.longer(remainingInFlight(), lookUpBackoff()), text);
+    }
+
+    private Decision onFinalFailure(Failed failed) {
+        ReviewReason reason = failed.reviewReason();
+        if (reason == null) {
+            return new Fail(failed.code());
+        }
+        String text = "failed (" + failed.code() + ")";
+        if (facts.doubt() != null) {
+            return review(ReviewReason.LOST_COMMITS, text + "; the database may have lost a decision or a send");
+        }
+        // The review allows a send under a new key. Unless the provider has answered one of our sends, the failure may
+        // be
+        // that of a refund which somebody made by hand under our key, and our own request may still be carried out.
+        if (!facts.hasAcceptedSend() && !remainingInFlight().isNegative()) {
+            return reconcile(
+                    Backoff.longer(remainingInFlight(), lookUpBackoff()), text + ", but a send may still arrive");
+        }
+        return review(reason, text + "; nothing moved");
     }
 
     private Decision onDeclined(Declined declined) {
@@ -127,29 +147,33 @@ public final class RefundPolicy {
         if (!facts.everySendWasDeclined()) {
             return onDeclinedAfterUnknown(text);
         }
-        ReviewReason temporary = declined.temporaryReason();
-        if (temporary == null) {
+        ReviewReason reason = declined.reviewReason();
+        if (reason == null) {
             return new Fail(declined.code());
         }
         // The next claim reads the payment first. It sends only after a wait for a cause that this read shows.
         if (contract.goesByDifference()
-                && temporary == ReviewReason.REFUSED_FOR_NOW
+                && reason == ReviewReason.REFUSAL_UNCLEAR
                 && facts.action() == NextAction.SEND) {
             return new Reschedule(
                     NextAction.SEND,
                     contract.lookup().visibilityDelay(),
                     Why.because(text + "; the payment is read again"));
         }
-        // An operator requested this send, and the provider replayed its old refusal without evaluating it.
+        // An operator requested this send, and the provider replayed its old refusal without evaluating it. The next
+        // claim
+        // replaces the key (KeyRenewal). A key's first send cannot have got a replay, and must not start an endless
+        // series of keys.
         if (declined.replayed()
+                && facts.openSends().size() > 1
                 && facts.action() == NextAction.SEND
                 && !hasExpired(contract.timeLimits().pendingFor(), facts.underWaySince())) {
             return new Reschedule(
                     NextAction.SEND,
-                    Backoff.asLongAgain(sinceFirstSend()),
-                    Why.because(text + "; sent again until the provider has forgotten its old answer"));
+                    Backoff.after(facts.openSends().size() - 1),
+                    Why.because(text + "; that is the provider's stored reply, so it is sent under a new key"));
         }
-        return review(temporary, text + "; nothing moved; resolve with send_again when the cause is fixed");
+        return review(reason, text + "; nothing moved");
     }
 
     /** For an outcome that says "not paid" while commits may be lost; null if it can be taken at its word. */

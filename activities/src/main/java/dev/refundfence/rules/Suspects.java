@@ -42,7 +42,8 @@ public final class Suspects {
         Instant firstAsked = firstAsked();
         // The amount of a dispute is the bank's: it can be converted, or returned in part.
         return ofTransfer().stream()
-                // A resend has the same key, so it cannot repeat this refund's own dismissed outflow.
+                // While an outflow may have been paid, a resend has the same key, so it cannot repeat this refund's own
+                // dismissed outflow.
                 .filter(outflow -> outflow.counts() || !Objects.equals(outflow.pays(), refund.id()))
                 .filter(outflow -> mayBeRepeated
                         || outflow.kind() == Outflow.Kind.DISPUTE

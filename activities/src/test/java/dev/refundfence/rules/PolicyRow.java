@@ -50,6 +50,19 @@ enum PolicyRow {
             another is open, every reply is stored | send 0 unknown, send 400 unknown, look-up 500 failed         | failed | every | 501         | fail account_closed
             reported a microsecond after max-in-flight | send 0 unknown, send 400 unknown, look-up 4000.000001 failed | failed | again | 4000.000001 | fail account_closed
             """),
+    FAILED_FOR_NOW(
+            "Failed",
+            "the same, for a reason that needs a person: `insufficient_balance`, `not_captured` or `refusal_unclear`",
+            "review",
+            """
+            the send was accepted | send 0 pending, look-up 60 unknown | failed_low | usual | 61 | review insufficient_balance
+            a resend was accepted | send 0 unknown, send 5 pending, look-up 60 unknown | failed_low | usual | 61 | review insufficient_balance
+            no reply, after max-in-flight | send 0 unknown, look-up 3601 failed | failed_low | usual | 3601 | review insufficient_balance
+            """),
+    FAILED_FOR_NOW_UNANSWERED(
+            "Failed", "the same, but no send was answered, and one may still arrive", "reschedule reconcile", """
+            no reply | send 0 unknown, look-up 60 failed | failed_low | usual | 61 | reschedule reconcile 3539.0s
+            """),
     FAILED_ANOTHER_OPEN(
             "Failed",
             "another send is open, and the provider may execute a failed refund again",
@@ -75,25 +88,34 @@ enum PolicyRow {
             "Declined", "every send was refused, for lack of money in the account", "review insufficient_balance", """
             the only send        | send 0 declined                                           | no_money | usual | 1      | review insufficient_balance
             after a look-up      | send 0 declined, send 400 declined, look-up 500 not_found | replayed | usual | 501    | review insufficient_balance
+            a key's first send   | send 0 declined                                           | replayed | usual | 1      | review insufficient_balance
             replayed for ever    | send 0 declined, send 604799 declined                     | replayed | usual | 604800 | review insufficient_balance
             """),
     DECLINED_FOR_NOW(
             "Declined", "every send was refused, for another cause that can be fixed", "review refused_for_now", """
             the only send | send 0 declined | for_now | usual | 1 | review refused_for_now
+            without keys  | send 0 declined | for_now | total | 1 | review refused_for_now
+            """),
+    DECLINED_UNCLEAR(
+            "Declined",
+            "every send was refused, for a reason that may mean that the customer has the money",
+            "review refusal_unclear",
+            """
+            the only send | send 0 declined | unclear | usual | 1 | review refusal_unclear
             """),
     DECLINED_READ_AGAIN(
             "Declined",
             "the same without keys: read the payment, and send only after a wait for a cause that it shows",
             "reschedule send",
             """
-            the only send | send 0 declined | for_now | total | 1 | reschedule send 60.0s
+            the only send | send 0 declined | unclear | total | 1 | reschedule send 60.0s
             """),
     DECLINED_REPLAYED(
             "Declined",
-            "a cause that can be fixed, and the provider only replayed its stored reply; within `pending-for`",
+            "a cause that needs a person, and a resend only got the provider's stored reply: send under a new key, within `pending-for`",
             "reschedule send",
             """
-            an hour at most | send 0 declined, send 9000 declined | replayed | usual | 9001 | reschedule send 3600.0s
+            a resend | send 0 declined, send 9000 declined | replayed | usual | 9001 | reschedule send 1.0s
             """),
     DECLINED_AFTER_UNKNOWN(
             "Declined",

@@ -246,6 +246,6 @@ class WithoutKeysTest extends OnePaymentWithoutKeys {
 
         refund("b", 200, ofHours(1));
 
-        assertThat(List.of(till.state("a"), till.state("b"))).containsExactly("refused_for_now", "succeeded");
+        assertThat(List.of(till.state("a"), till.state("b"))).containsExactly("refusal_unclear", "succeeded");
     }
 }

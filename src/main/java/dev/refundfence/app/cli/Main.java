@@ -42,6 +42,7 @@ import picocli.CommandLine.Spec;
             ProviderCommand.Pause.class,
             ProviderCommand.Resume.class,
             ProviderCommand.RateLimit.class,
+            LowBalanceCommand.class,
             CheckCommand.Parent.class,
             Unwedge.class,
             Verify.class,

@@ -149,7 +149,7 @@ final class Review extends PrintingCommand {
                 "",
                 "About a refund:",
                 "  look_up_again          ask the provider again",
-                "  send_again             send it again, under the same key",
+                "  send_again             send it again; it is paid at most once",
                 "  already_paid           the suspect --outflow has paid this debt",
                 "  both_owed              its suspects were for other debts",
                 "  confirm_succeeded      the provider has paid it: --provider-refund-id",

@@ -2,6 +2,7 @@ package dev.refundfence.app.cli;
 
 import dev.refundfence.app.text.Cells;
 import java.io.PrintWriter;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -15,6 +16,7 @@ record ReviewText(PrintWriter out, JsonNode details) {
                 "Evidence",
                 "evidence",
                 "id kind attempt outcome verified unread provider_refund_id amount_minor currency detail");
+        printReasons();
         section("Changes", "transitions", "at from_state to_state cause actor reason");
         section(
                 "Resolutions",
@@ -25,6 +27,21 @@ record ReviewText(PrintWriter out, JsonNode details) {
         JsonNode proposal = proposal();
         if (proposal != null) {
             printProposal(proposal);
+        }
+    }
+
+    // Not in the table, which would cut them short.
+    private void printReasons() {
+        List<String> reasons = details.path("evidence")
+                .valueStream()
+                .filter(seen -> seen.hasNonNull("reason"))
+                .map(seen -> seen.path("detail").asString("") + ": "
+                        + seen.path("reason").asString())
+                .distinct()
+                .toList();
+        if (!reasons.isEmpty()) {
+            out.printf("%nThe provider's reasons%n");
+            reasons.forEach(reason -> out.println("  " + Cells.clean(reason)));
         }
     }
 

@@ -92,7 +92,8 @@ class DeskSecurity {
                 .hasAuthority("reviewer");
         paths.requestMatchers(HttpMethod.POST, "/desk/approve", "/desk/many/approve")
                 .hasAuthority("approver");
-        paths.requestMatchers(HttpMethod.POST, "/desk/providers/resume").hasAuthority("approver");
+        paths.requestMatchers(HttpMethod.POST, "/desk/providers/resume", "/desk/providers/topped-up")
+                .hasAuthority("approver");
         paths.requestMatchers(HttpMethod.POST, "/desk/providers/pause", "/desk/many/clear/*")
                 .hasAnyAuthority("reviewer", "approver");
         paths.requestMatchers(HttpMethod.POST, "/desk/ask/**", "/desk/close/*").hasAuthority("reviewer");

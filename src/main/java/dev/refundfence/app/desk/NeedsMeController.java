@@ -3,6 +3,7 @@ package dev.refundfence.app.desk;
 import static dev.refundfence.app.desk.Words.say;
 
 import dev.refundfence.rules.Hold;
+import dev.refundfence.store.job.LowBalances.LowBalance;
 import dev.refundfence.store.operations.BacklogCounts;
 import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.query.WorkList.Total;
@@ -57,7 +58,7 @@ class NeedsMeController {
         model.addAttribute("items", items)
                 .addAttribute("own", work.begunBy(reader.name(), items))
                 .addAttribute("groups", groups)
-                .addAttribute("alerts", alerts())
+                .addAttribute("alerts", alerts(reader))
                 .addAttribute("cause", cause)
                 .addAttribute("order", order.name())
                 .addAttribute("count", count)
@@ -91,6 +92,9 @@ class NeedsMeController {
         if (cause.equals(WorkList.HELD + Hold.APPROVAL.word())) {
             return reader.has("approver") ? "/desk/approvals" : null;
         }
+        if (cause.equals(WorkList.LOW_BALANCE)) {
+            return reader.has("approver") ? "/desk/providers" : null;
+        }
         return Batches.isOpenTo(cause, reader) ? "/desk/many?cause=" + cause : null;
     }
 
@@ -98,7 +102,7 @@ class NeedsMeController {
         return Words.sums(totals, Total::currency, total -> total.minor().toBigIntegerExact(), reader);
     }
 
-    private List<Alert> alerts() {
+    private List<Alert> alerts(Reader reader) {
         BacklogCounts.Alerts now = backlog.alerts();
         List<Alert> alerts = new ArrayList<>();
         new TreeMap<>(now.paused()).forEach((provider, paused) -> {
@@ -109,6 +113,12 @@ class NeedsMeController {
                         "/desk/providers"));
             }
         });
+        now.lowBalances().stream()
+                .collect(Collectors.groupingBy(LowBalance::provider, TreeMap::new, Collectors.toList()))
+                .forEach((provider, balances) -> alerts.add(new Alert(
+                        say("low_balance.title", Words.provider(provider)),
+                        Words.missing(balances, reader),
+                        "/desk/providers")));
         if (now.orphans() > 0) {
             alerts.add(new Alert(
                     Words.of("cause", Batches.ORPHANS),

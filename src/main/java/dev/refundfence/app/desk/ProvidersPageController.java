@@ -7,6 +7,7 @@ import dev.refundfence.app.limits.RateLimits;
 import dev.refundfence.app.operator.ProviderService;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.store.job.LowBalances.LowBalance;
 import dev.refundfence.store.operations.BacklogCounts;
 import dev.refundfence.store.operations.BacklogCounts.Backlog;
 import dev.refundfence.store.operations.BacklogCounts.Calls;
@@ -30,7 +31,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** How each provider is doing, and pausing or resuming its sends. */
+/** How each provider is doing, pausing or resuming its sends, and reporting a top-up of its balance. */
 @Controller
 class ProvidersPageController {
 
@@ -59,6 +60,7 @@ class ProvidersPageController {
      * @param limit in calls per second; null if it is not configured here
      * @param onTheirWay its open refunds that need no person
      * @param oldest how long ago the first of these was accepted
+     * @param lowBalances what waits for a top-up, by currency
      */
     record Card(
             ProviderControl control,
@@ -66,7 +68,8 @@ class ProvidersPageController {
             Calls calls,
             long onTheirWay,
             Duration oldest,
-            long inReview) {
+            long inReview,
+            List<LowBalance> lowBalances) {
 
         public String errorRate() {
             return calls.lastHour() == 0
@@ -121,13 +124,21 @@ class ProvidersPageController {
                         .orElse(Duration.ZERO),
                 byReview.getOrDefault(true, List.of()).stream()
                         .mapToLong(Backlog.Jobs::count)
-                        .sum());
+                        .sum(),
+                now.lowBalances().stream()
+                        .filter(low -> low.provider().equals(name))
+                        .toList());
     }
 
     @PostMapping("/desk/providers/pause")
     String pause(
             @RequestParam String provider, @RequestParam String reason, Reader reader, RedirectAttributes redirect) {
-        return change(provider, true, () -> service.pause(provider, reason, reader.name()), reader, redirect);
+        return change(
+                provider,
+                "providers.now_paused",
+                () -> service.pause(provider, reason, reader.name()),
+                reader,
+                redirect);
     }
 
     /** {@code seen}: when the pause that the page showed began. */
@@ -138,15 +149,31 @@ class ProvidersPageController {
             @RequestParam Instant seen,
             Reader reader,
             RedirectAttributes redirect) {
-        return change(provider, false, () -> service.resume(provider, seen, reason, reader.name()), reader, redirect);
+        return change(
+                provider,
+                "providers.now_resumed",
+                () -> service.resume(provider, seen, reason, reader.name()),
+                reader,
+                redirect);
     }
 
+    @PostMapping("/desk/providers/topped-up")
+    String toppedUp(
+            @RequestParam String provider, @RequestParam String reason, Reader reader, RedirectAttributes redirect) {
+        return change(
+                provider,
+                "low_balance.sending",
+                () -> service.reportTopUp(provider, reason, reader.name()),
+                reader,
+                redirect);
+    }
+
+    /** {@code done}: the key of the message that confirms the change. */
     private static String change(
-            String provider, boolean paused, Runnable command, Reader reader, RedirectAttributes redirect) {
+            String provider, String done, Runnable command, Reader reader, RedirectAttributes redirect) {
         try {
             command.run();
-            Notice.done(
-                    redirect, say(paused ? "providers.now_paused" : "providers.now_resumed", Words.provider(provider)));
+            Notice.done(redirect, say(done, Words.provider(provider)));
         } catch (ProblemException refused) {
             Notice.refused(redirect, Told.refusal(refused, reader).after(say("providers.not_changed")));
         }

@@ -4,6 +4,7 @@ import static dev.refundfence.app.desk.Words.say;
 
 import dev.refundfence.app.desk.Timeline.Event;
 import dev.refundfence.core.Money;
+import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Cause;
 import dev.refundfence.rules.Outflow;
@@ -63,6 +64,21 @@ record Story(
         return work != null && work.reason().startsWith(WorkList.HELD);
     }
 
+    public boolean waitsForTopUp() {
+        return work != null && work.reason().equals(WorkList.LOW_BALANCE);
+    }
+
+    /** The provider's newest refusal, failure or explained error; null if there is none, or the refund has succeeded. */
+    public @Nullable Observation refusal() {
+        return RefundState.of(refund().state()) == RefundState.SUCCEEDED
+                ? null
+                : details.evidence().reversed().stream()
+                        .filter(seen -> seen.reason() != null
+                                || (seen.verified() && seen.outcome().matches("declined|failed")))
+                        .findFirst()
+                        .orElse(null);
+    }
+
     /** Whether the reader may be about to pay a debt that other money has settled. */
     public boolean needsWarning() {
         return (!others.isEmpty() || !doubt().isEmpty()) && (isUnpaid() || work != null);
@@ -86,6 +102,9 @@ record Story(
                 && standing.outflows().stream()
                         .anyMatch(own -> own.state() != Outflow.State.REVERSED && !isOnlyProposed(own))) {
             return say("doubt.reported");
+        }
+        if (ReviewReason.REFUSAL_UNCLEAR.word().equals(refund().reviewReason())) {
+            return say("doubt.refusal");
         }
         if (standing.suspects().stream().anyMatch(suspect -> suspect.state() == Outflow.State.REVERSED)) {
             return say("doubt.dismissed");
@@ -171,7 +190,7 @@ record Story(
 
     /** The state, as its badge shows it. */
     public String badge() {
-        return isHeld() ? "held" : Words.badge(refund());
+        return isHeld() || (waitsForTopUp() && !isInReview()) ? "held" : Words.badge(refund());
     }
 
     /** The provider's newest answer; null if none, or if it names no amount. Any reviewer can write a settlement file. */

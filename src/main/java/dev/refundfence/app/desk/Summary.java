@@ -35,6 +35,10 @@ record Summary(String known, String unknown, String next) {
                     say("summary.whether_sent"),
                     Words.of("next", WorkList.HELD + hold));
         }
+        if (story.waitsForTopUp() && story.doubt().isEmpty() && story.standing().proposal() == null) {
+            return new Summary(
+                    Words.of("about", WorkList.LOW_BALANCE), say("summary.when_sent"), say("summary.after_top_up"));
+        }
         if (work != null && !work.reason().equals(WorkList.RETURNED)) {
             return waitingForPerson(story, work);
         }

@@ -184,7 +184,9 @@ final class Timeline {
             return;
         }
         String payload = withPayload ? cut(seen) : "";
-        events.add(new Event(seen.receivedAt(), tone, title, detail, why == null ? "" : why, payload));
+        String explanation =
+                Stream.of(why, seen.reason()).filter(Objects::nonNull).collect(Collectors.joining(": "));
+        events.add(new Event(seen.receivedAt(), tone, title, detail, explanation, payload));
     }
 
     private static String cut(Observation seen) {
@@ -242,7 +244,7 @@ final class Timeline {
             case "refused", "failed", "returned" ->
                 add(change.at(), "bad", title, reason.equals("failed") ? null : Words.of("failure", reason));
             case "review" -> add(change.at(), "warn", title, Words.of("cause", reason.replaceFirst("(?s):.*", "")));
-            case "taken_over", "reopened", "cancelled" -> add(change.at(), "", title, null);
+            case "taken_over", "reopened", "cancelled", "send_again" -> add(change.at(), "", title, null);
             default -> {
                 // The request, the calls and the decisions already show the other changes.
             }

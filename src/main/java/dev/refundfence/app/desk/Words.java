@@ -5,6 +5,7 @@ import dev.refundfence.rules.Cause;
 import dev.refundfence.rules.Hold;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.PaymentBooks;
+import dev.refundfence.store.job.LowBalances.LowBalance;
 import dev.refundfence.store.query.RefundDetails.Refund;
 import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.review.Approvals.Waiting;
@@ -34,8 +35,6 @@ final class Words {
             "pending_too_long",
             Resolution.LOOK_UP_AGAIN,
             "provider_unreachable",
-            Resolution.SEND_AGAIN,
-            "insufficient_balance",
             Resolution.SEND_AGAIN,
             "refused_for_now",
             Resolution.SEND_AGAIN);
@@ -80,6 +79,14 @@ final class Words {
                 .collect(Collectors.joining(" + "));
     }
 
+    /** {@code 5 refunds wait for €225.00}. */
+    public static String missing(List<LowBalance> balances, Reader reader) {
+        return say(
+                "low_balance.missing",
+                balances.stream().mapToInt(LowBalance::refunds).sum(),
+                sums(balances, LowBalance::currency, low -> BigInteger.valueOf(low.missingMinor()), reader));
+    }
+
     /** A proposal's effect with the amount in its currency's form: {@code book €15.00} for {@code book 15.00 EUR}. */
     static String effect(String effect, Reader reader) {
         String[] words = effect.split(" ", -1);
@@ -114,12 +121,16 @@ final class Words {
             case "paid_twice", "booking_differs", "not_paid_after_all", "exceeds_captured", "hint_unproven" -> "check";
             case "request_altered" -> "escalate";
             case "held_disputed" -> "held";
+            case "insufficient_balance" -> "top_up";
             default -> "decide";
         };
     }
 
     /** What deciding many of this cause is called. */
     public String together(String cause) {
+        if (cause.equals(WorkList.LOW_BALANCE)) {
+            return say("low_balance.send_all");
+        }
         return cause.equals(WorkList.RETURNED)
                 ? say("needs_me.handle_together")
                 : isApproval(cause) ? say("needs_me.approve_together") : say("needs_me.decide_together");

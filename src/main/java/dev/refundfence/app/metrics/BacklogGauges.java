@@ -1,9 +1,11 @@
 package dev.refundfence.app.metrics;
 
+import dev.refundfence.core.Money;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.sql.DatabaseFailedException;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.job.LowBalances.LowBalance;
 import dev.refundfence.store.operations.BacklogCounts;
 import dev.refundfence.store.operations.BacklogCounts.Backlog;
 import dev.refundfence.store.operations.BacklogCounts.Backlog.Jobs;
@@ -11,6 +13,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.MultiGauge.Row;
 import io.micrometer.core.instrument.Tags;
+import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -39,7 +42,7 @@ class BacklogGauges {
     private final MeterRegistry registry;
     private final Map<String, MultiGauge> gauges = new LinkedHashMap<>();
     // Read by scrapes, by gauge name and tags.
-    private final Map<String, Map<Tags, Long>> values = new ConcurrentHashMap<>();
+    private final Map<String, Map<Tags, Number>> values = new ConcurrentHashMap<>();
     // Starts at 1, because the application does not start without its database.
     private final AtomicInteger databaseUp;
 
@@ -75,14 +78,15 @@ class BacklogGauges {
         show("refund.held", rows("reason", open.held()));
         show("refund.oldest.held.age", rows("reason", open.longestHeld()));
         show("refund.provider.paused", rows("provider", paused(open)));
+        show("refund.balance.missing", missing(open.lowBalances()));
         show("refund.orphans.open", Map.of(Tags.empty(), open.orphans()));
         show("refund.events.dead", Map.of(Tags.empty(), open.deadEvents()));
     }
 
     // Gauges stay registered and only their values change. Overwriting a MultiGauge removes and adds each row,
     // so a concurrent scrape misses it, or sees it twice and fails.
-    private void show(String name, Map<Tags, Long> current) {
-        values.put(name, current);
+    private void show(String name, Map<Tags, ? extends Number> current) {
+        values.put(name, Map.copyOf(current));
         List<Row<?>> rows = current.keySet().stream()
                 .<Row<?>>map(tags ->
                         Row.of(tags, () -> values.getOrDefault(name, Map.of()).getOrDefault(tags, 0L)))
@@ -103,6 +107,14 @@ class BacklogGauges {
     private static Map<Tags, Long> rows(String tag, Map<String, Long> counts) {
         return counts.entrySet().stream()
                 .collect(Collectors.toMap(count -> Tags.of(tag, count.getKey()), Map.Entry::getValue));
+    }
+
+    // In major units, such as euros, because an alert's text shows the value as it is.
+    private static Map<Tags, BigDecimal> missing(List<LowBalance> balances) {
+        return balances.stream()
+                .collect(Collectors.toMap(
+                        low -> Tags.of("provider", low.provider(), "currency", low.currency()),
+                        low -> BigDecimal.valueOf(low.missingMinor(), Money.decimals(low.currency()))));
     }
 
     // Refunds in review wait for an operator, and have their own gauge.

@@ -10,6 +10,7 @@ import dev.refundfence.store.operations.Owner;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +39,13 @@ public final class ProviderService {
     /** Lifts the pause whose {@code changedAt} is {@code seen}. Does not adopt a database. */
     public void resume(String provider, Instant seen, String reason, String operator) {
         change(provider, new ControlsBody(false, null, null, null, seen.toString(), reason), operator);
+    }
+
+    /** Has the provider's refunds sent that wait for a top-up of the balance. Returns before they are sent. */
+    public void reportTopUp(String provider, @Nullable String reason, String operator) {
+        known(provider);
+        controls.reportTopUp(provider, new ProviderControl.By(operator, ResolutionBody.text("reason", reason)));
+        LOG.info("The balance at {} is topped up", provider);
     }
 
     public ProviderControl change(String provider, ControlsBody body, String operator) {

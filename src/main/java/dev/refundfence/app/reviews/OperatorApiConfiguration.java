@@ -111,6 +111,7 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
                 .authorizeHttpRequests(requests -> requests.requestMatchers(
                                 HttpMethod.POST,
                                 "/operator/v1/approvals/*/*/approve",
+                                "/operator/v1/low-balances/*/topped-up",
                                 "/operator/v1/resolutions/*/approve",
                                 "/operator/v1/resolutions/approve")
                         .hasAuthority("approver")

@@ -21,6 +21,7 @@ import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
 import dev.refundfence.store.job.Holds;
+import dev.refundfence.store.job.LowBalances;
 import dev.refundfence.store.operations.DeskSessions;
 import dev.refundfence.store.operations.OverdueRefunds;
 import dev.refundfence.store.operations.ProviderControls;
@@ -65,6 +66,7 @@ import org.springframework.context.annotation.Import;
     Payments.class,
     Cancellations.class,
     Holds.class,
+    LowBalances.class,
     EvidenceInbox.class,
     Reviews.class,
     Approvals.class,

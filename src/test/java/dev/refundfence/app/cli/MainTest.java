@@ -44,6 +44,7 @@ class MainTest {
                 "pause",
                 "resume",
                 "rate-limit",
+                "low-balance",
                 "unwedge",
                 "verify",
                 "generate-completion"

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.springframework.web.util.HtmlUtils;
 
 /** An operator's session at the desk. Like a browser, it sends the hidden fields of the page that was read. */
-final class DeskClient {
+public final class DeskClient {
 
     private final HttpClient http = HttpClient.newBuilder()
             .cookieHandler(new CookieManager())
@@ -45,6 +45,13 @@ final class DeskClient {
         this.address = address;
     }
 
+    /** Logged in with that password, in English. */
+    public static DeskClient logIn(String address, String operator, String password) {
+        DeskClient client = new DeskClient(address);
+        client.open("/desk/login").send("/desk/login", "name", operator, "password", password);
+        return client;
+    }
+
     /** Not logged in. */
     static DeskClient stranger(String address, String languages) {
         DeskClient client = new DeskClient(address);
@@ -53,7 +60,7 @@ final class DeskClient {
     }
 
     /** A page as it was when it was read. */
-    final class Page {
+    public final class Page {
 
         private final String html;
 
@@ -61,7 +68,7 @@ final class DeskClient {
             this.html = html;
         }
 
-        String text() {
+        public String text() {
             return HtmlUtils.htmlUnescape(html.replaceAll("<[^>]*>", " ")).replaceAll("\\s+", " ");
         }
 
@@ -79,7 +86,7 @@ final class DeskClient {
         }
 
         /** Sends the form of this action, even if the page has none. {@code typed}: names and values in turn. */
-        Page send(String action, String... typed) {
+        public Page send(String action, String... typed) {
             Map<String, String> fields = new HashMap<>();
             fields.put("_csrf", all("name=\"_csrf\" value=\"([^\"]+)").getFirst());
             for (String form : all("(?s)action=\"" + action + "\"(.*?)</form>")) {
@@ -121,7 +128,7 @@ final class DeskClient {
         }
     }
 
-    Page open(String path) {
+    public Page open(String path) {
         return call(HttpRequest.newBuilder(URI.create(address + path)));
     }
 

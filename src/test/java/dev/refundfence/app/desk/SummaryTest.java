@@ -160,11 +160,13 @@ class SummaryTest {
 
     private static Observation pending(String reason, boolean verified) {
         String kind = verified ? "reconcile" : "event";
-        return new Observation(1, kind, null, "pending", reason, "re_1", null, 1500L, "EUR", verified, false, NOW, "");
+        return new Observation(
+                1, kind, null, "pending", reason, null, "re_1", null, 1500L, "EUR", verified, false, NOW, "");
     }
 
     private static Observation observation(String kind, long minor, boolean verified) {
-        return new Observation(1, kind, null, "mismatch", null, "re_1", null, minor, "EUR", verified, false, NOW, "");
+        return new Observation(
+                1, kind, null, "mismatch", null, null, "re_1", null, minor, "EUR", verified, false, NOW, "");
     }
 
     private static Entry lost(long minor) {

@@ -12,6 +12,7 @@ import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.services.Folders;
 import dev.refundfence.store.database.MetricEvent;
+import dev.refundfence.store.job.LowBalances.LowBalance;
 import dev.refundfence.store.operations.BacklogCounts.Backlog;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
@@ -21,6 +22,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -67,7 +69,8 @@ class MetricNamesTest {
                                 Map.of("approval", 0L),
                                 Map.of(),
                                 0,
-                                0),
+                                0,
+                                List.of(new LowBalance("ledger", "EUR", 2, 9_000, Instant.EPOCH))),
                         REGISTRY)
                 .read();
     }

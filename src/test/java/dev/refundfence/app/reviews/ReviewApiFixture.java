@@ -44,6 +44,7 @@ import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
 import dev.refundfence.store.job.ForcedWrites;
+import dev.refundfence.store.job.LowBalances;
 import dev.refundfence.store.operations.DatabaseWatch;
 import dev.refundfence.store.operations.Owner;
 import dev.refundfence.store.operations.ProviderControls;
@@ -125,6 +126,7 @@ final class ReviewApiFixture implements AutoCloseable {
         PaymentReviewController.class,
         EventsController.class,
         ProvidersController.class,
+        LowBalancesController.class,
         Problems.class
     })
     static class TestApplication {}
@@ -152,6 +154,7 @@ final class ReviewApiFixture implements AutoCloseable {
                     beans.registerBean(Bulkhead.class, () -> new Bulkhead(Duration.ofSeconds(2)));
                     beans.registerBean(SsoAccounts.class, () -> new SsoAccounts(transactions, transactions, ""));
                     beans.registerBean(Reviews.class, () -> new Reviews(transactions));
+                    beans.registerBean(LowBalances.class, () -> new LowBalances(transactions));
                     beans.registerBean(
                             Approvals.class, () -> new Approvals(transactions, new DailyLimits(Map.of()), STAFF));
                     beans.registerBean(PaymentQueries.class, () -> new PaymentQueries(transactions));

@@ -157,9 +157,9 @@ class DeskIT {
 
     @Test
     void many_are_decided_together_and_one_that_changed_is_left_alone() {
-        List.of("desk-many-1", "desk-many-2").forEach(key -> scene.lowBalance(key, AMOUNT));
+        List.of("desk-many-1", "desk-many-2").forEach(key -> scene.refusedForNow(key, AMOUNT));
         bob.open("/desk")
-                .follow("Decide together for “Our balance is too low")
+                .follow("Decide together for “Provider declines for now")
                 .follow("none")
                 .toggle("desk-many-1")
                 .toggle("desk-many-2");
@@ -307,6 +307,7 @@ class DeskIT {
                     "approve",
                     "reject",
                     "payment/decide",
+                    "providers/topped-up",
                     "many/decide",
                     "many/approve",
                     "many/clear/returned",

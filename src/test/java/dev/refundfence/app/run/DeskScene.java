@@ -103,8 +103,13 @@ final class DeskScene implements AutoCloseable {
         stripe.refuseNext(atStripe(key), "\"code\":\"balance_insufficient\"");
         ask(key, amount, "order cancelled");
         shop.awaitState(key, "manual_review");
-        // Else Stripe would repeat its refusal for a day.
-        stripe.forgetKeys();
+    }
+
+    /** Declined once, because of our account. */
+    void refusedForNow(String key, Money amount) {
+        stripe.refuseNext(atStripe(key), "\"code\":\"account_invalid\"");
+        ask(key, amount, "order cancelled");
+        shop.awaitState(key, "manual_review");
     }
 
     /** Succeeded after a lost answer, with {@link #ARN}. */

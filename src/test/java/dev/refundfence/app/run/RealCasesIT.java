@@ -45,12 +45,11 @@ class RealCasesIT {
     private final OrdersCaller caller = new OrdersCaller(STACK.applicationUrl(), SCOPE, SharedStack.SECRET + SCOPE);
 
     @Test
-    void refund_without_balance_waits_for_two_people_and_is_sent_until_stripe_forgets_its_refusal() {
+    void refund_without_balance_waits_for_two_people_and_is_sent_under_a_new_key_when_stripe_repeats_its_refusal() {
         STRIPE.refuseNext("pi_poor", NO_MONEY);
         refund("poor", "manual_review");
         assertThat(caller.get("/v1/refunds/poor").text("pending_reason")).contains("insufficient_balance_for_refund");
 
-        STRIPE.beforeAnswering("pi_poor", STRIPE::forgetKeys);
         resolve("poor", "send_again", "", "send 15.00 EUR");
 
         SHOP.awaitState("poor", "succeeded");

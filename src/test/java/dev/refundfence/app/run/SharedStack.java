@@ -93,6 +93,7 @@ final class SharedStack {
                                         "desk-shop",
                                         "taipei-shop",
                                         "others",
+                                        "refusals",
                                         "sso-shop",
                                         "thief"))
                         .with("REFUNDS_OPERATORS_2_NAME", VIEWER.name())

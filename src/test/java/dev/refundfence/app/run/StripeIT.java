@@ -158,10 +158,10 @@ class StripeIT {
     @Test
     void a_refusal_of_the_only_request_ends_the_refund() {
         takes("refused");
-        stripe.refuseNext("pi_refused", "\"param\":\"amount\"");
+        stripe.refuseNext("pi_refused", "\"code\":\"amount_too_small\"");
         asks("refused");
 
-        assertThat(end("refused")).isEqualTo("failed amount_refused, moved [], booked 0, reserved 0");
+        assertThat(end("refused")).isEqualTo("failed amount_too_small, moved [], booked 0, reserved 0");
     }
 
     @Test

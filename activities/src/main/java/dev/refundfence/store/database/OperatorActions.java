@@ -37,6 +37,8 @@ public final class OperatorActions {
         PAUSE,
         RESUME,
         SET_RATE_LIMIT,
+        /** Said that the balance at a provider is topped up. */
+        REPORT_TOP_UP,
         IMPORT_SETTLEMENT,
         EXPLAIN_DIFFERENCE,
         /** Had a dead event sent again. */

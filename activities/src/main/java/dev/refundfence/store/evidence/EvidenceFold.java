@@ -119,7 +119,7 @@ public final class EvidenceFold {
         // An operator ordered another send after a temporary decline. If that send did not leave, it is still due.
         ProviderOutcome outcome = any(Declined.class)
                 .filter(refusal ->
-                        !(current instanceof ProviderOutcome.NotSent) || ((Declined) refusal).temporaryReason() == null)
+                        !(current instanceof ProviderOutcome.NotSent) || ((Declined) refusal).reviewReason() == null)
                 .orElse(current);
         return hints.stream().anyMatch(EvidenceFold::suggestsMoneyMoves) ? doubted(outcome) : outcome;
     }

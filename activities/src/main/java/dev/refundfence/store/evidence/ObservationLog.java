@@ -7,7 +7,6 @@ import dev.refundfence.core.Bounded;
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.Reply;
-import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.rules.CallResult;
 import dev.refundfence.store.database.PlainSql;
 import org.jooq.Condition;
@@ -36,13 +35,13 @@ public final class ObservationLog {
         Reply reply = observation.reply();
         Money amount = reply.amount();
         Declined declined = observation.outcome() instanceof Declined refusal ? refusal : null;
-        ReviewReason temporary = declined == null ? null : declined.temporaryReason();
+
         return PlainSql.insert(
                 sql,
                 "INSERT INTO provider_observations (provider, provider_account, dedup_key, kind, verified, "
                         + "job_id, attempt, provider_key, outcome, provider_refund_id, detail, status_word, "
-                        + "amount_minor, currency, bank_reference, payload, temporary_reason, replayed, received_at) "
-                        + "VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, UTC_TIMESTAMP(6))",
+                        + "amount_minor, currency, bank_reference, payload, reason, review_reason, replayed, received_at) "
+                        + "VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, UTC_TIMESTAMP(6))",
                 source.provider(),
                 source.account(),
                 source.dedupKey(),
@@ -59,7 +58,8 @@ public final class ObservationLog {
                 amount == null ? null : amount.currency(),
                 reply.bankReference(),
                 reply.payload(),
-                temporary == null ? null : temporary.word(),
+                reply.reason(),
+                OutcomeColumns.reviewReason(observation.outcome()),
                 declined != null && declined.replayed());
     }
 

@@ -17,7 +17,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts an outcome to and from the columns {@code outcome}, {@code provider_refund_id} and {@code detail}. The
+ * Converts an outcome to and from the columns {@code outcome}, {@code provider_refund_id}, {@code detail} and {@code review_reason}. The
  * reason and the Retry-After of a {@code NotSent} prove nothing, and are stored with its claim instead.
  */
 public final class OutcomeColumns {
@@ -42,20 +42,31 @@ public final class OutcomeColumns {
         };
     }
 
+    /** The value of {@code review_reason}; null if the outcome needs no operator and no top-up. */
+    public static @Nullable String reviewReason(ProviderOutcome outcome) {
+        ReviewReason reason = switch (outcome) {
+            case Declined declined -> declined.reviewReason();
+            case Failed failed -> failed.reviewReason();
+            case Pending pending when pending.awaitsFunds() -> ReviewReason.INSUFFICIENT_BALANCE;
+            default -> null;
+        };
+        return reason == null ? null : reason.word();
+    }
+
     /** The outcome of these columns. Throws {@link IllegalStateException} if they hold none. */
     public static ProviderOutcome outcome(
             String word,
             @Nullable String providerRefundId,
             @Nullable String detail,
-            @Nullable String temporaryReason,
+            @Nullable String reviewReason,
             boolean replayed) {
         String text = detail == null ? "" : detail;
+        ReviewReason review = reviewReason == null ? null : ReviewReason.of(reviewReason);
         return switch (word) {
             case "succeeded" -> new Succeeded(named(word, providerRefundId));
-            case "pending" -> new Pending(providerRefundId, text);
-            case "failed" -> new Failed(named(word, providerRefundId), text);
-            case "declined" ->
-                new Declined(text, temporaryReason == null ? null : ReviewReason.of(temporaryReason), replayed);
+            case "pending" -> new Pending(providerRefundId, text, review == ReviewReason.INSUFFICIENT_BALANCE);
+            case "failed" -> new Failed(named(word, providerRefundId), text, review);
+            case "declined" -> new Declined(text, review, replayed);
             case "not_sent" -> new NotSent(text);
             case "not_found" -> new NotFound(text);
             case "ambiguous" -> new Ambiguous(text.isEmpty() ? List.of() : List.of(text.split("\n", -1)));

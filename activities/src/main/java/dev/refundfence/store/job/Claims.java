@@ -148,6 +148,9 @@ public final class Claims {
             refund.endClaim(Cause.TAKEN_OVER.word());
             Transactions.reportAfterCommit(refund.sql, new MetricEvent.TakenOver());
         }
+        if (action(refund) == NextAction.SEND) {
+            KeyRenewal.renewIfUsedUp(refund);
+        }
         row.setNextAction(action(refund).word());
         row.setAttempt(row.getAttempt() + 1);
         row.setClaimId(claimId.toString());

@@ -140,7 +140,7 @@ public final class FencedWrites {
     /** All evidence in one outcome, without the hints that their outflows' look-ups have refuted. */
     private static ProviderOutcome outcome(LockedRefund refund, ProviderContract contract) {
         RefundHistory history = refund.history();
-        List<Observation> observations = history.observations();
+        List<Observation> observations = history.ofPresentKey();
         if (observations.stream().anyMatch(observation -> !observation.verified())) {
             Set<String> refuted = refund.sql
                     .select(OUTFLOWS.REFERENCE)
@@ -188,6 +188,7 @@ public final class FencedWrites {
     private String apply(LockedRefund refund, Decision decision, ProviderContract contract) {
         RefundJobsRecord row = refund.row;
         countUnbooked(refund, decision, contract);
+        LowBalances.mark(refund, decision);
         switch (decision) {
             case Decision.Complete(String providerRefundId) -> complete(refund, providerRefundId, contract);
             case Decision.Reschedule(NextAction next, Duration after, Decision.Why why) -> {

@@ -51,7 +51,7 @@ public final class Holds {
                         REFUND_APPROVALS.DECISION.eq(APPROVED));
     }
 
-    /** The SHA-256, in hexadecimal digits, of everything that the request to the provider is made from. */
+    /** The SHA-256, in hexadecimal digits, of everything that says what is paid to whom. A new provider key needs no new approval. */
     public static String digest(RefundJobsRecord row, String providerPaymentId) {
         // No field can contain a NUL, so different refunds give different text.
         return Sha256.hex(String.join(
@@ -62,7 +62,6 @@ public final class Holds {
                 row.getProvider(),
                 row.getProviderAccount(),
                 providerPaymentId,
-                row.getProviderKey(),
                 row.getAmountMinor().toString(),
                 row.getCurrency()));
     }

@@ -11,6 +11,7 @@ import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.PlainSql;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.database.Witnesses;
+import dev.refundfence.store.evidence.EvidenceFold;
 import dev.refundfence.store.evidence.Observation;
 import dev.refundfence.store.evidence.ObservationLog;
 import dev.refundfence.store.evidence.OutcomeColumns;
@@ -26,6 +27,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +47,7 @@ import org.jspecify.annotations.Nullable;
  * @param lockOuts the provider's since the refund was accepted, the oldest first
  * @param database what the database may have lost
  * @param claims oldest first
+ * @param ofEarlierKeys the observations that were stored under a provider key which {@link KeyRenewal} has replaced since
  * @param unread the observations that no write has evaluated, each with the time since when; updated by
  *     {@link EvidenceRule}
  */
@@ -61,6 +66,7 @@ public record RefundHistory(
         LostCommits database,
         List<Claim> claims,
         List<Observation> observations,
+        List<Observation> ofEarlierKeys,
         Map<Observation, Instant> unread) {
 
     // One row for each claim and each observation.
@@ -71,7 +77,7 @@ public record RefundHistory(
                 IF(s.sends_paused, COALESCE(s.pause_reason, 'sends_paused'), NULL) AS pause,
                 a.attempt, a.claim_id, a.kind, a.claimed_at, a.called_at, a.stop_reason, a.detail, a.retry_after_ms,
                 a.outcome AS call_outcome, o.id, o.dedup_key, o.kind AS source, o.attempt AS reply_to, o.outcome, o.provider_refund_id, o.detail AS words,
-                o.temporary_reason, o.replayed, o.verified, o.received_at, u.since
+                o.provider_key, o.review_reason, o.replayed, o.verified, o.received_at, u.since
             FROM payments p
             LEFT JOIN provider_controls s ON s.provider = p.provider
             LEFT JOIN database_identity i ON i.id = 1
@@ -177,6 +183,7 @@ public record RefundHistory(
                 LostCommits.of(rows, witnesses),
                 new ArrayList<>(),
                 new ArrayList<>(),
+                new ArrayList<>(),
                 new LinkedHashMap<>());
         Instant lockedUntil = timeOrNull(rows, "locked_until");
         if (lockedUntil != null && lockedUntil.isAfter(job.getCreatedAt())) {
@@ -188,6 +195,10 @@ public record RefundHistory(
                 history.claims.add(claim(rows));
             } else if (rows.getString("outcome") != null) {
                 history.observations.add(observation(rows));
+                String key = rows.getString("provider_key");
+                if (job.getKeyRenewedAfter() > 0 && key != null && !key.equals(job.getProviderKey())) {
+                    history.ofEarlierKeys.add(history.observations.getLast());
+                }
                 replies.put(rows.getString("dedup_key"), rows.getString("outcome"));
                 Instant since = timeOrNull(rows, "since");
                 if (since != null) {
@@ -226,7 +237,7 @@ public record RefundHistory(
                         row.getString("outcome"),
                         row.getString("provider_refund_id"),
                         row.getString("words"),
-                        row.getString("temporary_reason"),
+                        row.getString("review_reason"),
                         row.getBoolean("replayed")),
                 row.getString("provider_refund_id"),
                 row.getBoolean("verified"),
@@ -246,14 +257,56 @@ public record RefundHistory(
         return time == null ? null : time.toInstant();
     }
 
+    /** The claims under the refund's present provider key. Its time limits, and the key's life, begin anew with each key. */
     public RefundFacts facts(RefundJobsRecord job) {
+        List<RefundFacts.Call> calls = claims.stream()
+                .map(Claim::call)
+                .filter(call -> call.attempt().number() > job.getKeyRenewedAfter())
+                .toList();
+        Instant firstSentAt = job.getKeyRenewedAfter() == 0
+                ? job.getFirstSentAt()
+                : calls.stream()
+                        .filter(call -> call.kind() == NextAction.SEND)
+                        .flatMap(call -> Stream.ofNullable(call.calledAt()))
+                        .findFirst()
+                        .orElse(null);
         return new RefundFacts(
                 NextAction.of(job.getNextAction()),
-                job.getFirstSentAt(),
-                claims.stream().map(Claim::call).toList(),
+                firstSentAt,
+                calls,
                 pauseChangedAt,
                 database.doubt(job, now),
                 lockOuts);
+    }
+
+    /** The observations without the refusals of earlier provider keys, and without any report of a refund that failed under such a key. */
+    List<Observation> ofPresentKey() {
+        Set<String> failed = ofEarlierKeys.stream()
+                .filter(earlier -> earlier.verified() && earlier.outcome() instanceof ProviderOutcome.Failed)
+                .map(Observation::providerRefundId)
+                .collect(Collectors.toSet());
+        return observations.stream()
+                .filter(seen -> !failed.contains(seen.providerRefundId()))
+                .filter(seen -> !(seen.outcome() instanceof ProviderOutcome.Declined && ofEarlierKeys.contains(seen)))
+                .toList();
+    }
+
+    /** Whether the provider has proven that its refund under the present key has failed, for a reason that allows another send. */
+    public boolean hasFailedForNow(RefundJobsRecord job) {
+        return !mayHaveLostSend(job)
+                && EvidenceFold.fold(ofPresentKey(), ProviderOutcome.Unknown.NO_WAY, true)
+                        instanceof ProviderOutcome.Failed failed
+                && failed.reviewReason() != null;
+    }
+
+    /** When the newest claim for a send was granted; now if there is none. */
+    Instant lastSendClaimedAt() {
+        return claims.reversed().stream()
+                .map(Claim::call)
+                .filter(call -> call.kind() == NextAction.SEND)
+                .map(RefundFacts.Call::claimedAt)
+                .findFirst()
+                .orElse(now);
     }
 
     /** What is left of the provider's lock-out; zero if it has none. */

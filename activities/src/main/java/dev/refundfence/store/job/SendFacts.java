@@ -84,8 +84,8 @@ final class SendFacts {
                 && refund.history().observations().stream()
                         .filter(reply -> reply.outcome() instanceof ProviderOutcome.Declined)
                         .max(Comparator.comparingLong(Observation::id))
-                        .filter(last -> ((ProviderOutcome.Declined) last.outcome()).temporaryReason()
-                                == ReviewReason.REFUSED_FOR_NOW)
+                        .filter(last -> ((ProviderOutcome.Declined) last.outcome()).reviewReason()
+                                == ReviewReason.REFUSAL_UNCLEAR)
                         .isPresent();
     }
 

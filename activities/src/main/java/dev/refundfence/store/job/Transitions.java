@@ -68,6 +68,9 @@ public final class Transitions {
             refund.endClaim(cause.word());
         }
         enter(refund.row, to, refund.now());
+        if (refund.row.getLowBalanceSince() != null && (to.isClosed() || cause == Cause.SEND_AGAIN)) {
+            refund.row.setLowBalanceSince(null);
+        }
         if (to.isClosed() && (to != RefundState.SUCCEEDED || refund.row.getRefused())) {
             refund.row.setEndedUnpaid(true);
             refund.row.setRefused(false);

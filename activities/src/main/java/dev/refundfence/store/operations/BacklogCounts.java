@@ -11,6 +11,8 @@ import dev.refundfence.rules.CaseReason;
 import dev.refundfence.rules.Hold;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.job.LowBalances;
+import dev.refundfence.store.job.LowBalances.LowBalance;
 import dev.refundfence.store.operations.BacklogCounts.Backlog.Jobs;
 import dev.refundfence.store.review.Orphans;
 import dev.refundfence.store.review.Reviews;
@@ -72,6 +74,7 @@ public final class BacklogCounts {
      * @param paused for each provider whose controls were ever changed, whether its sends are paused
      * @param orphans the open orphans among the newest {@link BacklogCounts#MOST_ORPHANS} observations without a refund
      * @param deadEvents how many outgoing events were given up
+     * @param lowBalances what waits for a top-up
      */
     public record Backlog(
             List<Jobs> jobs,
@@ -80,9 +83,11 @@ public final class BacklogCounts {
             Map<String, Long> longestHeld,
             Map<String, Boolean> paused,
             long orphans,
-            long deadEvents) {
+            long deadEvents,
+            List<LowBalance> lowBalances) {
 
         public Backlog {
+            lowBalances = List.copyOf(lowBalances);
             jobs = List.copyOf(jobs);
             reviews = Map.copyOf(reviews);
             held = Map.copyOf(held);
@@ -94,7 +99,7 @@ public final class BacklogCounts {
          * The open refunds of one provider in one state.
          *
          * @param count how many; {@link BacklogCounts#MOST_JOBS} stands for that many or more
-         * @param oldest how long ago the first of them that is not held was accepted; zero if there is none
+         * @param oldest how long ago the first of them that is not held and waits for no top-up was accepted; zero if there is none
          */
         public record Jobs(String provider, RefundState state, long count, Duration oldest) {}
     }
@@ -112,15 +117,16 @@ public final class BacklogCounts {
                 ofHeld(sql, LONGEST_HELD),
                 paused(sql),
                 orphans(sql),
-                deadEvents(sql)));
+                deadEvents(sql),
+                LowBalances.list(sql)));
     }
 
-    /** The parts of a {@link Backlog} that are not about refunds, and cheap to read. */
-    public record Alerts(Map<String, Boolean> paused, long orphans, long deadEvents) {}
+    /** The parts of a {@link Backlog} that are not about single refunds, and cheap to read. */
+    public record Alerts(Map<String, Boolean> paused, long orphans, long deadEvents, List<LowBalance> lowBalances) {}
 
     /** As {@link #read}, for these parts only. */
     public Alerts alerts() {
-        return transactions.read(sql -> new Alerts(paused(sql), orphans(sql), deadEvents(sql)));
+        return transactions.read(sql -> new Alerts(paused(sql), orphans(sql), deadEvents(sql), LowBalances.list(sql)));
     }
 
     /**
@@ -212,7 +218,7 @@ public final class BacklogCounts {
         Long oldest = sql.select(DSL.field(
                         "TIMESTAMPDIFF(SECOND, {0}, {1})", Long.class, REFUND_JOBS.CREATED_AT, DatabaseClock.NOW))
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_provider_state"))
-                .where(these, REFUND_JOBS.HOLD.isNull())
+                .where(these, REFUND_JOBS.HOLD.isNull(), REFUND_JOBS.LOW_BALANCE_SINCE.isNull())
                 .orderBy(REFUND_JOBS.ID)
                 .limit(1)
                 .fetchOne(Record1::value1);

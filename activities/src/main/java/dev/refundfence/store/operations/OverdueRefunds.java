@@ -15,6 +15,7 @@ import dev.refundfence.store.inbox.OrphanMatcher;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.Jobs;
+import dev.refundfence.store.job.LowBalances;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -65,9 +66,15 @@ public final class OverdueRefunds {
         return mark(sql -> overdueIds(sql, limit, after));
     }
 
-    /** Lifts at most {@code limit} holds whose cause is gone, and returns those refunds as {@link #overdue} does. */
+    /**
+     * Lifts at most {@code limit} holds whose cause is gone, releases at most as many refunds whose balance was topped up, and returns
+     * those refunds as {@link #overdue} does.
+     */
     public List<Overdue> noLongerHeld(int limit) {
-        List<Long> lifted = new Holds(transactions).liftLeftOver(limit);
+        List<Long> lifted = Stream.concat(
+                        new Holds(transactions).liftLeftOver(limit).stream(),
+                        new LowBalances(transactions).releaseToppedUp(limit).stream())
+                .toList();
         return lifted.isEmpty() ? List.of() : mark(sql -> lifted);
     }
 

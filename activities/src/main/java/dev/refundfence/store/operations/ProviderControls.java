@@ -11,6 +11,7 @@ import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.database.OperatorActions.Action;
 import dev.refundfence.store.database.OperatorActions.Kind;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.job.LowBalances;
 import dev.refundfence.store.job.Transitions;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.Change;
@@ -23,7 +24,7 @@ import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores each provider's pause and rate limit. Every claim and begin-call reads the pause, so it stops each send that
+ * Stores each provider's pause, rate limit and last top-up. Every claim and begin-call reads the pause, so it stops each send that
  * has not begun. Operators' changes go to the audit log. Thread-safe.
  */
 public final class ProviderControls {
@@ -131,6 +132,19 @@ public final class ProviderControls {
             row.setCallsPerSecond(rate);
         }
         return save(sql, row);
+    }
+
+    /** Records that the merchant's balance at the provider is topped up. The sweep then releases its {@link LowBalances}. */
+    public void reportTopUp(String provider, By by) {
+        transactions.write(sql -> {
+            lock(sql, provider, by);
+            record(sql, Kind.REPORT_TOP_UP, provider, by);
+            return sql.update(PROVIDER_CONTROLS)
+                    .set(PROVIDER_CONTROLS.TOPPED_UP_AT, DatabaseClock.NOW)
+                    .set(PROVIDER_CONTROLS.TOPPED_UP_BY, by.who())
+                    .where(PROVIDER_CONTROLS.PROVIDER.eq(provider))
+                    .execute();
+        });
     }
 
     private static void record(DSLContext sql, Kind kind, String detail, By by) {

@@ -293,6 +293,7 @@ public final class RefundQueries {
                         PROVIDER_OBSERVATIONS.ATTEMPT,
                         PROVIDER_OBSERVATIONS.OUTCOME,
                         PROVIDER_OBSERVATIONS.DETAIL,
+                        PROVIDER_OBSERVATIONS.REASON,
                         PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID,
                         PROVIDER_OBSERVATIONS.STATUS_WORD,
                         PROVIDER_OBSERVATIONS.AMOUNT_MINOR,

@@ -6,6 +6,7 @@ import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Hold;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
@@ -36,7 +37,7 @@ import org.jooq.Table;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
-/** What waits for a person: reviews, cases, proposals, returns and holds. Thread-safe. */
+/** What waits for a person: reviews, cases, proposals, returns, holds and low balances. Thread-safe. */
 public final class WorkList {
 
     /** The cause of a review whose proposal waits for a second operator. */
@@ -44,6 +45,9 @@ public final class WorkList {
 
     /** The cause of a returned refund that nobody has dealt with. */
     public static final String RETURNED = "returned";
+
+    /** The cause of a refund that waits for a top-up, whether the provider has refused it or queued it. */
+    public static final String LOW_BALANCE = ReviewReason.INSUFFICIENT_BALANCE.word();
 
     /** The cause of a held refund is this and its hold: {@code held_disputed}. */
     public static final String HELD = "held_";
@@ -232,6 +236,9 @@ public final class WorkList {
                 .unionAll(refunds(DSL.inline(RETURNED)).where(isOpenReturn()))
                 .unionAll(refunds(DSL.concat(DSL.inline(HELD), REFUND_JOBS.HOLD))
                         .where(REFUND_JOBS.HOLD.in(Hold.APPROVAL.word(), Hold.DISPUTED.word())))
+                .unionAll(refunds(DSL.inline(LOW_BALANCE))
+                        .where(REFUND_JOBS.LOW_BALANCE_SINCE.isNotNull())
+                        .and(REFUND_JOBS.STATE.ne(RefundState.MANUAL_REVIEW.word())))
                 .asTable("work");
     }
 

@@ -44,6 +44,7 @@ record OpenSends(Situation situation, ProviderContract contract) {
     Refused beforeResend() {
         Refused refused = inFlight();
         return refused == null
+                        && !waitsAfterFailure()
                         && facts().isKeyTooOld(contract, situation.history().now())
                 ? new Refused(
                         Obstacle.KEY_TOO_OLD,
@@ -72,7 +73,7 @@ record OpenSends(Situation situation, ProviderContract contract) {
         Duration untilArrived = DatabaseClock.between(
                 situation.history().now(),
                 facts().lastSendBegunAt().map(this::arrivesBy).orElse(null));
-        return untilArrived.isPositive() && !isEverySendDeclined()
+        return untilArrived.isPositive() && !isEverySendDeclined() && !waitsAfterFailure()
                 ? new Refused(
                         Obstacle.TOO_EARLY,
                         "a send may still be carried out; decide in " + OperatorText.time(untilArrived),
@@ -95,6 +96,12 @@ record OpenSends(Situation situation, ProviderContract contract) {
                         Obstacle.LOOK_UP_FIRST,
                         "a send may have been carried out after the last look-up: use look_up_again first")
                 : null;
+    }
+
+    // RefundPolicy opens such a review only when no send can be carried out any more, and the next send has a new key.
+    private boolean waitsAfterFailure() {
+        return situation.refund().state() == RefundState.MANUAL_REVIEW
+                && situation.history().hasFailedForNow(situation.row());
     }
 
     private boolean isEverySendDeclined() {

@@ -16,6 +16,7 @@ import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
 import dev.refundfence.store.review.ResolutionAnswer.Refused;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,13 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
     static final Refused DISPUTED = new Refused(
             Obstacle.PAYMENT_DISPUTED,
             "the payment is disputed, so the customer's bank may give the money back; wait until the dispute is decided");
+
+    /**
+     * The reviews in which the customer may not be owed the money at all. For example, a transfer of 80.00 for a payment that was never
+     * collected would be a gift. In these no transfer is accepted, and ending the refund takes two operators.
+     */
+    private static final Set<String> DOUBTFUL_DEBTS = Set.of(
+            ReviewReason.REFUSAL_UNCLEAR.word(), ReviewReason.NOT_CAPTURED.word(), ReviewReason.CAPTURED_LESS.word());
 
     List<Standing.Choice> choices() {
         return Stream.of(Resolution.values())
@@ -133,7 +141,7 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
                         () -> unpaid(situation.own(Kind.REFUND)),
                         () -> situation.isTransferConfirmed()
                                 ? null
-                                : first(this::otherMoney, () -> sends().beforeEnd()));
+                                : first(this::otherMoney, () -> sends().beforeEnd(), this::doubtfulDebt));
             case BOTH_OWED -> unpaid(situation.books().paying(situation.refund()));
             case DISMISS_OUTFLOW -> {
                 Situation paid = situation.ofRefundPaidBy(details.outflow());
@@ -204,6 +212,17 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
                 : awaited(awaited.getLast());
     }
 
+    private @Nullable Refused doubtfulDebt() {
+        String reason = situation.row().getReviewReason();
+        return reason != null && DOUBTFUL_DEBTS.contains(reason)
+                ? new Refused(
+                        Obstacle.MAY_BE_PAID,
+                        "the customer may have this money, or may never have paid it (" + reason
+                                + "): check the payment at the"
+                                + " provider; if the refund is owed, two operators end it with confirm_nothing_moved first")
+                : null;
+    }
+
     /** A caller that hears "unpaid" after "paid another way" asks again, although it may have done so already. */
     private @Nullable Refused secondFailure() {
         return situation.refund().paidAnotherWay()
@@ -248,6 +267,7 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
             case CONFIRM_NOTHING_MOVED ->
                 !isInReview()
                         || !staff.mayDecideAlone(situation.ordered())
+                        || doubtfulDebt() != null
                         || isPayingWithoutId()
                         || booking().unclearDifference() != null
                         || sends().isProviderSilent();

@@ -54,7 +54,6 @@ class SchemaTest {
                 "UPDATE payments SET captured_minor = 1",
                 "UPDATE refund_jobs SET amount_minor = 1",
                 "UPDATE refund_jobs SET payment_id = 'x'",
-                "UPDATE refund_jobs SET provider_key = 'x'",
                 "UPDATE review_resolutions SET moved_minor = 1",
                 "DROP TABLE refund_transitions",
                 "UPDATE flyway_schema_history SET success = 0"

@@ -207,7 +207,6 @@ class ApprovalsTest {
             strings = {
                 "UPDATE refund_jobs SET amount_minor = 9000",
                 "UPDATE refund_jobs SET currency = 'USD'",
-                "UPDATE refund_jobs SET provider_key = 'another'",
                 "UPDATE payments SET provider_payment_id = 'another'"
             })
     void change_voids_the_approval(String change) {

@@ -5,8 +5,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
 /**
- * The idempotency key and merchant reference that a provider receives. Every send of a refund carries the same key. It is
- * computed at acceptance and stored, so that changing the algorithm cannot affect a refund in progress.
+ * The idempotency key and merchant reference that a provider receives. It is computed at acceptance and stored, so
+ * that changing the algorithm cannot affect a refund in progress. Every send of a refund carries the same key, unless the provider has
+ * refused that key for good: see {@link #next}.
  *
  * @param value lower-case base32 of SHA-256 over scope, NUL and operation key, cut to the contract's length; or a UUID made of
  *     the same
@@ -49,7 +50,22 @@ public record ProviderKey(String value) {
 
     /** Makes the key of a refund where a provider takes UUIDs only: name-based, 122 bits of the digest (RFC 9562, version 8). */
     public static ProviderKey uuid(RefundKey key) {
-        ByteBuffer digest = ByteBuffer.wrap(digest(key));
+        return uuid(digest(key));
+    }
+
+    /**
+     * The key that replaces this one, in the same form. It depends on this key alone, so a database that has lost the replacement comes to
+     * the same key again, and the provider recognises it.
+     */
+    public ProviderKey next() {
+        byte[] digest = Sha256.digest(value.getBytes(StandardCharsets.UTF_8));
+        return isUuid(value)
+                ? uuid(digest)
+                : new ProviderKey(base32(digest).substring(0, Math.min(value.length(), MAX_LENGTH)));
+    }
+
+    private static ProviderKey uuid(byte[] bytes) {
+        ByteBuffer digest = ByteBuffer.wrap(bytes);
         long high = (digest.getLong() & ~0xF000L) | 0x8000L;
         long low = (digest.getLong() >>> 2) | 0x8000_0000_0000_0000L;
         return new ProviderKey(new UUID(high, low).toString());

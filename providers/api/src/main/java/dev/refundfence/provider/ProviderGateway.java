@@ -176,6 +176,18 @@ public interface ProviderGateway {
             this(outcome, reply, List.of());
         }
 
+        /**
+         * A copy whose reply has this {@link Reply#reason}. A refusal of our credentials keeps none, because its message may quote
+         * them.
+         */
+        public ProviderResult withReason(String text) {
+            boolean isAboutCredentials = outcome instanceof ProviderOutcome.NotSent notSent
+                    && notSent.reason() == StopReason.CREDENTIALS_REFUSED;
+            return reply == null || isAboutCredentials
+                    ? this
+                    : new ProviderResult(outcome, reply.withReason(text), reports, lockOut);
+        }
+
         /** The result of one request: {@code reading} interprets a reply, and a missing reply means the same at every provider. */
         public static ProviderResult of(HttpResult http, Function<HttpResult.Replied, ProviderResult> reading) {
             return switch (http) {

@@ -55,20 +55,45 @@ public sealed interface ProviderOutcome {
     /** The refund is done, and the reply's amount, currency and payment match the order. */
     record Succeeded(String providerRefundId) implements ProviderOutcome {}
 
-    /** Accepted and not done yet. The id is null where the provider gives none before it is done. */
-    record Pending(@Nullable String providerRefundId, String reason) implements ProviderOutcome {}
+    /**
+     * Accepted and not done yet.
+     *
+     * @param providerRefundId null where the provider gives no id before the refund is done
+     * @param awaitsFunds whether the provider holds the refund until the merchant's balance covers it, and then pays it unasked
+     */
+    record Pending(@Nullable String providerRefundId, String reason, boolean awaitsFunds) implements ProviderOutcome {
 
-    /** Our refund, identified by its id or our key, ended without moving money or was returned. */
-    record Failed(String providerRefundId, String code) implements ProviderOutcome {}
+        /** A refund that does not wait for the merchant's money. */
+        public Pending(@Nullable String providerRefundId, String reason) {
+            this(providerRefundId, reason, false);
+        }
+    }
+
+    /**
+     * Our refund, identified by its id or our key, ended without moving money or was returned.
+     *
+     * @param reviewReason as in {@link Declined}. Give one only if the provider will never pay this refund after all, because an
+     *     operator may then have the money sent under a new provider key
+     */
+    record Failed(
+            String providerRefundId, String code, @Nullable ReviewReason reviewReason) implements ProviderOutcome {
+
+        /** A failure that ends the refund. */
+        public Failed(String providerRefundId, String code) {
+            this(providerRefundId, code, null);
+        }
+    }
 
     /**
      * The provider declined this request, which will never move money. This says nothing about other requests.
      *
      * @param code the provider's; no decision reads it
-     * @param temporaryReason {@code insufficient_balance} or {@code refused_for_now} if the cause can be fixed; null for a final refusal
+     * @param reviewReason why the refund waits for an operator: {@code insufficient_balance}, {@code not_captured},
+     *     {@code refused_for_now} for another cause that can be fixed, or {@code refusal_unclear} for any refusal that the adapter does
+     *     not know. Null only for a refusal that is known to be final
      * @param replayed whether the provider replayed its stored reply to an earlier request
      */
-    record Declined(String code, @Nullable ReviewReason temporaryReason, boolean replayed) implements ProviderOutcome {
+    record Declined(String code, @Nullable ReviewReason reviewReason, boolean replayed) implements ProviderOutcome {
 
         /** A final refusal. */
         public Declined(String code) {

@@ -1,5 +1,6 @@
 package dev.refundfence.provider;
 
+import dev.refundfence.core.Bounded;
 import dev.refundfence.core.Money;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * @param providerRefundId the refund in the reply, even if it does not match our order; null if none
  * @param bankReference the refund's reference at the customer's bank, such as an ARN; null if none
  * @param hint what it says about other money of the payment; null if nothing
+ * @param reason the provider's own sentence about a refusal, a failure or an error; null if it gave none. A blank one becomes null, and
+ *     a long one is cut to {@link #REASON_LENGTH}. It may quote personal data, so it is shown to operators only, and is never put into
+ *     a {@link ProviderOutcome}, which reaches logs, Temporal and callers
  */
 public record Reply(
         String statusWord,
@@ -19,7 +23,27 @@ public record Reply(
         String payload,
         @Nullable String providerRefundId,
         @Nullable String bankReference,
-        @Nullable PaymentHint hint) {
+        @Nullable PaymentHint hint,
+        @Nullable String reason) {
+
+    /** The length of the column that holds the reason. */
+    public static final int REASON_LENGTH = 500;
+
+    /** Bounds the reason. */
+    public Reply {
+        reason = reason == null || reason.isBlank() ? null : Bounded.text(reason.strip(), REASON_LENGTH);
+    }
+
+    /** A reply without a reason. */
+    public Reply(
+            String statusWord,
+            @Nullable Money amount,
+            String payload,
+            @Nullable String providerRefundId,
+            @Nullable String bankReference,
+            @Nullable PaymentHint hint) {
+        this(statusWord, amount, payload, providerRefundId, bankReference, hint, null);
+    }
 
     /** A reply that says nothing about the rest of the payment. */
     public Reply(
@@ -37,6 +61,11 @@ public record Reply(
 
     /** A copy with this hint. */
     public Reply with(PaymentHint other) {
-        return new Reply(statusWord, amount, payload, providerRefundId, bankReference, other);
+        return new Reply(statusWord, amount, payload, providerRefundId, bankReference, other, reason);
+    }
+
+    /** A copy with this reason. */
+    public Reply withReason(String text) {
+        return new Reply(statusWord, amount, payload, providerRefundId, bankReference, hint, text);
     }
 }

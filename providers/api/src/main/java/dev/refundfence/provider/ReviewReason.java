@@ -18,7 +18,7 @@ public enum ReviewReason {
     DIFFERENCE_UNCLEAR,
     /** Such a provider's total before the send has differed from our records, or has not settled, for too long. */
     TOTAL_DIFFERS,
-    /** The payment was not captured within three days, or never will be. */
+    /** The provider has refused the refund of an uncaptured payment, or the payment was not captured within three days, or never will be. */
     NOT_CAPTURED,
     /** The provider's refund has another amount, currency or payment than was ordered. */
     AMOUNT_MISMATCH,
@@ -38,10 +38,13 @@ public enum ReviewReason {
     PAYMENT_UNSUPPORTED,
     /** An operator has recorded that the refund was paid another way, and a second one must approve or dismiss that. */
     TRANSFER_UNAPPROVED,
-    /** The provider declined every send because the account's balance is too low. */
+    /** The provider has refused the refund because the account's balance is too low. */
     INSUFFICIENT_BALANCE,
     /** The provider declined every send for another fixable cause, such as an API key of the wrong account. */
     REFUSED_FOR_NOW,
+
+    /** The provider has refused the refund, and its reason does not rule out that the customer has the money already. */
+    REFUSAL_UNCLEAR,
     /** The database has lost commits, which may have cancelled, decided or sent this refund. */
     LOST_COMMITS,
     /** The stored request does not match the order: the database was modified. */

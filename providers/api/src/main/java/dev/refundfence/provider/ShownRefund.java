@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param providerPaymentId its payment, in the form in which a payment is registered
  * @param amount in ISO 4217 minor units; null if the provider's amount is none in a known currency
  * @param reason the provider's code of why it is pending or has failed, or its word for a status that is unknown
+ * @param reviewReason of a failed refund, as in {@link Failed}; {@code insufficient_balance} for a pending one that waits for the
+ *     merchant's money; else null
  */
 public record ShownRefund(
         @Nullable String id,
@@ -30,7 +32,19 @@ public record ShownRefund(
         String providerPaymentId,
         @Nullable Money amount,
         ReportedRefund.Status status,
-        String reason) {
+        String reason,
+        @Nullable ReviewReason reviewReason) {
+
+    /** A refund whose reason needs no operator. */
+    public ShownRefund(
+            @Nullable String id,
+            @Nullable String providerKey,
+            String providerPaymentId,
+            @Nullable Money amount,
+            ReportedRefund.Status status,
+            String reason) {
+        this(id, providerKey, providerPaymentId, amount, status, reason, null);
+    }
 
     /** How a {@link #localId} begins. */
     public static final String LOCAL = "local:";
@@ -59,8 +73,8 @@ public record ShownRefund(
         }
         return switch (status) {
             case SUCCEEDED -> new Succeeded(name);
-            case PENDING -> new Pending(id, code);
-            case FAILED -> new Failed(name, code);
+            case PENDING -> new Pending(id, code, reviewReason == ReviewReason.INSUFFICIENT_BALANCE);
+            case FAILED -> new Failed(name, code, reviewReason);
             case UNKNOWN -> new Unknown("unknown_status_" + code);
         };
     }

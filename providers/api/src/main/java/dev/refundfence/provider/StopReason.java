@@ -77,7 +77,7 @@ public enum StopReason {
     /** The payment's refunded total is not that of our records: the read is stale, or a refund has come back. */
     TOTAL_DIFFERS(Effect.WAIT, ReviewReason.TOTAL_DIFFERS),
     /** The provider has declined the last send, and a new read of the payment shows no cause. */
-    REFUSAL_UNEXPLAINED(Effect.REVIEW, ReviewReason.REFUSED_FOR_NOW),
+    REFUSAL_UNEXPLAINED(Effect.REVIEW, ReviewReason.REFUSAL_UNCLEAR),
     /** An earlier send is open, and the provider may have forgotten its key. */
     KEY_TOO_OLD(Effect.LOOK_UP),
     /** The contract has a look-up, but the provider offers none for this payment. The outcome is unknown, and the note says why. */

@@ -14,6 +14,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -91,6 +92,7 @@ public abstract class StandIn extends Records implements AutoCloseable {
     private final Map<String, Deque<Fault>> faults = new HashMap<>();
     private final Map<String, String> firstStatus = new HashMap<>();
     private final Map<String, Integer> hidden = new HashMap<>();
+    private final Set<String> unfunded = new HashSet<>();
     private final Map<String, Runnable> beforeReply = new ConcurrentHashMap<>();
     private final Set<Breach> breaches = ConcurrentHashMap.newKeySet();
     private final List<String> events = new ArrayList<>();
@@ -222,6 +224,32 @@ public abstract class StandIn extends Records implements AutoCloseable {
     /** New refunds of this payment start in this status, in the provider's word, and not as paid. */
     public synchronized void setInitialStatus(String payment, String status) {
         firstStatus.put(payment, status);
+    }
+
+    /** The merchant's balance does not cover this payment's refunds, until {@link #topUp}. */
+    public synchronized void lackFunds(String payment) {
+        unfunded.add(payment);
+    }
+
+    /** The balance covers this payment's refunds again. A provider that has queued one of them now pays it. */
+    public synchronized void topUp(String payment) {
+        unfunded.remove(payment);
+        refunds.replaceAll(refund ->
+                refund.payment().equals(payment) && isQueued(refund) ? changedTo(refund, words.paid()) : refund);
+    }
+
+    private Refund changedTo(Refund refund, String status) {
+        changed(refund.as(status));
+        return refund.as(status);
+    }
+
+    final boolean lacksFunds(Order order) {
+        return unfunded.contains(order.payment());
+    }
+
+    /** Whether the refund waits at the provider for a top-up. */
+    boolean isQueued(Refund refund) {
+        return false;
     }
 
     /** The next {@code lists} listings of this payment's refunds are empty. */

@@ -6,6 +6,7 @@ import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -28,6 +29,9 @@ public final class StandInAdyen extends StandIn {
     private static final String LOGIN = "adyen:stand-in-password";
     private static final Set<String> REASONS = Set.of("FRAUD", "CUSTOMER REQUEST", "RETURN", "DUPLICATE", "OTHER");
     private static final Map<String, Integer> DECIMALS = Map.of("CLP", 2, "ISK", 2, "CVE", 0, "IDR", 0);
+
+    private final Map<String, String> refusals = new HashMap<>();
+    private final Map<String, String> reasons = new HashMap<>();
 
     public StandInAdyen() throws IOException {
         super(new Words("REFUND", List.of("REFUND_FAILED", "REFUNDED_REVERSED", REFUSED)), Duration.ofDays(7));
@@ -87,6 +91,11 @@ public final class StandInAdyen extends StandIn {
                         now());
     }
 
+    /** The next refund of this payment is received, and then refused by a webhook with this {@code reason}. */
+    public synchronized void refuseNext(String payment, String reason) {
+        refusals.put(payment, reason);
+    }
+
     @Override
     String refundId(int number) {
         return String.format(Locale.ROOT, "R%015d", number);
@@ -95,16 +104,18 @@ public final class StandInAdyen extends StandIn {
     @Override
     void changed(Refund refund) {
         boolean refused = refund.status().equals(REFUSED);
+        String reason = refused ? reasons.getOrDefault(refund.payment(), "") : "";
         String currency = payment(refund.payment()).currency();
         announce(number -> event(
-                refund.id(),
-                refund.payment(),
-                MERCHANT,
-                refund.references().getOrDefault("reference", "the shop's order"),
-                wire(refund.amount(), currency),
-                currency,
-                refused ? "REFUND" : refund.status(),
-                Boolean.toString(!refused)));
+                        refund.id(),
+                        refund.payment(),
+                        MERCHANT,
+                        refund.references().getOrDefault("reference", "the shop's order"),
+                        wire(refund.amount(), currency),
+                        currency,
+                        refused ? "REFUND" : refund.status(),
+                        Boolean.toString(!refused))
+                .replace("\"reason\":\"\"", "\"reason\":\"" + reason + "\""));
     }
 
     /** Only a dispute's first events name its payment, as without the setting that adds it to the others. */
@@ -161,9 +172,25 @@ public final class StandInAdyen extends StandIn {
         if (!payments.containsKey(order.payment())) {
             return error(422, "167", "validation");
         }
-        boolean fits = order.amount() <= left(order.payment())
-                && order.currency().equals(payment(order.payment()).currency());
-        return fits ? make(order) : make(order, REFUSED);
+        String reason = refusals.containsKey(order.payment()) ? refusals.remove(order.payment()) : refusal(order);
+        if (reason == null) {
+            return make(order);
+        }
+        reasons.put(order.payment(), reason);
+        return make(order, REFUSED);
+    }
+
+    private @Nullable String refusal(Order order) {
+        long left = left(order.payment());
+        if (!order.currency().equals(payment(order.payment()).currency())) {
+            return "Modification in different currency than authorisation";
+        }
+        if (order.amount() > left) {
+            return left == 0
+                    ? "Already fully refunded, no balance available for new requested refund"
+                    : "Requested refund amount too high";
+        }
+        return lacksFunds(order) ? "Insufficient in-process funds on account" : null;
     }
 
     @Override

@@ -117,6 +117,9 @@ public final class StandInEcPay extends StandInWithoutKeys {
         if (!payments.containsKey(payment)) {
             return toRefund(payment, "0", "訂單不存在");
         }
+        if (lacksFunds(order)) {
+            return toRefund(payment, "10100027", "可退刷額度不足");
+        }
         return isCaptured(payment) && order.amount() > 0 && order.amount() <= left(payment)
                 ? make(order)
                 : toRefund(payment, "10000002", "更新失敗.(error_amount_R)");

@@ -101,7 +101,15 @@ public final class StandInMollie extends StandIn {
         boolean isDuplicate = of(payment.id()).stream()
                 .anyMatch(other -> other.amount() == order.amount()
                         && other.madeAt().plus(HOUR).isAfter(now()));
-        return isDuplicate ? error(409, "Conflict", "A duplicate refund has been detected") : make(order);
+        if (isDuplicate) {
+            return error(409, "Conflict", "A duplicate refund has been detected");
+        }
+        return lacksFunds(order) ? make(order, "queued") : make(order);
+    }
+
+    @Override
+    boolean isQueued(Refund refund) {
+        return refund.status().equals("queued");
     }
 
     @Override

@@ -186,6 +186,8 @@ public final class StandInPayPal extends StandIn {
             issue = "DECIMAL_PRECISION";
         } else if (order.amount() > left(payment.id())) {
             issue = left(payment.id()) == 0 ? "CAPTURE_FULLY_REFUNDED" : "REFUND_AMOUNT_EXCEEDED";
+        } else if (lacksFunds(order)) {
+            issue = "REFUND_FAILED_INSUFFICIENT_FUNDS";
         }
         return issue == null ? make(order) : error(422, "UNPROCESSABLE_ENTITY", CHECK_IT, issue);
     }

@@ -24,6 +24,7 @@ public final class StandInStripe extends StandIn {
     private final Map<String, Long> applicationFees = new HashMap<>();
     private final Set<String> withoutTotal = new HashSet<>();
     private final Map<String, String> refusals = new HashMap<>();
+    private final Map<String, String> reasons = new HashMap<>();
     private final Map<String, String> refundCurrencies = new HashMap<>();
     private final Map<String, Long> released = new HashMap<>();
     private final Map<String, Long> overstated = new HashMap<>();
@@ -89,6 +90,11 @@ public final class StandInStripe extends StandIn {
         refusals.put(payment, errorFields);
     }
 
+    /** From now on this payment's refunds that are pending or have failed show this as their {@code pending_reason} or {@code failure_reason}. */
+    public synchronized void giveReason(String payment, String reason) {
+        reasons.put(payment, reason);
+    }
+
     /** The JSON of a Stripe event with this id about the payment's last refund. */
     public synchronized String event(String id, String type, String payment) {
         return eventOf(id, type, json(of(payment).getLast()));
@@ -148,6 +154,9 @@ public final class StandInStripe extends StandIn {
         String invalid = invalidParameter(order);
         if (invalid != null) {
             return error(400, "invalid_request_error", "\"message\":\"" + invalid + "\"");
+        }
+        if (lacksFunds(order)) {
+            return error(400, "invalid_request_error", "\"code\":\"balance_insufficient\"");
         }
         long left = left(order.payment());
         if (left == 0) {
@@ -261,8 +270,18 @@ public final class StandInStripe extends StandIn {
                         refundCurrencies.getOrDefault(refund.payment(), currency(refund.payment())),
                         refund.payment(),
                         metadata,
-                        refund.status().equals("requires_action") ? ASKS_FOR_BANK_DETAILS : "",
+                        explanation(refund),
                         refund.status());
+    }
+
+    private String explanation(Refund refund) {
+        String reason = reasons.get(refund.payment());
+        return switch (refund.status()) {
+            case "requires_action" -> ASKS_FOR_BANK_DETAILS;
+            case "pending" -> reason == null ? "" : "\"pending_reason\":\"" + reason + "\",";
+            case "failed" -> reason == null ? "" : "\"failure_reason\":\"" + reason + "\",";
+            default -> "";
+        };
     }
 
     private String currency(String payment) {

@@ -127,16 +127,28 @@ record AdyenEvent(Json item) {
         ProviderEvent event = refund.event(id(), evidence());
         Money amount = Objects.requireNonNull(refund.amount());
         var doubt = new PaymentHint(List.of(refund.providerPaymentId()), new Money(0, amount.currency()));
-        var reply = new Reply(event.reply().statusWord(), amount, evidence(), refund.id(), null, doubt);
-        return new Authentic(new ProviderEvent(id(), event.about(), event.meaning(), reply, event.refund()));
+        return new Authentic(withReason(event, doubt));
+    }
+
+    /** The event with Adyen's sentence about it, and with this hint. */
+    private ProviderEvent withReason(ProviderEvent event, @Nullable PaymentHint hint) {
+        Reply reply = event.reply().withReason(item.string("reason"));
+        return new ProviderEvent(
+                event.id(), event.about(), event.meaning(), hint == null ? reply : reply.with(hint), event.refund());
     }
 
     private WebhookMessage refund(Status status) {
         ShownRefund refund = shown(item.string("pspReference") + (isPaidAfterAll() ? AGAIN : ""), status);
         if (refund != null) {
+            // Where somebody else's refund is refused, our own earlier refund is the likely cause.
+            PaymentHint moneyLeft =
+                    status == Status.FAILED && key() != null && refusal().saysMoneyLeft()
+                            ? new PaymentHint(List.of(refund.providerPaymentId()), null)
+                            : null;
             // The date of the first event about a refund is a time by which it was made.
-            return new Authentic(
-                    refund.event(id(), evidence(), status == Status.FAILED ? null : item.time("eventDate")));
+            ProviderEvent event =
+                    refund.event(id(), evidence(), status == Status.FAILED ? null : item.time("eventDate"));
+            return new Authentic(status == Status.SUCCEEDED ? event : withReason(event, moneyLeft));
         }
         // Money may have left, although we cannot tell how much.
         return isReference(item.string("pspReference")) && isReference(item.string("originalReference"))
@@ -172,7 +184,7 @@ record AdyenEvent(Json item) {
                     // A mismatch would read as money on its way, which a booked refund takes for a late event.
                     return outcome instanceof ProviderOutcome.Mismatch ? new Unknown("reversal_differs") : outcome;
                 },
-                event.reply()));
+                event.reply().withReason(item.string("reason"))));
     }
 
     private boolean isPaidAfterAll() {
@@ -184,19 +196,31 @@ record AdyenEvent(Json item) {
     private @Nullable ShownRefund shown(String id, Status status) {
         Money amount = AdyenAmounts.fromWire(item);
         String payment = item.string("originalReference");
-        return amount == null || !isReference(id) || !isReference(payment)
-                ? null
-                : new ShownRefund(id, key(), payment, amount, status, reason());
+        if (amount == null || !isReference(id) || !isReference(payment)) {
+            return null;
+        }
+        boolean isRefusal = status == Status.FAILED && item.scalar("success").equals("false");
+        return isRefusal
+                ? new ShownRefund(
+                        id,
+                        key(),
+                        payment,
+                        amount,
+                        status,
+                        refusal().code(),
+                        refusal().reviewReason())
+                : new ShownRefund(
+                        id,
+                        key(),
+                        payment,
+                        amount,
+                        status,
+                        item.string("eventCode").toLowerCase(Locale.ROOT));
     }
 
-    // The reason is prose and is not signed, so it only selects a code.
-    private String reason() {
-        String prose = item.string("reason").toLowerCase(Locale.ROOT);
-        String code = item.string("eventCode").toLowerCase(Locale.ROOT);
-        if (!code.equals("refund")) {
-            return code;
-        }
-        return prose.contains("insufficient in-process funds") ? "insufficient_balance" : "refund_refused";
+    // The signature covers that the refund was refused, and only the basic authentication covers why.
+    private AdyenRefusal refusal() {
+        return AdyenRefusal.of(item.string("reason"));
     }
 
     /** Later events of a dispute may not name the payment. The store then takes it from the dispute's other events. */

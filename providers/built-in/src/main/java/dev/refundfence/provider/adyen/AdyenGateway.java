@@ -39,6 +39,9 @@ final class AdyenGateway implements ProviderGateway {
     /** The payment is unknown, or of the other mode. If these were final, one wrong setting would fail every refund. */
     private static final Set<String> FIXABLE = Set.of("167", "906");
 
+    /** The amount is invalid, or the currency is not supported. */
+    private static final Set<String> FINAL = Set.of("137", "138");
+
     private static final int LONGEST_REFERENCE = 80;
 
     /** Adyen takes no free text as a reason. */
@@ -129,7 +132,8 @@ final class AdyenGateway implements ProviderGateway {
                 || amount == null
                 || !REFERENCE.matcher(body.string("pspReference")).matches()
                 || !REFERENCE.matcher(body.string("paymentPspReference")).matches()) {
-            return new ProviderResult(error(reply, body), new Reply("http_" + reply.status(), null, evidence));
+            return new ProviderResult(error(reply, body), new Reply("http_" + reply.status(), null, evidence))
+                    .withReason(body.string("message"));
         }
         // Adyen has checked neither the balance nor the capture yet.
         String status = body.string("status");
@@ -160,6 +164,8 @@ final class AdyenGateway implements ProviderGateway {
         if ((status == 401 || status == 403) && type.equals("security")) {
             return new NotSent(StopReason.CREDENTIALS_REFUSED);
         }
-        return (status == 400 || status == 422) && type.equals("validation") ? new Declined("error_" + code) : unknown;
+        return (status == 400 || status == 422) && type.equals("validation")
+                ? new Declined("error_" + code, FINAL.contains(code) ? null : ReviewReason.REFUSAL_UNCLEAR, false)
+                : unknown;
     }
 }

@@ -54,7 +54,8 @@ final class EcPayReplies {
             String code = fields.getOrDefault("RtnCode", "");
             return code.matches("-?[0-9]{1,10}")
                     ? new ProviderResult(
-                            outcome(code, fields, merchantId, trade), new Reply(code, null, evidence(fields)))
+                                    outcome(code, fields, merchantId, trade), new Reply(code, null, evidence(fields)))
+                            .withReason(code.equals("1") ? "" : fields.getOrDefault("RtnMsg", ""))
                     : new ProviderResult(UNREADABLE, new Reply("http_200", null, "{}"));
         });
     }
@@ -104,7 +105,7 @@ final class EcPayReplies {
             // The code itself says only that an update has failed, and not how far it came.
             case "10000002" ->
                 cause(fields).equals("error_amount_R")
-                        ? new Declined(code, ReviewReason.REFUSED_FOR_NOW, false)
+                        ? new Declined(code, ReviewReason.REFUSAL_UNCLEAR, false)
                         : new Unknown("code_" + code);
             case "10100027" -> new Declined(code, ReviewReason.INSUFFICIENT_BALANCE, false);
             case WRONG_CHECK_MAC_VALUE -> new NotSent(StopReason.CREDENTIALS_REFUSED);

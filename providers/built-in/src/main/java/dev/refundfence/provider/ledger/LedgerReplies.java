@@ -193,7 +193,8 @@ final class LedgerReplies {
             PaymentHint hint = SAY_MONEY_LEFT.contains(body.string("status"))
                     ? new PaymentHint(List.of(), new Money(0, order.amount().currency()))
                     : null;
-            return new ProviderResult(outcome(reply, body), body.reply(reply.status(), hint));
+            return new ProviderResult(outcome(reply, body), body.reply(reply.status(), hint))
+                    .withReason(body.string("detail"));
         });
     }
 

@@ -44,7 +44,8 @@ final class LinePayReplies {
                     new Unknown(reply.status() == 200 ? UNREADABLE : status), new Reply(status, null, evidence));
         }
         ProviderOutcome outcome = code.equals(SUCCESS) ? accepted(body) : refusal(code);
-        return new ProviderResult(outcome, new Reply(code, null, evidence, outcome.namedRefundId(), null));
+        return new ProviderResult(outcome, new Reply(code, null, evidence, outcome.namedRefundId(), null))
+                .withReason(code.equals(SUCCESS) ? "" : body.string("returnMessage"));
     }
 
     /** Why a read whose code is not {@link #SUCCESS} shows no payment. */
@@ -71,8 +72,9 @@ final class LinePayReplies {
     private static ProviderOutcome refusal(String code) {
         return switch (code) {
             case "1124", "1150", "1155", "1163" -> new Declined(code);
-            case "1101", "1102", "1105", "1164", "1165", "1179" ->
-                new Declined(code, ReviewReason.REFUSED_FOR_NOW, false);
+            case "1101", "1102", "1105" -> new Declined(code, ReviewReason.REFUSED_FOR_NOW, false);
+            // A new read may explain these: too little left, already refunded, or the payment's state.
+            case "1164", "1165", "1179" -> new Declined(code, ReviewReason.REFUSAL_UNCLEAR, false);
             case "2042" -> new Declined(code, ReviewReason.INSUFFICIENT_BALANCE, false);
             case "1104", "1106" -> new NotSent(StopReason.CREDENTIALS_REFUSED);
             default -> new Unknown("code_" + code);

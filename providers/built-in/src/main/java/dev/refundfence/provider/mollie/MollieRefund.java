@@ -6,6 +6,7 @@ import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.Json;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.ShownRefund;
 import java.time.Instant;
 import java.util.List;
@@ -59,7 +60,8 @@ record MollieRefund(ShownRefund shown, @Nullable Instant madeAt, String evidence
                         json.string("paymentId"),
                         amount,
                         status,
-                        word),
+                        word,
+                        word.equals("queued") ? ReviewReason.INSUFFICIENT_BALANCE : null),
                 json.time("createdAt"),
                 json.keeping("id", "paymentId", "amount.value", "amount.currency", "status", "createdAt", "mode"));
     }

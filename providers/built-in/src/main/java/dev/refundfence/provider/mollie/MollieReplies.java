@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Maps Mollie's replies to outcomes. Its errors are prose without a code, so no refusal is final: "too high" and "the balance at PayPal is
- * low" have the same status, and a person decides.
+ * low" have the same status, and an operator reads whatever does not speak of the balance.
  */
 final class MollieReplies {
 
@@ -32,6 +32,9 @@ final class MollieReplies {
     private static final Pattern DUPLICATE = Pattern.compile("(?i)duplicate refund");
     private static final Pattern MONEY_LEFT =
             Pattern.compile("(?i)already (been )?(fully )?refunded|charged back|chargeback");
+
+    private static final Pattern LOW_BALANCE = Pattern.compile(
+            "(?i)(insufficient|not enough|not have enough) (\\w+ )?(balance|funds)|balance (\\w+ ){0,5}is (too low|insufficient)");
 
     private MollieReplies() {}
 
@@ -54,7 +57,7 @@ final class MollieReplies {
                     error(
                             new Declined(
                                     reply.status() == 404 ? "payment_not_found" : "refused_without_code",
-                                    ReviewReason.REFUSED_FOR_NOW,
+                                    reviewReason(reply.status(), detail),
                                     "true".equals(reply.headers().get("idempotent-replayed"))),
                             reply,
                             MONEY_LEFT.matcher(detail).find()
@@ -63,6 +66,15 @@ final class MollieReplies {
                 default -> toLookUp(order, reply);
             };
         });
+    }
+
+    private static ReviewReason reviewReason(int status, String detail) {
+        if (status == 404) {
+            return ReviewReason.REFUSED_FOR_NOW;
+        }
+        return LOW_BALANCE.matcher(detail).find() && !MONEY_LEFT.matcher(detail).find()
+                ? ReviewReason.INSUFFICIENT_BALANCE
+                : ReviewReason.REFUSAL_UNCLEAR;
     }
 
     static ProviderResult toLookUp(CallOrder order, HttpResult http) {
@@ -155,9 +167,10 @@ final class MollieReplies {
                 : 0;
     }
 
-    // Only the prose tells an operator what to fix. Mollie writes it about our request, which has no personal data.
     private static ProviderResult error(ProviderOutcome outcome, Replied reply, @Nullable PaymentHint hint) {
-        String evidence = Json.of(reply.body()).keeping("status", "title", "detail", "field");
-        return new ProviderResult(outcome, new Reply("http_" + reply.status(), null, evidence, null, null, hint));
+        Json body = Json.of(reply.body());
+        String evidence = body.keeping("status", "title", "field");
+        return new ProviderResult(outcome, new Reply("http_" + reply.status(), null, evidence, null, null, hint))
+                .withReason(body.string("detail"));
     }
 }

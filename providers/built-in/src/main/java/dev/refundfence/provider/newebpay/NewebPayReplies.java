@@ -47,8 +47,11 @@ final class NewebPayReplies {
                 return new ProviderResult(accepted(trade, result, ordered, amount), new Reply(code, amount, evidence));
             }
             return new ProviderResult(
-                    trade.isContradictedBy(result) ? new Unknown("reply_about_another_payment") : refusalOfSend(code),
-                    new Reply(code, null, evidence));
+                            trade.isContradictedBy(result)
+                                    ? new Unknown("reply_about_another_payment")
+                                    : refusalOfSend(code),
+                            new Reply(code, null, evidence))
+                    .withReason(body.string("Message"));
         });
     }
 
@@ -96,15 +99,12 @@ final class NewebPayReplies {
                     "TRA20027",
                     "TRA10028",
                     "TRA10036",
-                    "TRA10039" -> forNow(code);
+                    "TRA10039" -> new Declined(code, ReviewReason.REFUSAL_UNCLEAR, false);
             // A person must fix these: the payout's state, a suspended shop, or a clock.
-            case "TRA10046", "TRA10077", "TRA10012", "TRA10013", "ACC10005", "TRA40014", "MEM40014" -> forNow(code);
+            case "TRA10046", "TRA10077", "TRA10012", "TRA10013", "ACC10005", "TRA40014", "MEM40014" ->
+                new Declined(code, ReviewReason.REFUSED_FOR_NOW, false);
             default -> new Unknown("code_" + code);
         };
-    }
-
-    private static Declined forNow(String code) {
-        return new Declined(code, ReviewReason.REFUSED_FOR_NOW, false);
     }
 
     private static NotSent refusalOfRead(String code) {

@@ -33,16 +33,19 @@ final class PayPalReplies {
             Pattern.compile("CAPTURE_FULLY_REFUNDED|REFUND_AMOUNT_EXCEEDED|REFUND_NOT_PERMITTED_DUE_TO_CHARGEBACK");
 
     private static final Pattern FINAL = Pattern.compile(MONEY_LEFT
-            + "|MAX_NUMBER_OF_REFUNDS_EXCEEDED|REFUND_TIME_LIMIT_EXCEEDED|(PARTIAL_)?REFUND_NOT_ALLOWED"
+            + "|MAX_NUMBER_OF_REFUNDS_EXCEEDED|REFUND_TIME_LIMIT_EXCEEDED|PARTIAL_REFUND_NOT_ALLOWED"
             + "|REFUND_AMOUNT_TOO_LOW|PAYER_ACCOUNT_LOCKED_OR_CLOSED|(REFUND_CAPTURE_)?CURRENCY_MISMATCH"
             + "|INVALID_CURRENCY_CODE|DECIMAL\\w+|CANNOT_BE_\\w+");
 
     // About our account, our request or a state that passes. If they were final, one wrong setting would fail every
     // refund.
-    private static final Pattern FIXABLE = Pattern.compile(
-            "PENDING_CAPTURE|TRANSACTION_DISPUTED|PAYEE_ACCOUNT_\\w+|REFUND_IS_RESTRICTED|PLATFORM_FEE_\\w+"
-                    + "|MISSING_REQUIRED_PARAMETER|INVALID_PARAMETER_SYNTAX|INVALID_STRING_LENGTH|PERMISSION_DENIED"
-                    + "|INVALID_RESOURCE_ID|CAPTURE_DISPUTED_PARTIAL_REFUND_NOT_ALLOWED");
+    private static final Pattern FIXABLE = Pattern.compile("PAYEE_ACCOUNT_\\w+|REFUND_IS_RESTRICTED|PLATFORM_FEE_\\w+"
+            + "|MISSING_REQUIRED_PARAMETER|INVALID_PARAMETER_SYNTAX|INVALID_STRING_LENGTH|PERMISSION_DENIED"
+            + "|INVALID_RESOURCE_ID");
+
+    /** The customer may have the money from a dispute, or from a reversal of the capture. */
+    private static final Pattern UNCLEAR =
+            Pattern.compile("REFUND_NOT_ALLOWED|TRANSACTION_DISPUTED|CAPTURE_DISPUTED_PARTIAL_REFUND_NOT_ALLOWED");
 
     private PayPalReplies() {}
 
@@ -181,6 +184,12 @@ final class PayPalReplies {
         if (issue.equals("REFUND_FAILED_INSUFFICIENT_FUNDS")) {
             return new Declined(code, ReviewReason.INSUFFICIENT_BALANCE, false);
         }
+        if (issue.equals("PENDING_CAPTURE")) {
+            return new Declined(code, ReviewReason.NOT_CAPTURED, false);
+        }
+        if (UNCLEAR.matcher(issue).matches()) {
+            return new Declined(code, ReviewReason.REFUSAL_UNCLEAR, false);
+        }
         if (FIXABLE.matcher(issue).matches()) {
             return new Declined(code, ReviewReason.REFUSED_FOR_NOW, false);
         }
@@ -197,7 +206,14 @@ final class PayPalReplies {
     }
 
     private static ProviderResult error(ProviderOutcome outcome, Replied reply, @Nullable PaymentHint hint) {
-        String evidence = Json.of(reply.body()).keeping("name", "error", "debug_id");
-        return new ProviderResult(outcome, new Reply("http_" + reply.status(), null, evidence, null, null, hint));
+        Json body = Json.of(reply.body());
+        String evidence = body.keeping("name", "error", "debug_id");
+        String details = PayPalRefund.items(body, "details").stream()
+                .map(detail -> detail.string("issue") + " " + detail.string("description"))
+                .collect(Collectors.joining(" "));
+        // The message of a 401 may quote the access token.
+        String reason = reply.status() == 401 ? "" : details.isBlank() ? body.string("message") : details;
+        return new ProviderResult(
+                outcome, new Reply("http_" + reply.status(), null, evidence, null, null, hint, reason));
     }
 }

@@ -14,6 +14,7 @@ import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.ShownRefund;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -21,6 +22,7 @@ import java.math.RoundingMode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -38,8 +40,9 @@ final class StripeBody {
             .build()
             .reader();
 
-    // The fields stored as evidence. The recipient and error messages are left out, because they may contain personal
-    // data.
+    // The fields stored as the payload. The recipient is left out, because that is personal data. An error's message is
+    // the
+    // reply's reason.
     private static final List<String> KEPT = List.of(
             "id",
             "object",
@@ -56,6 +59,15 @@ final class StripeBody {
             List.of(StripeRequest.PROVIDER_KEY, StripeRequest.OPERATION_KEY);
     private static final List<String> KEPT_OF_ERROR =
             List.of("type", "code", "message_code", "decline_code", "param", "request_log_url");
+
+    /** The documented values of {@code failure_reason} that end a refund. */
+    private static final Set<String> FAILURE_REASONS = Set.of(
+            "charge_for_pending_refund_disputed",
+            "declined",
+            "expired_or_canceled_card",
+            "lost_or_stolen_card",
+            "merchant_request",
+            "unknown");
 
     /** A refund id is used in URLs, and must fit its column: a truncated id could be another refund's. */
     static final Pattern ID = Pattern.compile("[A-Za-z0-9_-]{1,255}");
@@ -370,7 +382,15 @@ final class StripeBody {
 
         ShownRefund shown() {
             String why = state() == ReportedRefund.Status.UNKNOWN ? status : reason;
-            return new ShownRefund(id, providerKey, paymentIntent, amount(), state(), why);
+            return new ShownRefund(id, providerKey, paymentIntent, amount(), state(), why, reviewReason());
+        }
+
+        private @Nullable ReviewReason reviewReason() {
+            if (reason.equals("insufficient_funds")) {
+                return ReviewReason.INSUFFICIENT_BALANCE;
+            }
+            boolean isKnown = reason.equals(status) || FAILURE_REASONS.contains(reason);
+            return state() == ReportedRefund.Status.FAILED && !isKnown ? ReviewReason.REFUSAL_UNCLEAR : null;
         }
     }
 }

@@ -151,7 +151,8 @@ final class StripeReplies {
             PaymentHint hint = outcome instanceof Declined && StripeRefusals.saysMoneyLeft(body)
                     ? new PaymentHint(List.of(order.providerPaymentId()), null)
                     : body.hint();
-            return new ProviderResult(outcome, body.reply("http_" + reply.status(), hint));
+            return new ProviderResult(outcome, body.reply("http_" + reply.status(), hint))
+                    .withReason(body.string("error", "message"));
         });
     }
 
@@ -206,7 +207,17 @@ final class StripeReplies {
         // Errors about our account or request format. If they were final, one wrong setting would fail every refund.
         private static final Pattern FIXABLE = Pattern.compile(
                 "resource_missing|livemode_mismatch|testmode_charges_only|secret_key_required|tls_version_unsupported"
-                        + "|.*api_key_expired|account_.*|platform_.*|parameters?_.*|payment_intent_unexpected_state|payment_not_completed|payment_method_not_available");
+                        + "|.*api_key_expired|account_.*|platform_.*|parameters?_.*|payment_method_not_available");
+
+        private static final Set<String> NOT_COLLECTED = Set.of(
+                "charge_not_captured",
+                "charge_expired_for_capture",
+                "payment_intent_unexpected_state",
+                "payment_not_completed");
+
+        // These say nothing about other money of the payment.
+        private static final Set<String> FINAL = Set.of(
+                "refund_window_expired", "partial_refund_refused", "amount_too_small", "expired_card", "card_declined");
 
         // Names errors without a code by a part of their message; the first match counts. The wording may change, so it
         // only selects the refusal's code and whether it goes to review.
@@ -252,13 +263,21 @@ final class StripeReplies {
                 return Optional.empty();
             }
             boolean replayed = "true".equals(reply.headers().get("idempotent-replayed"));
+            ReviewReason review = reply.status() == 404 ? ReviewReason.REFUSED_FOR_NOW : reviewReason(code, body);
+            return Optional.of(review == null ? new Declined(code) : new Declined(code, review, replayed));
+        }
+
+        private static @Nullable ReviewReason reviewReason(String code, StripeBody body) {
             if (NO_MONEY.matcher(code).matches()) {
-                return Optional.of(new Declined(code, ReviewReason.INSUFFICIENT_BALANCE, replayed));
+                return ReviewReason.INSUFFICIENT_BALANCE;
             }
-            return Optional.of(
-                    reply.status() == 404 || FIXABLE.matcher(code).matches()
-                            ? new Declined(code, ReviewReason.REFUSED_FOR_NOW, replayed)
-                            : new Declined(code));
+            if (NOT_COLLECTED.contains(code)) {
+                return ReviewReason.NOT_CAPTURED;
+            }
+            if (FIXABLE.matcher(code).matches()) {
+                return ReviewReason.REFUSED_FOR_NOW;
+            }
+            return FINAL.contains(code) || saysMoneyLeft(body) ? null : ReviewReason.REFUSAL_UNCLEAR;
         }
 
         private static String nameWithoutCode(StripeBody body) {

@@ -50,13 +50,14 @@ final class TapPayReplies {
         // A refusal may have a refund_id too, behind which there is no refund.
         return code.equals("0")
                 ? accepted(order, body, evidence)
-                : new ProviderResult(refusal(code), new Reply(code, null, evidence));
+                : new ProviderResult(refusal(code), new Reply(code, null, evidence))
+                        .withReason(body.string("msg") + " " + body.string("bank_result_msg"));
     }
 
     /** Why a read that has failed with this code shows no payment. */
     static NotSent toRead(String code) {
         ProviderOutcome meaning = refusal(code);
-        if (meaning instanceof Declined declined && declined.temporaryReason() == null) {
+        if (meaning instanceof Declined declined && declined.reviewReason() == null) {
             return NOT_FOUND;
         }
         return meaning instanceof NotSent credentials
@@ -88,7 +89,7 @@ final class TapPayReplies {
     private static ProviderOutcome refusal(String code) {
         return switch (code) {
             case "4002", "11000" -> new Declined(code);
-            case "92", "10010", "10024", "10050", "10051" -> new Declined(code, ReviewReason.REFUSED_FOR_NOW, false);
+            case "92", "10010", "10024", "10050", "10051" -> new Declined(code, ReviewReason.REFUSAL_UNCLEAR, false);
             case "4", "80", "81", "84" -> new NotSent(StopReason.CREDENTIALS_REFUSED);
             default -> new Unknown("code_" + code);
         };

@@ -14,6 +14,7 @@ import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.ProviderOutcome.Failed;
 import dev.refundfence.provider.ProviderOutcome.Pending;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.provider.WebhookMessage.Authentic;
 import dev.refundfence.provider.WebhookMessage.Forged;
@@ -83,8 +84,9 @@ class AdyenTest {
         "503, 703, internal, false, unknown: http_503_703",
         "422, 137, validation, true, unknown: http_422_137",
         "422, 137, validation, false, declined: error_137",
-        "422, 167, validation, false, declined: error_167 for now",
-        "422, 906, validation, false, declined: error_906 for now",
+        "422, 167, validation, false, declined: error_167 refused_for_now",
+        "422, 906, validation, false, declined: error_906 refused_for_now",
+        "422, 999, validation, false, declined: error_999 refusal_unclear",
         "401, 000, security, false, not sent: credentials_refused",
         "500, 905, configuration, false, unknown: http_500_905",
         "422, 999, other, false, unknown: http_422_999"
@@ -96,9 +98,37 @@ class AdyenTest {
             ProviderOutcome outcome =
                     scripted.gateway().send(scripted.order(PAYMENT, TEN)).outcome();
 
-            boolean forNow = outcome instanceof Declined declined && declined.temporaryReason() != null;
-            assertThat(outcome.text() + (forNow ? " for now" : "")).isEqualTo(expected);
+            String review = outcome instanceof Declined declined && declined.reviewReason() != null
+                    ? " " + declined.reviewReason().word()
+                    : "";
+            assertThat(outcome.text() + review).isEqualTo(expected);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        Already fully refunded, no balance available for new requested refund | charge_already_refunded | | true
+        Already partially refunded, new requested refund amount too high | charge_already_refunded | | true
+        Already partially disputed, new requested refund amount too high | charge_disputed | | true
+        Partially refunded and partially disputed, no balance available for new requested refund | charge_disputed | | true
+        Requested refund amount too high | amount_too_large | | true
+        Insufficient balance on payment | amount_too_large | | true
+        Insufficient in-process funds on account | insufficient_balance | INSUFFICIENT_BALANCE | false
+        Transaction hasn't been captured, refund not possible | charge_not_captured | NOT_CAPTURED | false
+        The maximum period for this operation has expired | refund_window_expired | | false
+        Modification in different currency than authorisation | refund_refused | REFUSAL_UNCLEAR | false
+        """)
+    void a_refusal_by_webhook_keeps_its_reason_which_decides_what_follows(
+            String reason, String code, ReviewReason review, boolean saysMoneyLeft) {
+        CallOrder order = account.order(PAYMENT, TEN);
+        String body =
+                adyen.event("R1", PAYMENT, "ShopECOM", order.providerKey().value(), "1000", "EUR", "REFUND", "false");
+
+        ProviderEvent event = event(body.replace("\"reason\":\"\"", "\"reason\":\"" + reason + "\""));
+
+        assertThat(event.meaning().apply(order)).isEqualTo(new ProviderOutcome.Failed("R1", code, review));
+        assertThat(event.reply().reason()).isEqualTo(reason);
+        assertThat(event.reply().hint() != null).isEqualTo(saysMoneyLeft);
     }
 
     @ParameterizedTest

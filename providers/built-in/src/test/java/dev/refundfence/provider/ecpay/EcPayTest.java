@@ -93,8 +93,8 @@ class EcPayTest {
     @ParameterizedTest
     @CsvSource({
         "1, Succeeded., pending",
-        "10000002, 更新失敗.(error_amount_R), REFUSED_FOR_NOW",
-        "10000002, %E6%9B%B4%E6%96%B0%E5%A4%B1%E6%95%97.%28error_amount_R%29, REFUSED_FOR_NOW",
+        "10000002, 更新失敗.(error_amount_R), REFUSAL_UNCLEAR",
+        "10000002, %E6%9B%B4%E6%96%B0%E5%A4%B1%E6%95%97.%28error_amount_R%29, REFUSAL_UNCLEAR",
         "10000002, 更新失敗.(error), unknown",
         "10100027, 可退刷額度不足, INSUFFICIENT_BALANCE",
         "10200073, CheckMacValue Error, CREDENTIALS_REFUSED",
@@ -102,15 +102,16 @@ class EcPayTest {
         "01, Succeeded., unknown"
     })
     void each_code_has_its_outcome(String code, String message, String expected) throws IOException {
-        ProviderOutcome outcome =
-                send(200, OURS + "&RtnCode=" + code + "&RtnMsg=" + message).outcome();
+        ProviderResult result = send(200, OURS + "&RtnCode=" + code + "&RtnMsg=" + message);
+        ProviderOutcome outcome = result.outcome();
 
         String word = switch (outcome) {
-            case Declined declined -> declined.temporaryReason().name();
+            case Declined declined -> declined.reviewReason().name();
             case NotSent notSent -> notSent.reason().name();
             default -> outcome.word();
         };
         assertThat(word).isEqualTo(expected);
+        assertThat(result.reply().reason()).isEqualTo(word.matches("pending|CREDENTIALS_REFUSED") ? null : message);
     }
 
     @ParameterizedTest

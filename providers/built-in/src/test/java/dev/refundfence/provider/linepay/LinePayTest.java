@@ -133,13 +133,13 @@ class LinePayTest {
     void nothing_is_refunded_before_the_capture_or_beyond_the_payment() {
         linePay.authorise(PAYMENT, PAID.minor());
         assertThat(total().capture()).isEqualTo(Capture.AWAITED);
-        assertThat(send(TWENTY)).isEqualTo(forNow("1179"));
+        assertThat(send(TWENTY)).isEqualTo(unclear("1179"));
 
         linePay.capture(PAYMENT, PAID.minor(), "TWD");
         linePay.refundByHand(PAYMENT, 149_000);
-        assertThat(send(TWENTY)).isEqualTo(forNow("1164"));
+        assertThat(send(TWENTY)).isEqualTo(unclear("1164"));
         linePay.refundByHand(PAYMENT, 1_000);
-        assertThat(send(TWENTY)).isEqualTo(forNow("1165"));
+        assertThat(send(TWENTY)).isEqualTo(unclear("1165"));
         assertThat(total().capture()).isEqualTo(Capture.DONE);
     }
 
@@ -158,8 +158,10 @@ class LinePayTest {
     static Stream<Arguments> codes() {
         return Stream.of(
                         Stream.of("1124", "1150", "1155", "1163").map(code -> Arguments.of(code, new Declined(code))),
-                        Stream.of("1101", "1102", "1105", "1164", "1165", "1179")
-                                .map(code -> Arguments.of(code, forNow(code))),
+                        Stream.of("1101", "1102", "1105")
+                                .map(code ->
+                                        Arguments.of(code, new Declined(code, ReviewReason.REFUSED_FOR_NOW, false))),
+                        Stream.of("1164", "1165", "1179").map(code -> Arguments.of(code, unclear(code))),
                         Stream.of(Arguments.of("2042", new Declined("2042", ReviewReason.INSUFFICIENT_BALANCE, false))),
                         Stream.of("1104", "1106")
                                 .map(code -> Arguments.of(code, new NotSent(StopReason.CREDENTIALS_REFUSED))),
@@ -303,8 +305,8 @@ class LinePayTest {
         return new ProviderSettings(address, name, type.contract(), List.of(), linePay.settings());
     }
 
-    private static Declined forNow(String code) {
-        return new Declined(code, ReviewReason.REFUSED_FOR_NOW, false);
+    private static Declined unclear(String code) {
+        return new Declined(code, ReviewReason.REFUSAL_UNCLEAR, false);
     }
 
     private static StopReason reason(PaymentRead read) {

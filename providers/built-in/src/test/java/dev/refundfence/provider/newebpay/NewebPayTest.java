@@ -111,7 +111,7 @@ class NewebPayTest {
     @ParameterizedTest
     @CsvSource({
         "TRA10021 TRA20002 TRA10029 TRA10050 TRA10058 TRA10675, final",
-        "TRA10035 TRA10047 TRA10048 TRA20011 TRA10049 TRA20027 TRA10028 TRA10036 TRA10039, REFUSED_FOR_NOW",
+        "TRA10035 TRA10047 TRA10048 TRA20011 TRA10049 TRA20027 TRA10028 TRA10036 TRA10039, REFUSAL_UNCLEAR",
         "TRA10046 TRA10077 TRA10012 TRA10013 ACC10005 TRA40014 MEM40014, REFUSED_FOR_NOW",
         "TRA20028, INSUFFICIENT_BALANCE",
         "TRA10008 TRA10054, CREDENTIALS_REFUSED",
@@ -123,9 +123,9 @@ class NewebPayTest {
 
             String word = switch (outcome) {
                 case Declined declined ->
-                    declined.temporaryReason() == null
+                    declined.reviewReason() == null
                             ? "final"
-                            : declined.temporaryReason().name();
+                            : declined.reviewReason().name();
                 case NotSent notSent -> notSent.reason().name();
                 default -> outcome.word();
             };

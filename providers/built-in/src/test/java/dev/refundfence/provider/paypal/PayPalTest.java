@@ -117,7 +117,9 @@ class PayPalTest {
         "422, REFUND_TIME_LIMIT_EXCEEDED, final",
         "422, DECIMALS_NOT_SUPPORTED, final",
         "422, REFUND_FAILED_INSUFFICIENT_FUNDS, INSUFFICIENT_BALANCE",
-        "422, PENDING_CAPTURE, REFUSED_FOR_NOW",
+        "422, PENDING_CAPTURE, NOT_CAPTURED",
+        "422, REFUND_NOT_ALLOWED, REFUSAL_UNCLEAR",
+        "422, TRANSACTION_DISPUTED, REFUSAL_UNCLEAR",
         "422, PAYEE_ACCOUNT_RESTRICTED, REFUSED_FOR_NOW",
         "400, INVALID_PARAMETER_SYNTAX, REFUSED_FOR_NOW",
         "403, PERMISSION_DENIED, REFUSED_FOR_NOW",
@@ -133,9 +135,10 @@ class PayPalTest {
         ProviderResult result = PayPalReplies.toSend(order, new Replied(status, Map.of(), body));
 
         String kind = result.outcome() instanceof Declined declined
-                ? Objects.toString(declined.temporaryReason(), "final")
+                ? Objects.toString(declined.reviewReason(), "final")
                 : result.outcome().word();
         assertThat(kind + (result.reply().hint() == null ? "" : " and a hint")).isEqualTo(expected);
+        assertThat(result.reply().reason()).contains(issues.split(" ", -1));
     }
 
     @Test

@@ -128,8 +128,7 @@ class StripeRepliesTest {
         "charge_already_refunded, charge, charge_already_refunded",
         "charge_disputed, charge, charge_disputed",
         "refund_disputed_payment, charge, refund_disputed_payment",
-        "amount_too_large, amount, amount_too_large",
-        "'', amount, amount_refused"
+        "amount_too_large, amount, amount_too_large"
     })
     void a_refusal_of_the_payment_or_the_amount_declines_this_request(String code, String param, String declined) {
         String body = error("invalid_request_error", code, param);
@@ -221,17 +220,19 @@ class StripeRepliesTest {
         "400, message, Insufficient funds in your Stripe balance, insufficient_balance, INSUFFICIENT_BALANCE",
         "402, code, balance_insufficient, balance_insufficient, INSUFFICIENT_BALANCE",
         "400, message, It has passed its 90-day refund window., refund_window_expired,",
-        "400, message, pi_1 does not have a successful charge to refund., payment_not_completed, REFUSED_FOR_NOW",
+        "400, message, pi_1 does not have a successful charge to refund., payment_not_completed, NOT_CAPTURED",
         "404, code, resource_missing, resource_missing, REFUSED_FOR_NOW",
         "400, code, parameter_unknown, parameter_unknown, REFUSED_FOR_NOW",
-        "400, code, a_new_code, a_new_code,",
-        "400, message_code, a_new_code, a_new_code,",
-        "400, message, A new sentence., refused_without_code,"
+        "400, code, a_new_code, a_new_code, REFUSAL_UNCLEAR",
+        "400, message_code, a_new_code, a_new_code, REFUSAL_UNCLEAR",
+        "400, message, A new sentence., refused_without_code, REFUSAL_UNCLEAR",
+        "400, param, amount, amount_refused, REFUSAL_UNCLEAR",
+        "400, code, charge_not_captured, charge_not_captured, NOT_CAPTURED"
     })
     void a_refusal_keeps_stripes_own_code_or_is_named_after_its_message(
-            int status, String field, String value, String code, ReviewReason temporary) {
+            int status, String field, String value, String code, ReviewReason review) {
         String body = "{\"error\":{\"type\":\"invalid_request_error\",\"" + field + "\":\"" + value + "\"}}";
-        assertThat(sent(status, body)).isEqualTo(new Declined(code, temporary, false));
+        assertThat(sent(status, body)).isEqualTo(new Declined(code, review, false));
         assertThat(lookedUp(status, body)).isInstanceOf(Unknown.class);
     }
 }

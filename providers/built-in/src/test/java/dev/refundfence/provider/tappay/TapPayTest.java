@@ -101,7 +101,7 @@ class TapPayTest {
         assertThat(total().capture()).isEqualTo(Capture.AWAITED);
 
         ProviderResult early = account.gateway().send(order);
-        assertThat(early.outcome()).isEqualTo(forNow("10024"));
+        assertThat(early.outcome()).isEqualTo(unclear("10024"));
         assertThat(early.reply().providerRefundId()).isNull();
 
         tapPay.capture(PAYMENT, PAID.minor(), "TWD");
@@ -142,9 +142,9 @@ class TapPayTest {
         tapPay.injectFaults(PAYMENT, StandIn.Fault.WRONG_AMOUNT);
 
         assertThat(send(TWENTY)).isEqualTo(new Mismatch("amount 21.00 TWD (DR0)"));
-        assertThat(send(PAID)).isEqualTo(forNow("10051"));
+        assertThat(send(PAID)).isEqualTo(unclear("10051"));
         tapPay.refundByHand(PAYMENT, 148_000);
-        assertThat(send(TWENTY)).isEqualTo(forNow("10050"));
+        assertThat(send(TWENTY)).isEqualTo(unclear("10050"));
         assertThat(total().capture()).isEqualTo(Capture.DONE);
     }
 
@@ -163,7 +163,7 @@ class TapPayTest {
         return Stream.of(
                         Stream.of("4002", "11000").map(code -> Arguments.of(code, new Declined(code))),
                         Stream.of("92", "10010", "10024", "10050", "10051")
-                                .map(code -> Arguments.of(code, forNow(code))),
+                                .map(code -> Arguments.of(code, unclear(code))),
                         Stream.of("4", "80", "81", "84")
                                 .map(code -> Arguments.of(code, new NotSent(StopReason.CREDENTIALS_REFUSED))),
                         Stream.of("6002", "421", "915", "4014", "10004", "10005", "10011", "10023", "2", "-1")
@@ -304,8 +304,8 @@ class TapPayTest {
         return json.replaceAll(":([0-9]+)", ":\"$1\"");
     }
 
-    private static Declined forNow(String code) {
-        return new Declined(code, ReviewReason.REFUSED_FOR_NOW, false);
+    private static Declined unclear(String code) {
+        return new Declined(code, ReviewReason.REFUSAL_UNCLEAR, false);
     }
 
     private static StopReason reason(PaymentRead read) {

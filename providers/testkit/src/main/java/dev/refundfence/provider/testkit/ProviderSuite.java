@@ -140,7 +140,7 @@ public abstract class ProviderSuite extends ProviderFixture {
                 () -> assertThat(send(refusal()).outcome())
                         .isInstanceOfSatisfying(
                                 Declined.class,
-                                declined -> assertThat(declined.temporaryReason() == null)
+                                declined -> assertThat(declined.reviewReason() == null)
                                         .isEqualTo(hasFinalRefusals())));
         cases.put("a provider that is not there got nothing", () -> {
             ProviderGateway gateway = gateway(UNREACHABLE, LONG);

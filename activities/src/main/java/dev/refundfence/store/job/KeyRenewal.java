@@ -1,0 +1,53 @@
+package dev.refundfence.store.job;
+
+import static dev.refundfence.schema.Tables.OUTFLOWS;
+
+import dev.refundfence.core.ProviderKey;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.rules.Outflow;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.payment.Outflows;
+
+/**
+ * The one exception to the rule that all sends of a refund carry the same provider key.
+ *
+ * <p>For example, Adyen receives a refund of 45.00, and then refuses it by webhook because the balance is too low. After the top-up, the
+ * same key would only get Adyen's first reply again, and Stripe likewise repeats a refusal for a day. Such a key is used up: nothing was
+ * paid under it, and nothing can be. So the claim for the next send, which only an operator can have requested, takes the
+ * {@linkplain ProviderKey#next next key}.
+ */
+final class KeyRenewal {
+
+    private KeyRenewal() {}
+
+    /** Replaces a used-up key in the locked row. Call it before a claim for a send raises the attempt and writes the row. */
+    static void renewIfUsedUp(LockedRefund refund) {
+        RefundJobsRecord row = refund.row;
+        if (row.getFirstSentAt() != null && isUsedUp(refund) && !mayBePaid(refund)) {
+            row.setProviderKey(new ProviderKey(row.getProviderKey()).next().value());
+            row.setKeyRenewedAfter(row.getAttempt());
+            row.setSentRequest(null);
+            row.setProviderRefundId(null);
+        }
+    }
+
+    private static boolean isUsedUp(LockedRefund refund) {
+        RefundHistory history = refund.history();
+        return history.hasFailedForNow(refund.row)
+                || (history.facts(refund.row).everySendWasDeclined()
+                        && history.ofPresentKey().stream()
+                                .anyMatch(reply -> reply.outcome() instanceof ProviderOutcome.Declined declined
+                                        && declined.replayed()));
+    }
+
+    private static boolean mayBePaid(LockedRefund refund) {
+        RefundJobsRecord row = refund.row;
+        return refund.history().mayHaveLostSend(row)
+                || !refund.history().unread().isEmpty()
+                || refund.sql.fetchExists(
+                        OUTFLOWS,
+                        Outflows.ofPayment(row.getScope(), row.getPaymentId()),
+                        OUTFLOWS.JOB_ID.eq(row.getId()),
+                        OUTFLOWS.STATE.ne(Outflow.State.REVERSED.word()));
+    }
+}

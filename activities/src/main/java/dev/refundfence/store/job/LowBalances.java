@@ -1,0 +1,151 @@
+package dev.refundfence.store.job;
+
+import static dev.refundfence.schema.Tables.PROVIDER_CONTROLS;
+import static dev.refundfence.schema.Tables.REFUND_JOBS;
+import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
+
+import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.rules.Cause;
+import dev.refundfence.rules.Decision;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.review.Resolutions;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.impl.DSL;
+
+/**
+ * The refunds that wait because the merchant's balance at their provider is too low. They all have a {@code low_balance_since}. One that
+ * the provider has refused is in review as {@code insufficient_balance}. One that the provider has queued is polled as usual, because the
+ * provider pays it unasked.
+ *
+ * <p>An operator reports a top-up with one write to the provider's controls, however many refunds wait. The sweep then releases them
+ * page by page, also after a crash. A released refund passes every check of a send again, and waits anew if the money is still not
+ * enough. Thread-safe.
+ */
+public final class LowBalances {
+
+    // A waiting proposal may be about to end the refund, or to pay it in another way.
+    private static final Condition IS_REFUSED = REFUND_JOBS
+            .STATE
+            .eq(RefundState.MANUAL_REVIEW.word())
+            .andNotExists(DSL.selectOne()
+                    .from(REVIEW_RESOLUTIONS)
+                    .where(REVIEW_RESOLUTIONS.JOB_ID.eq(REFUND_JOBS.ID))
+                    .and(REVIEW_RESOLUTIONS.ATTEMPT.eq(REFUND_JOBS.ATTEMPT))
+                    .and(REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.WAITING)));
+
+    // Its next poll may be hours away, and it would be shown as waiting until then.
+    private static final Condition IS_QUEUED_AND_UNPOLLED = REFUND_JOBS
+            .STATE
+            .eq(RefundState.READY.word())
+            .and(REFUND_JOBS.NEXT_RUN_AT.gt(DatabaseClock.NOW))
+            .and(REFUND_JOBS.UPDATED_AT.lt(PROVIDER_CONTROLS.TOPPED_UP_AT));
+
+    private final Transactions transactions;
+
+    public LowBalances(Transactions transactions) {
+        this.transactions = transactions;
+    }
+
+    /**
+     * What waits for a top-up at one provider in one currency.
+     *
+     * @param missingMinor the sum of the waiting refunds, in minor units. No provider tells us the balance, so a little less may do
+     * @param since when the oldest of them was sent, in UTC
+     */
+    public record LowBalance(String provider, String currency, int refunds, long missingMinor, Instant since) {}
+
+    /** By provider and currency; empty if no refund waits. */
+    public List<LowBalance> list() {
+        return transactions.read(LowBalances::list);
+    }
+
+    /** The same, in the caller's transaction. */
+    public static List<LowBalance> list(DSLContext sql) {
+        return sql.select(
+                        REFUND_JOBS.PROVIDER,
+                        REFUND_JOBS.CURRENCY,
+                        DSL.count(),
+                        DSL.sum(REFUND_JOBS.AMOUNT_MINOR),
+                        DSL.min(REFUND_JOBS.LOW_BALANCE_SINCE))
+                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_low_balance"))
+                .where(REFUND_JOBS.LOW_BALANCE_SINCE.isNotNull())
+                .groupBy(REFUND_JOBS.PROVIDER, REFUND_JOBS.CURRENCY)
+                .orderBy(REFUND_JOBS.PROVIDER, REFUND_JOBS.CURRENCY)
+                .fetch(row -> new LowBalance(
+                        row.value1(), row.value2(), row.value3(), row.value4().longValue(), row.value5()));
+    }
+
+    /**
+     * Sets or clears the mark in the locked row, as the holder's decision says. The mark has the time of the send and not that of the
+     * refusal, so a top-up also releases a refund whose refusal was still on its way.
+     */
+    static void mark(LockedRefund refund, Decision decision) {
+        boolean waited = refund.row.getLowBalanceSince() != null;
+        boolean waits = switch (decision) {
+            case Decision.Review review -> review.reason() == ReviewReason.INSUFFICIENT_BALANCE;
+            // A look-up without an answer changes nothing.
+            case Decision.Reschedule later ->
+                refund.history().lastOutcome() instanceof ProviderOutcome.Pending pending
+                        ? pending.awaitsFunds()
+                        : waited;
+            case Decision.Complete paid -> false;
+            case Decision.Fail ended -> false;
+        };
+        if (waits || waited) {
+            refund.row.setLowBalanceSince(waits ? refund.history().lastSendClaimedAt() : null);
+        }
+    }
+
+    /**
+     * Makes at most {@code limit} refunds due that were sent before their provider's last top-up, the oldest first: a refused one for a
+     * send, and a queued one for a look-up. Returns their ids, whose workflows should be woken.
+     */
+    public List<Long> releaseToppedUp(int limit) {
+        Map<Long, String> page = transactions.read(sql -> toppedUp(sql, DSL.noCondition(), limit));
+        return page.keySet().stream()
+                .filter(id -> transactions.write(sql -> release(LockedRefund.lock(sql, id))))
+                .toList();
+    }
+
+    /** By the refund's id, the operator who has reported the top-up. */
+    private static Map<Long, String> toppedUp(DSLContext sql, Condition which, int limit) {
+        return sql.select(REFUND_JOBS.ID, PROVIDER_CONTROLS.TOPPED_UP_BY)
+                .from(REFUND_JOBS)
+                .straightJoin(PROVIDER_CONTROLS)
+                .on(PROVIDER_CONTROLS.PROVIDER.eq(REFUND_JOBS.PROVIDER))
+                .where(which, REFUND_JOBS.LOW_BALANCE_SINCE.isNotNull())
+                .and(REFUND_JOBS.LOW_BALANCE_SINCE.le(PROVIDER_CONTROLS.TOPPED_UP_AT))
+                .and(IS_REFUSED.or(IS_QUEUED_AND_UNPOLLED))
+                .orderBy(REFUND_JOBS.LOW_BALANCE_SINCE)
+                .limit(limit)
+                .fetchMap(REFUND_JOBS.ID, PROVIDER_CONTROLS.TOPPED_UP_BY);
+    }
+
+    private static boolean release(LockedRefund refund) {
+        RefundJobsRecord row = refund.row;
+        // Asked again under the lock, because another instance or an operator may have been faster.
+        String operator =
+                toppedUp(refund.sql, REFUND_JOBS.ID.eq(row.getId()), 1).get(row.getId());
+        if (operator == null) {
+            return false;
+        }
+        row.setNextRunAt(refund.now());
+        if (refund.state() == RefundState.MANUAL_REVIEW) {
+            row.setNextAction(NextAction.SEND.word());
+            row.setPendingReason("the balance was topped up");
+            Transitions.apply(refund, Cause.SEND_AGAIN, operator, "send: the balance was topped up");
+        } else {
+            refund.update();
+        }
+        return true;
+    }
+}

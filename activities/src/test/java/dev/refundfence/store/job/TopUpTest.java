@@ -1,0 +1,221 @@
+package dev.refundfence.store.job;
+
+import static dev.refundfence.core.NextAction.RECONCILE;
+import static dev.refundfence.core.NextAction.SEND;
+import static dev.refundfence.provider.ReviewReason.INSUFFICIENT_BALANCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.Declined;
+import dev.refundfence.provider.ProviderOutcome.Failed;
+import dev.refundfence.provider.ProviderOutcome.Pending;
+import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.rules.BeginAnswer;
+import dev.refundfence.store.Reports;
+import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.job.LowBalances.LowBalance;
+import dev.refundfence.store.operations.ProviderControls;
+import dev.refundfence.store.review.Proposal.Details;
+import dev.refundfence.store.review.Resolution;
+import dev.refundfence.store.review.ResolutionAnswer;
+import dev.refundfence.store.review.Resolutions;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A top-up sends each waiting refund once more, and under a new provider key only if nothing can be paid under the old one. */
+@Tag("service")
+class TopUpTest {
+
+    // As Adyen: the key replays an accepted request, and nothing can be looked up.
+    private static final ProviderContract CONTRACT = StoreFixture.CONTRACT
+            .with(new ProviderContract.KeyPromise(
+                    ProviderContract.Alphabet.LETTERS_AND_DIGITS,
+                    32,
+                    Duration.ofDays(7),
+                    ProviderContract.Resend.REPLAYS_ACCEPTED))
+            .with(ProviderContract.LookupPromise.NONE);
+
+    private static final Declined NO_MONEY = new Declined("low", INSUFFICIENT_BALANCE, false);
+
+    @AutoClose
+    private final StoreFixture store = StoreFixture.shared();
+
+    private final FencedCalls calls =
+            new FencedCalls(store.transactions, any -> CONTRACT, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
+    private final FencedWrites writes = new FencedWrites(store.transactions, "worker", any -> CONTRACT);
+    private final LowBalances balances = new LowBalances(store.transactions);
+
+    @Test
+    void one_top_up_releases_every_waiting_refund_page_by_page_and_only_once() {
+        List<Long> jobs = List.of(waiting(NO_MONEY), waiting(NO_MONEY), waiting(failed("pr-1")));
+        assertThat(balances.list())
+                .extracting(LowBalance::refunds, LowBalance::missingMinor)
+                .containsExactly(tuple(3, 4_500L));
+        assertThat(balances.releaseToppedUp(2)).isEmpty();
+
+        topUp();
+
+        assertThat(balances.releaseToppedUp(2)).isEqualTo(jobs.subList(0, 2));
+        assertThat(balances.releaseToppedUp(2)).isEqualTo(jobs.subList(2, 3));
+        assertThat(balances.list()).isEmpty();
+
+        call(jobs.getFirst(), SEND, NO_MONEY);
+        assertThat(balances.list()).extracting(LowBalance::refunds).containsExactly(1);
+        assertThat(balances.releaseToppedUp(2))
+                .as("refused again after the top-up")
+                .isEmpty();
+    }
+
+    @Test
+    void a_queued_refund_is_looked_up_after_the_top_up_and_waits_until_the_provider_says_otherwise() {
+        long job = waiting(new Pending("pr-1", "queued", true));
+        topUp();
+
+        assertThat(balances.releaseToppedUp(10)).containsExactly(job);
+        call(job, RECONCILE, new Unknown("timeout"));
+        assertThat(balances.releaseToppedUp(10)).isEmpty();
+        assertThat(balances.list()).hasSize(1);
+
+        store.rows.goesBy(job, "1 MINUTE");
+        call(job, RECONCILE, new Pending("pr-1", "processing"));
+        assertThat(balances.list()).isEmpty();
+    }
+
+    @Test
+    void a_refund_that_an_operator_proposes_to_end_is_not_released() {
+        long job = waiting(failed("pr-1"));
+        assertThat(store.resolutions.propose(
+                        store.proposal(job, Resolution.CONFIRM_NOTHING_MOVED, Details.NONE),
+                        Resolutions.Manner.IN_BULK))
+                .isInstanceOf(ResolutionAnswer.AwaitingApproval.class);
+
+        topUp();
+
+        assertThat(balances.releaseToppedUp(10)).isEmpty();
+    }
+
+    @Test
+    void the_earlier_failure_says_nothing_about_a_lost_reply_under_the_new_key() {
+        long job = waiting(failed("pr-1"));
+        String first = key(job);
+        release();
+
+        call(job, SEND, new Unknown("timeout"));
+        String second = key(job);
+        store.evidenceArrived(job, failed("pr-1"), true);
+        call(job, RECONCILE, Unknown.NO_WAY);
+        store.rows.goesBy(job, "1 MINUTE");
+        call(job, SEND, new ProviderOutcome.Succeeded("pr-2"));
+
+        assertThat(second).isNotEqualTo(first).hasSameSizeAs(first).isEqualTo(key(job));
+        assertThat(store.rows.job(job).getSentRequest()).isEqualTo("request of " + second);
+        assertThat(store.rows.job(job).getState()).isEqualTo("succeeded");
+    }
+
+    @Test
+    void a_refused_key_is_kept_until_the_provider_replays_its_refusal() {
+        long job = waiting(NO_MONEY);
+        String first = key(job);
+        release();
+
+        call(job, SEND, new Declined("low", INSUFFICIENT_BALANCE, true));
+        assertThat(key(job)).isEqualTo(first);
+
+        store.rows.goesBy(job, "1 MINUTE");
+        store.claimed(job);
+        assertThat(key(job)).isNotEqualTo(first);
+    }
+
+    @Test
+    void a_replayed_refusal_renews_no_key_while_another_send_is_unanswered() {
+        long job = waiting(new Unknown("timeout"));
+        String first = key(job);
+        store.rows.goesBy(job, "1 MINUTE");
+        call(job, RECONCILE, Unknown.NO_WAY);
+        store.rows.goesBy(job, "1 MINUTE");
+        Fence resend = store.claimed(job);
+        begin(resend, SEND);
+        store.answered(resend, SEND, new Declined("low", INSUFFICIENT_BALANCE, true));
+        store.toReview(resend);
+
+        assertThat(store.decide(store.proposal(job, Resolution.SEND_AGAIN, Details.NONE)))
+                .isInstanceOf(ResolutionAnswer.Applied.class);
+        store.claimed(job);
+
+        assertThat(key(job)).isEqualTo(first);
+    }
+
+    @Test
+    void no_key_is_renewed_while_another_refund_is_reported_under_it() {
+        long job = waiting(failed("pr-1"));
+        String first = key(job);
+        store.evidenceArrived(job, new ProviderOutcome.Succeeded("pr-2"), false);
+        call(job, RECONCILE, Unknown.NO_WAY);
+        release();
+
+        store.claimed(job);
+
+        assertThat(key(job)).isEqualTo(first);
+    }
+
+    @Test
+    void money_that_has_left_the_payment_meanwhile_stops_the_released_refund() {
+        long job = waiting(failed("pr-1"));
+        List<String> payment = List.of("debit-" + store.rows.job(job).getPaymentId());
+        Reports.prove(
+                store,
+                new ReportedRefund("by-hand", payment, new Money(1_500, "EUR"), ReportedRefund.Status.SUCCEEDED));
+        release();
+
+        Fence sender = store.claimed(job);
+        assertThat(begin(sender, SEND)).isInstanceOf(BeginAnswer.Refused.class);
+        writes.write(sender);
+
+        assertThat(store.rows.job(job).getReviewReason()).isEqualTo("refunded_outside");
+    }
+
+    private static Failed failed(String id) {
+        return new Failed(id, "low", INSUFFICIENT_BALANCE);
+    }
+
+    private long waiting(ProviderOutcome firstReply) {
+        long job = store.accepted();
+        call(job, SEND, firstReply);
+        return job;
+    }
+
+    private void call(long job, NextAction kind, ProviderOutcome outcome) {
+        Fence fence = store.claimed(job);
+        if (begin(fence, kind) instanceof BeginAnswer.Begun) {
+            store.answered(fence, kind, outcome);
+        }
+        writes.write(fence);
+    }
+
+    private BeginAnswer begin(Fence fence, NextAction kind) {
+        return calls.begin(fence, kind, order -> "request of " + order.providerKey());
+    }
+
+    private void topUp() {
+        new ProviderControls(store.transactions)
+                .reportTopUp(StoreFixture.LEDGER, new ProviderControls.ProviderControl.By("ann", "transfer 7"));
+    }
+
+    private void release() {
+        topUp();
+        assertThat(balances.releaseToppedUp(10)).hasSize(1);
+    }
+
+    private String key(long job) {
+        return store.rows.job(job).getProviderKey();
+    }
+}

@@ -1,0 +1,35 @@
+package dev.refundfence.store.review;
+
+import static dev.refundfence.store.review.Resolution.CONFIRM_NOTHING_MOVED;
+import static dev.refundfence.store.review.Resolution.PAID_ANOTHER_WAY;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.rules.Decision;
+import dev.refundfence.store.StoreFixture;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** While the customer may have the money, or may never have paid it, two operators must look before anybody pays in another way. */
+@Tag("service")
+class DoubtfulDebtTest {
+
+    @AutoClose
+    private final StoreFixture store = StoreFixture.shared();
+
+    @ParameterizedTest
+    @CsvSource({"REFUSAL_UNCLEAR, true", "NOT_CAPTURED, true", "CAPTURED_LESS, true", "INSUFFICIENT_BALANCE, false"})
+    void no_transfer_is_offered_and_one_operator_cannot_end_the_refund(ReviewReason reason, boolean isDoubtful) {
+        var refused = store.refused();
+        store.write(refused, new Decision.Review(reason, Decision.Why.because("refused")));
+        store.rows.sendsWereBegun(refused.jobId(), "2 HOUR");
+
+        Standing standing = store.standing(refused.jobId());
+
+        assertThat(standing.offered().stream().anyMatch(choice -> choice.resolution() == PAID_ANOTHER_WAY))
+                .isEqualTo(!isDoubtful);
+        assertThat(standing.offered()).contains(new Standing.Choice(CONFIRM_NOTHING_MOVED, isDoubtful, null));
+    }
+}

@@ -1,0 +1,56 @@
+package dev.refundfence.provider.adyen;
+
+import dev.refundfence.provider.ReviewReason;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Why Adyen has refused a refund that it had received. Its webhook gives a sentence and no code, so the first pattern that is found in
+ * the sentence decides. A reworded sentence is {@link #REFUND_REFUSED}, which an operator must read. {@code docs/providers/adyen.md} lists
+ * the sentences.
+ */
+enum AdyenRefusal {
+    CHARGE_DISPUTED("disputed", null),
+    CHARGE_ALREADY_REFUNDED("already (fully|partially) refunded", null),
+    /** The "balance on payment" is what is left of the payment, not the merchant's money. */
+    AMOUNT_TOO_LARGE("amount too high|balance on (the )?payment", null),
+    INSUFFICIENT_BALANCE("insufficient in-process funds", ReviewReason.INSUFFICIENT_BALANCE),
+    CHARGE_NOT_CAPTURED("(n.t|not) been captured", ReviewReason.NOT_CAPTURED),
+    REFUND_WINDOW_EXPIRED("maximum period for this operation has expired", null),
+    AMOUNT_TOO_SMALL("amount too low", null),
+    PARTIAL_REFUND_REFUSED("only possible to refund the full amount", null),
+    REFUND_REFUSED("", ReviewReason.REFUSAL_UNCLEAR);
+
+    private final Pattern words;
+    private final @Nullable ReviewReason reviewReason;
+
+    AdyenRefusal(String words, @Nullable ReviewReason reviewReason) {
+        this.words = Pattern.compile(words, Pattern.CASE_INSENSITIVE);
+        this.reviewReason = reviewReason;
+    }
+
+    static AdyenRefusal of(String reason) {
+        return Stream.of(values())
+                .filter(refusal -> refusal.words.matcher(reason).find())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** The refund's {@code failure_code}. */
+    String code() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Null if the refund fails. */
+    @Nullable
+    ReviewReason reviewReason() {
+        return reviewReason;
+    }
+
+    /** Whether the payment was refunded or charged back before, in whole or in part. */
+    boolean saysMoneyLeft() {
+        return this == CHARGE_DISPUTED || this == CHARGE_ALREADY_REFUNDED || this == AMOUNT_TOO_LARGE;
+    }
+}

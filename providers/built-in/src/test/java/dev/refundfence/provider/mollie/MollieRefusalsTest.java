@@ -1,0 +1,51 @@
+package dev.refundfence.provider.mollie;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.ProviderKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Scope;
+import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.HttpResult.Replied;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
+import dev.refundfence.provider.ProviderOutcome.Declined;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReviewReason;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Mollie's refusals have no code, so their words decide between a low balance and doubt. */
+class MollieRefusalsTest {
+
+    private static final RefundKey KEY = new RefundKey(new Scope("shop"), new OperationKey("refund-1"));
+    private static final CallOrder ORDER =
+            new CallOrder(KEY, "mollie", ProviderKey.uuid(KEY), "tr_1", new Money(1_000, "EUR"), null, null, null);
+
+    @ParameterizedTest
+    @CsvSource({
+        "There is insufficient balance on the PayPal account, INSUFFICIENT_BALANCE, false",
+        "The payment has already been refunded, REFUSAL_UNCLEAR, true",
+        "The specified amount cannot be refunded, REFUSAL_UNCLEAR, false"
+    })
+    void a_refusal_keeps_its_words(String detail, ReviewReason review, boolean saysMoneyLeft) {
+        ProviderResult result = refusal(detail);
+
+        assertThat(result.outcome()).isEqualTo(new Declined("refused_without_code", review, false));
+        assertThat(result.reply().reason()).isEqualTo(detail);
+        assertThat(result.reply().hint() != null).isEqualTo(saysMoneyLeft);
+    }
+
+    @Test
+    void a_long_reason_is_cut_to_its_column() {
+        assertThat(refusal("x".repeat(5_000)).reply().reason()).hasSize(Reply.REASON_LENGTH);
+    }
+
+    private static ProviderResult refusal(String detail) {
+        String body = "{\"status\":422,\"title\":\"Unprocessable Entity\",\"detail\":\"" + detail + "\"}";
+        return MollieReplies.toSend(ORDER, new Replied(422, Map.of("content-type", "application/hal+json"), body));
+    }
+}

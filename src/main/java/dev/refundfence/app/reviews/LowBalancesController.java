@@ -1,0 +1,63 @@
+package dev.refundfence.app.reviews;
+
+import dev.refundfence.app.operator.ProviderService;
+import dev.refundfence.http.RequestReader;
+import dev.refundfence.store.job.LowBalances;
+import dev.refundfence.store.job.LowBalances.LowBalance;
+import jakarta.servlet.http.HttpServletRequest;
+import java.security.Principal;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.MediaType;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Shows how much money is missing at the providers, and sends the waiting refunds after a top-up. */
+@RestController
+@RequestMapping(path = "/operator/v1/low-balances", produces = MediaType.APPLICATION_JSON_VALUE)
+class LowBalancesController {
+
+    private final LowBalances balances;
+    private final ProviderService service;
+
+    LowBalancesController(LowBalances balances, ProviderService service) {
+        this.balances = balances;
+        this.service = service;
+    }
+
+    /**
+     * The reason for sending the refunds again.
+     *
+     * @param reason Why, in at most 500 characters, such as the reference of the bank transfer.
+     */
+    record TopUpBody(@Nullable String reason) {}
+
+    /**
+     * Lists what waits for a top-up of the balance, by provider and currency (see docs/how-to/operate.md).
+     *
+     * @return 200 with {@code {items}}, each {@link LowBalance}.
+     */
+    @GetMapping
+    String list() {
+        return OperatorJson.write(Map.of("items", balances.list()));
+    }
+
+    /**
+     * Says that the balance at a provider is topped up. All its waiting refunds are then sent in the background.
+     *
+     * @return 200 with {@code {items}}, each {@link LowBalance}: what waited at this provider.
+     */
+    @PostMapping("/{provider}/topped-up")
+    String toppedUp(@PathVariable String provider, HttpServletRequest request, Principal operator) {
+        TopUpBody body = RequestReader.readBody(request, TopUpBody.class);
+        List<LowBalance> waiting = balances.list().stream()
+                .filter(low -> low.provider().equals(provider))
+                .toList();
+        service.reportTopUp(provider, body.reason(), operator.getName());
+        return OperatorJson.write(Map.of("items", waiting));
+    }
+}

@@ -1,0 +1,117 @@
+package dev.refundfence.app.run;
+
+import static dev.refundfence.app.run.RefusalScene.SCOPE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.cli.CommandFixture;
+import dev.refundfence.app.cli.Commands;
+import dev.refundfence.app.desk.DeskClient;
+import dev.refundfence.standin.StandInAdyen;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A provider's reason for a refusal is shown, and nobody pays in another way while it leaves the debt in doubt. */
+@EndToEndTest
+@Tag("slow")
+class RefusalReasonsIT {
+
+    private static final OperatorProbe OPERATORS = new OperatorProbe(SharedStack.STACK);
+    private static final String TRANSFER = "Record a payment by another way";
+
+    @AutoClose
+    private static final Shop SHOP = Shop.at(SharedStack.STACK, SCOPE);
+
+    @AutoClose
+    private static final CommandFixture COMMANDS = new CommandFixture(SharedStack.HOME, SharedStack.STACK.addresses());
+
+    private static DeskClient desk;
+
+    @BeforeAll
+    static void logIn() {
+        desk = RefusalScene.desk();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        refunded | Already fully refunded, no balance available for new requested refund | failed charge_already_refunded
+        disputed | Already fully disputed, no balance available for new requested refund | failed charge_disputed
+        reworded | <b>Nothing</b> remains                                                | manual_review refusal_unclear
+        """)
+    void no_transfer_is_offered_or_accepted_when_adyen_may_mean_that_the_customer_has_the_money(
+            String name, String reason, String state) throws InterruptedException {
+        RefusalScene scene = refusedByAdyen(name, reason);
+        scene.age("2 HOUR");
+
+        assertThat(scene.page(desk))
+                .doesNotContain("Nothing is in doubt", TRANSFER)
+                .contains(reason, "the customer may have this money already");
+        assertThat(OPERATORS.propose(SCOPE, name, "paid_another_way", "").text("code"))
+                .isEqualTo("may_be_paid");
+        assertThat(OPERATORS.get("/refunds/" + SCOPE + "/" + name).body().findValuesAsString("reason"))
+                .contains(reason);
+        assertThat(SHOP.stateAndReason(name)).isEqualTo(state);
+        assertThat(SHOP.temporal
+                        .fetchHistory("refund/" + SCOPE + "/" + name)
+                        .getHistory()
+                        .toString())
+                .doesNotContain(reason);
+    }
+
+    @Test
+    void a_transfer_is_offered_when_adyen_only_finds_the_refund_too_late() throws InterruptedException {
+        String reason = "The maximum period for this operation has expired";
+        RefusalScene scene = refusedByAdyen("late", reason);
+        scene.age("2 HOUR");
+
+        assertThat(scene.page(desk)).contains(reason, "Nothing is in doubt", TRANSFER);
+    }
+
+    @Test
+    void a_payment_that_adyen_has_not_collected_gets_no_transfer_and_is_refunded_after_its_capture()
+            throws InterruptedException {
+        RefusalScene scene = refusedByAdyen("uncaptured", "Transaction hasn't been captured, refund not possible");
+
+        assertThat(SHOP.stateAndReason(scene.name())).isEqualTo("manual_review not_captured");
+        assertThat(OPERATORS
+                        .propose(SCOPE, scene.name(), "paid_another_way", "")
+                        .text("code"))
+                .isEqualTo("may_be_paid");
+
+        OPERATORS.approve(OPERATORS.propose(SCOPE, scene.name(), "send_again", ""), "send 80.00 EUR");
+        scene.deliverEvent(2);
+        SHOP.awaitState(scene.name(), "succeeded");
+        assertThat(scene.moved()).containsExactly(8_000L);
+    }
+
+    @Test
+    void a_new_code_of_stripe_is_doubt_until_two_operators_have_ended_the_refund() {
+        RefusalScene scene = RefusalScene.at(SHOP, "stripe", "new-code", 8_000);
+        SharedStack.STRIPE.refuseNext(scene.id(), "\"code\":\"a_new_code\",\"message\":\"Ask the bank.\"");
+        scene.ask();
+
+        assertThat(scene.awaitDecision()).isEqualTo("manual_review refusal_unclear");
+        assertThat(scene.page(desk)).contains("a_new_code", "Ask the bank.");
+        assertThat(Commands.refunds("review", "show", "--scope", SCOPE, scene.name()))
+                .contains("a_new_code: Ask the bank.");
+        assertThat(OPERATORS
+                        .propose(SCOPE, scene.name(), "paid_another_way", "")
+                        .text("code"))
+                .isEqualTo("may_be_paid");
+
+        OPERATORS.approve(OPERATORS.propose(SCOPE, scene.name(), "confirm_nothing_moved", ""), "release 80.00 EUR");
+        assertThat(scene.page(desk)).contains(TRANSFER);
+    }
+
+    private static RefusalScene refusedByAdyen(String name, String reason) throws InterruptedException {
+        RefusalScene scene = RefusalScene.at(SHOP, "adyen", name, 8_000);
+        ((StandInAdyen) scene.fake()).refuseNext(scene.id(), reason);
+        scene.ask();
+        scene.deliverEvent(1);
+        scene.awaitDecision();
+        return scene;
+    }
+}

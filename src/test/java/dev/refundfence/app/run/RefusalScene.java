@@ -1,0 +1,108 @@
+package dev.refundfence.app.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.desk.DeskClient;
+import dev.refundfence.app.orders.OrdersCaller;
+import dev.refundfence.services.Stack;
+import dev.refundfence.standin.StandIn;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** A payment at one of the shared stack's fake providers, and its one refund, which has the same name and the whole amount. */
+record RefusalScene(Shop shop, String provider, String name, String id, long minor, String currency) {
+
+    static final String SCOPE = "refusals";
+
+    private static final Stack STACK = SharedStack.STACK;
+    private static final OrdersCaller CALLER =
+            new OrdersCaller(STACK.applicationUrl(), SCOPE, SharedStack.SECRET + SCOPE);
+    private static final HttpClient HTTP =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+    // Above the numbers that other classes give their payments.
+    private static final AtomicLong PAYMENTS = new AtomicLong(7_200);
+
+    /** Captures and registers the payment. */
+    static RefusalScene at(Shop shop, String provider, String name, long minor) {
+        StandIn fake = fake(provider);
+        String currency = provider.equals("ecpay") ? "TWD" : "EUR";
+        var scene = new RefusalScene(shop, provider, name, fake.paymentId(PAYMENTS.incrementAndGet()), minor, currency);
+        fake.capture(scene.id, minor, currency);
+        String body = """
+            {"provider":"%s","provider_payment_id":"%s","captured_minor":%d,"currency":"%s"}""";
+        assertThat(CALLER.put("/v1/payments/" + name, body.formatted(provider, scene.id, minor, currency))
+                        .status())
+                .isEqualTo(201);
+        return scene;
+    }
+
+    /** The session of the stack's second operator. */
+    static DeskClient desk() {
+        return DeskClient.logIn(
+                STACK.applicationUrl(),
+                STACK.operators().second().name(),
+                STACK.operators().second().secret());
+    }
+
+    private static StandIn fake(String provider) {
+        return provider.equals("stripe") ? SharedStack.STRIPE : SharedStack.OTHERS.get(provider);
+    }
+
+    StandIn fake() {
+        return fake(provider);
+    }
+
+    void ask() {
+        assertThat(CALLER.post("/v1/refunds", name, OrdersCaller.refundBody(name, minor, currency))
+                        .status())
+                .isEqualTo(201);
+    }
+
+    /** The bodies of the provider's events about this payment, oldest first. */
+    List<String> events() {
+        return fake().events().stream().filter(event -> event.contains(id)).toList();
+    }
+
+    /** Waits for the provider's event with this number, counted from 1, and delivers it. */
+    void deliverEvent(int number) throws InterruptedException {
+        shop.await("event " + number, name, () -> events().size() >= number);
+        deliver(events().get(number - 1));
+    }
+
+    void deliver(String event) throws InterruptedException {
+        assertThat(fake().signed(event).postTo(HTTP, URI.create(STACK.applicationUrl() + "/webhooks/" + provider)))
+                .isBetween(200, 204);
+    }
+
+    /** Waits until the refund has closed or is in review, and returns its state with the reason. */
+    String awaitDecision() {
+        shop.await("a decision", name, () -> !shop.state(name).matches("ready|running"));
+        return shop.stateAndReason(name);
+    }
+
+    /** The text of the refund's page. */
+    String page(DeskClient desk) {
+        return desk.open("/desk/refund?scope=" + SCOPE + "&key=" + name).text();
+    }
+
+    /** Moves the refund's calls into the past; {@code ago} is an SQL interval. */
+    void age(String ago) {
+        new OperatorProbe(STACK)
+                .owner()
+                .sql(("UPDATE refund_attempts a JOIN refund_jobs j ON j.id = a.job_id"
+                                + " SET a.claimed_at = a.claimed_at - INTERVAL %1$s, a.called_at = a.called_at - INTERVAL %1$s"
+                                + " WHERE j.scope = ? AND j.operation_key = ?")
+                        .formatted(ago))
+                .params(SCOPE, name)
+                .update();
+        shop.backdateFirstSend(name, ago);
+    }
+
+    /** What the provider has paid or is paying. */
+    List<Long> moved() {
+        return fake().moved(id);
+    }
+}
