@@ -123,11 +123,10 @@ final class CheckCommand extends PrintingCommand {
                 () -> findings.forEach(finding -> out().printf(
                                 "%-31s %-14s %s%n",
                                 finding.promise().title(), finding.verdict().word(), Cells.clean(finding.text()))));
-        boolean failed = findings.stream()
-                .anyMatch(finding -> finding.promise() == Finding.Promise.AMOUNTS
-                                || finding.promise() == Finding.Promise.PREREQUISITES
-                        ? finding.verdict() != Finding.Verdict.HELD
-                        : finding.verdict() == Finding.Verdict.BROKEN);
+        boolean failed = findings.stream().anyMatch(finding -> switch (finding.promise()) {
+            case AMOUNTS, PREREQUISITES -> finding.verdict() != Finding.Verdict.HELD;
+            default -> finding.verdict() == Finding.Verdict.BROKEN;
+        });
         return failed ? ExitStatus.WRONG : ExitStatus.DONE;
     }
 
