@@ -25,7 +25,7 @@ class LowBalanceIT {
     private static final Shop SHOP = Shop.at(SharedStack.STACK, SCOPE);
 
     @AutoClose
-    private static final CommandFixture COMMANDS = new CommandFixture(SharedStack.HOME, SharedStack.STACK.addresses());
+    static final CommandFixture COMMANDS = new CommandFixture(SharedStack.HOME, SharedStack.STACK.addresses());
 
     private static DeskClient desk;
 

@@ -26,7 +26,7 @@ class RefusalReasonsIT {
     private static final Shop SHOP = Shop.at(SharedStack.STACK, SCOPE);
 
     @AutoClose
-    private static final CommandFixture COMMANDS = new CommandFixture(SharedStack.HOME, SharedStack.STACK.addresses());
+    static final CommandFixture COMMANDS = new CommandFixture(SharedStack.HOME, SharedStack.STACK.addresses());
 
     private static DeskClient desk;
 
