@@ -112,10 +112,10 @@ class DeskDayIT {
                 "It was paid",
                 "Save");
         keys.subList(0, 5)
-                .forEach(key ->
-                        scene.lowBalance(key, new Money(1990 + Math.floorMod(key.hashCode() * 31, 170) * 100L, "EUR")));
+                .forEach(key -> scene.refusedForNow(
+                        key, new Money(1990 + Math.floorMod(key.hashCode() * 31, 170) * 100L, "EUR")));
         takePictures();
-        keys.subList(5, 40).forEach(key -> scene.lowBalance(key, AMOUNT));
+        keys.subList(5, 40).forEach(key -> scene.refusedForNow(key, AMOUNT));
 
         ann.open("/desk").follow("Amount").show(2560, ColorScheme.LIGHT);
         assertThat(ann.page.locator("main").boundingBox().width)
@@ -123,7 +123,7 @@ class DeskDayIT {
                 .isBetween(1200.0, 1700.0);
         ann.show(1280, ColorScheme.LIGHT);
         assertThat(ann.page.locator("tbody tr:has(td.num)").first().innerText()).contains("€249.00");
-        ann.follow("Decide together for “Our balance").assertAccessible();
+        ann.follow("Decide together for “Provider declines for now").assertAccessible();
         assertThat(decide(ann, "Send it again", "Decide the selected")).contains("40 of 40 saved");
         ann.assertAccessible();
         assertThat(bob.open("/desk")
@@ -142,7 +142,7 @@ class DeskDayIT {
                 .type("Reason to pause Ledger", "Maintenance until 14:00")
                 .press("Pause Ledger");
         ann.open("/desk").assertAccessible().picture("needs-me");
-        ann.open("/desk/many?cause=insufficient_balance").picture("many");
+        ann.open("/desk/many?cause=refused_for_now").picture("many");
         ann.open(scene.page("refund", "return-20431")).picture("approve");
         ann.open(scene.page("decide", "return-20418")).choose("It was paid").picture("decide");
         ann.open("/desk/providers").show(1280, ColorScheme.DARK);
