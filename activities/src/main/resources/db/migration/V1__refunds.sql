@@ -24,7 +24,7 @@ CREATE TABLE refund_jobs (
     payment_id         VARCHAR(128) NOT NULL,
     provider           VARCHAR(32)  NOT NULL,
     provider_account   VARCHAR(128) NOT NULL,
-    -- The idempotency key that the provider sees. It is replaced only after the provider has refused it for good (KeyRenewal).
+    -- The idempotency key that the provider sees. It is replaced only if it would just get the old refusal again (KeyRenewal).
     provider_key       VARCHAR(64)  NOT NULL,
     amount_minor       BIGINT       NOT NULL,
     currency           CHAR(3)      NOT NULL,
@@ -51,7 +51,7 @@ CREATE TABLE refund_jobs (
     overdue_from       DATETIME(6) /* [jooq ignore start] */
         GENERATED ALWAYS AS (GREATEST(next_run_at, COALESCE(swept_at, next_run_at))) VIRTUAL /* [jooq ignore stop] */,
 
-    -- What happened. A resend repeats sent_request byte for byte.
+    -- What happened. A resend under the same provider key repeats sent_request byte for byte.
     first_sent_at      DATETIME(6)  NULL,
     sent_request       MEDIUMTEXT   NULL,
     -- The last attempt under an earlier provider key; 0 if the key was never replaced.

@@ -239,7 +239,7 @@ public record OutflowStatus(
         return with(changesNoSum ? null : doubt.forPeople());
     }
 
-    /** With its doubt as a case from now on. A look-up can still end that doubt. */
+    /** A copy whose doubt is shown to operators as a case at once. A look-up can still end that doubt. */
     public OutflowStatus overdue() {
         return with(doubt == null ? null : doubt.forPeople());
     }

@@ -123,14 +123,14 @@ public final class RefundPolicy {
         if (facts.doubt() != null) {
             return review(ReviewReason.LOST_COMMITS, text + "; the database may have lost a decision or a send");
         }
-        // The review allows a send under a new key. Unless the provider has answered one of our sends, the failure may
-        // be
-        // that of a refund which somebody made by hand under our key, and our own request may still be carried out.
+        // From the review, an operator can have the refund sent under a new key, so no send of ours may still be
+        // under way. Unless the provider has accepted one of our sends, the failure may be that of a refund which
+        // somebody made by hand under our key, and our own request may still be carried out.
         if (!facts.hasAcceptedSend() && !remainingInFlight().isNegative()) {
             return reconcile(
                     Backoff.longer(remainingInFlight(), lookUpBackoff()), text + ", but a send may still arrive");
         }
-        return review(reason, text + "; nothing moved");
+        return review(reason, text + "; our request paid nothing");
     }
 
     private Decision onDeclined(Declined declined) {
@@ -160,10 +160,9 @@ public final class RefundPolicy {
                     contract.lookup().visibilityDelay(),
                     Why.because(text + "; the payment is read again"));
         }
-        // An operator requested this send, and the provider replayed its old refusal without evaluating it. The next
-        // claim
-        // replaces the key (KeyRenewal). A key's first send cannot have got a replay, and must not start an endless
-        // series of keys.
+        // An operator requested this send, and the provider replayed its old refusal without evaluating the request.
+        // The next claim replaces the key (KeyRenewal). This applies only to a resend: a key's first send cannot have
+        // got a replay, and must not start an endless series of keys.
         if (declined.replayed()
                 && facts.openSends().size() > 1
                 && facts.action() == NextAction.SEND
@@ -173,7 +172,7 @@ public final class RefundPolicy {
                     Backoff.after(facts.openSends().size() - 1),
                     Why.because(text + "; that is the provider's stored reply, so it is sent under a new key"));
         }
-        return review(reason, text + "; nothing moved");
+        return review(reason, text + "; our request paid nothing");
     }
 
     /** For an outcome that says "not paid" while commits may be lost; null if it can be taken at its word. */

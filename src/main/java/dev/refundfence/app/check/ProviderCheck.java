@@ -118,7 +118,10 @@ public final class ProviderCheck {
             currency = shown.captured().currency();
             earlier = result.refunds().size();
         } else if (contract.terms().webhookIsProof()) {
-            note(Promise.PREREQUISITES, NOT_CHECKABLE, "Only a webhook can end a refund here; see the last row.");
+            note(
+                    Promise.PREREQUISITES,
+                    NOT_CHECKABLE,
+                    "This provider reports a refund's result only by webhook, so --listen must receive one.");
         } else {
             note(Promise.PREREQUISITES, HELD, "This provider has none.");
         }

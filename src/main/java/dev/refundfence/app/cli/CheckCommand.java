@@ -77,7 +77,7 @@ final class CheckCommand extends PrintingCommand {
     @Option(
             names = "--listen",
             paramLabel = "PORT",
-            description = "Take the webhooks on this port of 127.0.0.1, at any path.")
+            description = "Take the webhooks on this port of 127.0.0.1, at any path. Adyen needs it.")
     private @Nullable Integer port;
 
     @Option(
@@ -113,7 +113,7 @@ final class CheckCommand extends PrintingCommand {
             say("This refunds " + (gateway.contract().terms().partial() ? "the smallest coin" : "all") + where);
             findings = new DifferenceCheck(gateway, subject, amount, step -> say("  " + step)).run();
         } else {
-            say("This makes two refunds of a few of the smallest coins" + where);
+            say("This makes two tiny refunds" + where);
             try (WebhookListener listener = listen(type, settings)) {
                 findings = new ProviderCheck(gateway, subject, step -> say("  " + step)).run(listener);
             }

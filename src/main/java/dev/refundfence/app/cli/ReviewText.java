@@ -1,6 +1,7 @@
 package dev.refundfence.app.cli;
 
 import dev.refundfence.app.text.Cells;
+import dev.refundfence.provider.ReviewReason;
 import java.io.PrintWriter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +31,7 @@ record ReviewText(PrintWriter out, JsonNode details) {
         }
     }
 
-    // Not in the table, which would cut them short.
+    // The provider's reasons get their own section, because the table of evidence would cut them short.
     private void printReasons() {
         List<String> reasons = details.path("evidence")
                 .valueStream()
@@ -56,6 +57,12 @@ record ReviewText(PrintWriter out, JsonNode details) {
         section("Cases", "cases", "id reason operation_key outflow amount_minor since accepted");
         if (details.path("disputed").asBoolean()) {
             out.printf("%nThe payment is disputed.%n");
+        }
+        if (details.path("refund")
+                .path("review_reason")
+                .asString("")
+                .equals(ReviewReason.INSUFFICIENT_BALANCE.word())) {
+            out.printf("%n%s%n", LowBalanceCommand.NEXT_STEP);
         }
         out.printf("%nVersion %s%n", word(details.path("version")));
         if (!details.path("choices").isEmpty()) {

@@ -41,7 +41,7 @@ public final class ProviderService {
         change(provider, new ControlsBody(false, null, null, null, seen.toString(), reason), operator);
     }
 
-    /** Has the provider's refunds sent that wait for a top-up of the balance. Returns before they are sent. */
+    /** Records a top-up of the balance at the provider. The refunds that waited for it are sent later, in the background. */
     public void reportTopUp(String provider, @Nullable String reason, String operator) {
         known(provider);
         controls.reportTopUp(provider, new ProviderControl.By(operator, ResolutionBody.text("reason", reason)));

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param pendingReason Why it waits.
  * @param reviewReason Why it went to review.
  * @param failureCode Why it failed. With {@code paid_another_way} the customer has the money, so do not ask again.
- * @param providerKey The idempotency key that we give the provider. It is replaced if the provider has refused it for good.
+ * @param providerKey The idempotency key that we give the provider. It changes if a refused refund is sent again and the old key would only get the old refusal.
  * @param providerRefundId The provider's id of the refund.
  * @param bankReference The bank's reference, for cards the ARN, once the provider has reported it.
  * @param firstSentAt When its first send began.

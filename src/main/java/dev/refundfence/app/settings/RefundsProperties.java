@@ -59,7 +59,7 @@ public record RefundsProperties(
 
         @DefaultValue("false") boolean allowUnsignedOrders,
 
-        @DefaultValue @NotEmpty(message = "is empty: set up at least one, as its page in the folder providers says")
+        @DefaultValue @NotEmpty(message = "is empty: set up at least one, as its page in docs/providers says")
         Map<String, ProviderProperties> providers,
 
         @DefaultValue @Valid Desk desk,

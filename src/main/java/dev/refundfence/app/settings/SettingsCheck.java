@@ -58,8 +58,8 @@ public final class SettingsCheck implements BindHandler {
                 .get(name);
         if (bound == null && check.faults.isEmpty()) {
             check.faults.add(
-                    "no provider has that name: set the variables REFUNDS_PROVIDERS_<NAME>_…, which its page in the"
-                            + " folder providers lists");
+                    "no provider has that name: set the variables REFUNDS_PROVIDERS_<NAME>_…, which its page in"
+                            + " docs/providers lists");
         } else if (bound != null) {
             bound.named(name).faults().forEach(fault -> check.faults.add("refunds.providers." + name + "." + fault));
         }

@@ -156,7 +156,7 @@ class ProviderCheckTest {
             String key = mollie.settings().get("api-key");
 
             assertThat(command(folder, mollie, key, "test"))
-                    .startsWith("This makes two refunds")
+                    .startsWith("This makes two tiny refunds")
                     .contains("{\"promise\":\"key\",\"verdict\":\"held\"")
                     .doesNotContain(key)
                     .endsWith("exit 0");

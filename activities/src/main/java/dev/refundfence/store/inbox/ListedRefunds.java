@@ -36,7 +36,8 @@ final class ListedRefunds {
         Set<String> ids =
                 listed.stream().map(event -> event.about().providerRefundId()).collect(Collectors.toSet());
         Cases.watchOutflows(sql, payment, it -> it.kind() == Outflow.Kind.REFUND && !ids.contains(it.reference()));
-        // Otherwise each read would undo the operators' decision, and the refund could never be sent.
+        // A total that operators have decided on is not counted again. Otherwise each read would undo their decision,
+        // and the refund could never be sent.
         if (total != null && !Balances.books(sql, payment).isDecided(total.refunded())) {
             Outflows.hint(sql, origin, payment, total);
         }

@@ -157,8 +157,8 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
                 contract == null || contract.isFailureFinal());
         PaymentHint hint = reply.hint();
         boolean succeeded = result.outcome() instanceof ProviderOutcome.Succeeded;
-        // Until that write, the reservation stands for the holder's own success. But the read that a hint causes may
-        // come first, and must know this refund.
+        // The holder's own success is counted by its fenced write, and until then the reservation stands for it. But
+        // a hint causes a read of the payment, which may come before that write and must know this refund.
         if (late || !succeeded || hint != null) {
             EvidenceRule.count(refund, result.outcome(), reply, origin);
         }

@@ -81,7 +81,7 @@ public final class Jobs {
         try {
             return json == null ? Map.of() : METADATA.readValue(json);
         } catch (IOException e) {
-            // Without the cause, which quotes the text.
+            // The parser's exception is left out, because it quotes the metadata, which may hold personal data.
             throw new IllegalStateException("the metadata of refund " + operationKey + " is unreadable");
         }
     }

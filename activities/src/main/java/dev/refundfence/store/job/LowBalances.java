@@ -32,7 +32,7 @@ import org.jooq.impl.DSL;
  */
 public final class LowBalances {
 
-    // A waiting proposal may be about to end the refund, or to pay it in another way.
+    // A refund with a waiting proposal stays in review, because the proposal may end it or pay it in another way.
     private static final Condition IS_REFUSED = REFUND_JOBS
             .STATE
             .eq(RefundState.MANUAL_REVIEW.word())
@@ -42,7 +42,7 @@ public final class LowBalances {
                     .and(REVIEW_RESOLUTIONS.ATTEMPT.eq(REFUND_JOBS.ATTEMPT))
                     .and(REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.WAITING)));
 
-    // Its next poll may be hours away, and it would be shown as waiting until then.
+    // A queued refund's next poll may be hours away, and the refund would be shown as waiting until then.
     private static final Condition IS_QUEUED_AND_UNPOLLED = REFUND_JOBS
             .STATE
             .eq(RefundState.READY.word())
@@ -85,7 +85,7 @@ public final class LowBalances {
     }
 
     /**
-     * Sets or clears the mark in the locked row, as the holder's decision says. The mark has the time of the send and not that of the
+     * Sets or clears {@code low_balance_since} in the locked row, as the holder's decision says. It gets the time of the send and not that of the
      * refusal, so a top-up also releases a refund whose refusal was still on its way.
      */
     static void mark(LockedRefund refund, Decision decision) {
@@ -116,7 +116,7 @@ public final class LowBalances {
                 .toList();
     }
 
-    /** By the refund's id, the operator who has reported the top-up. */
+    /** The refunds that a top-up releases: each one's id, and the operator who has reported that top-up. */
     private static Map<Long, String> toppedUp(DSLContext sql, Condition which, int limit) {
         return sql.select(REFUND_JOBS.ID, PROVIDER_CONTROLS.TOPPED_UP_BY)
                 .from(REFUND_JOBS)

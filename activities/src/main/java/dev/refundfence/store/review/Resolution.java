@@ -6,7 +6,7 @@ import java.util.Locale;
 public enum Resolution {
     /** Look the refund up again. */
     LOOK_UP_AGAIN,
-    /** Send the refund again: under the same provider key, or under the next if the provider has refused this one for good. */
+    /** Send the refund again: under the same provider key, or under a new one if the old key would only get the old refusal. */
     SEND_AGAIN,
     /** Other money from the payment has paid this debt. The refund ends, and nothing more is paid. */
     ALREADY_PAID,

@@ -108,8 +108,9 @@ final class Outbox {
         if (!transactions.isOpenOnThisThread()) {
             throw new IllegalTransactionStateException(
                     "Refunds needs an open read-write transaction on the primary DataSource. Call it in the @Transactional method"
-                            + " that makes the decision. After a commit, as in a @TransactionalEventListener, use"
-                            + " @Transactional(propagation = REQUIRES_NEW). A JpaTransactionManager must know that DataSource");
+                            + " that makes the decision. Give a @TransactionalEventListener the phase BEFORE_COMMIT."
+                            + " After a commit, use @Transactional(propagation = REQUIRES_NEW)."
+                            + " A JpaTransactionManager must know that DataSource");
         }
         TableLocation here = locate();
         if (!here.isSameTableAs(Objects.requireNonNull(relayTable))) {

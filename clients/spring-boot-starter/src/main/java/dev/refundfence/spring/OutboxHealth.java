@@ -10,7 +10,7 @@ import java.util.Map;
  */
 record OutboxHealth(String status, Map<String, Object> details) {
 
-    /** A row that no relay takes up has no problem, so its wait must show. */
+    /** A row that no relay takes up never gets a {@code problem}, so a wait of this length is reported too. */
     private static final Duration LONGEST_NORMAL_WAIT = Duration.ofMinutes(5);
 
     static OutboxHealth of(Outbox outbox, Delivery delivery) {

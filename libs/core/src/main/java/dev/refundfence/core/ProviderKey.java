@@ -6,8 +6,8 @@ import java.util.UUID;
 
 /**
  * The idempotency key and merchant reference that a provider receives. It is computed at acceptance and stored, so
- * that changing the algorithm cannot affect a refund in progress. Every send of a refund carries the same key, unless the provider has
- * refused that key for good: see {@link #next}.
+ * that changing the algorithm cannot affect a refund in progress. Every send of a refund carries the same key, unless the provider would
+ * only repeat its refusal under that key: see {@link #next}.
  *
  * @param value lower-case base32 of SHA-256 over scope, NUL and operation key, cut to the contract's length; or a UUID made of
  *     the same

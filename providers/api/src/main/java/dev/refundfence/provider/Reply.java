@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param statusWord the provider's status, or the HTTP status
  * @param amount what the provider says it refunded; null if it does not say
- * @param payload the body without secrets and personal data, truncated
+ * @param payload the body without secrets and personal data, truncated. Only a webhook that we do not understand is kept whole
  * @param providerRefundId the refund in the reply, even if it does not match our order; null if none
  * @param bankReference the refund's reference at the customer's bank, such as an ARN; null if none
  * @param hint what it says about other money of the payment; null if nothing

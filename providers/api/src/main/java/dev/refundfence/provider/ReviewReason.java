@@ -34,7 +34,10 @@ public enum ReviewReason {
     CAPTURED_LESS,
     /** A provider without keys has captured more than is registered, so the refund may be too small by a factor of 100. */
     CAPTURED_MORE,
-    /** The payment is of a kind that we do not support, such as one whose money went to a marketplace's seller. */
+    /**
+     * Our request might not refund the payment properly. Examples: a Stripe destination charge while no setting says who bears the
+     * refund, and an ECPay payment whose numbers ECPay does not confirm.
+     */
     PAYMENT_UNSUPPORTED,
     /** An operator has recorded that the refund was paid another way, and a second one must approve or dismiss that. */
     TRANSFER_UNAPPROVED,
@@ -42,7 +45,6 @@ public enum ReviewReason {
     INSUFFICIENT_BALANCE,
     /** The provider declined every send for another fixable cause, such as an API key of the wrong account. */
     REFUSED_FOR_NOW,
-
     /** The provider has refused the refund, and its reason does not rule out that the customer has the money already. */
     REFUSAL_UNCLEAR,
     /** The database has lost commits, which may have cancelled, decided or sent this refund. */

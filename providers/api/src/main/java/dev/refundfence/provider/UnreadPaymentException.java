@@ -52,7 +52,7 @@ public final class UnreadPaymentException extends Exception {
         return Objects.requireNonNull(field);
     }
 
-    /** For a payment of which less is left to refund, or more, than its refunds explain. {@code shown}: the provider's figures. */
+    /** For a payment whose remaining amount does not fit its refunds. {@code shown}: the provider's figures. */
     public static UnreadPaymentException totalsDisagree(String shown) {
         return new UnreadPaymentException(new NotSent(StopReason.TOTAL_DIFFERS, shown, null));
     }

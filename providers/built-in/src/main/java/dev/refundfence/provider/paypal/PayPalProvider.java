@@ -67,7 +67,8 @@ public final class PayPalProvider implements ProviderType {
             faults.add(
                     "account must name the merchant and its mode, for example 2J6QB8YJQSJRJ/live or 2J6QB8YJQSJRJ/test");
         } else if (host.endsWith(".paypal.com") && isLive(settings) == isSandbox(host)) {
-            faults.add("base-url must be of the account's mode: " + LIVE + " or https://api-m.sandbox.paypal.com");
+            faults.add("base-url must be https://api-m.sandbox.paypal.com for a /test account, and " + LIVE
+                    + " (the default) for a /live one");
         }
         if (settings.contract().terms().webhookIsProof()) {
             faults.add(

@@ -163,7 +163,7 @@ record PayPalRefund(
         return new ProviderEvent(event.id(), event.about(), event.meaning(), withTotal(event.reply()), event.refund());
     }
 
-    /** A total is news only if it has more than this refund. */
+    /** The refunded total is a hint about other money only if it exceeds this refund's amount. */
     private Reply withTotal(Reply reply) {
         return total == null
                         || total.minor()

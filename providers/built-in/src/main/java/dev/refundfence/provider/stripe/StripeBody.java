@@ -40,9 +40,8 @@ final class StripeBody {
             .build()
             .reader();
 
-    // The fields stored as the payload. The recipient is left out, because that is personal data. An error's message is
-    // the
-    // reply's reason.
+    // The fields stored as the payload. The recipient is left out, because that is personal data.
+    // An error's message is stored separately, as the reply's reason.
     private static final List<String> KEPT = List.of(
             "id",
             "object",
@@ -278,9 +277,9 @@ final class StripeBody {
         return string("status").startsWith("warning_");
     }
 
-    // A prevented dispute was either blocked, or resolved by giving the cardholder the money. Old API versions
-    // say charge_refunded when a refund has ended an inquiry. An unknown status
-    // counts as open, which stops refunds.
+    // A prevented dispute was either blocked, or resolved by giving the cardholder the money.
+    // Old API versions say charge_refunded when a refund has ended an inquiry.
+    // An unknown status counts as open, which stops refunds.
     private Dispute.Status disputeStatus() {
         return switch (string("status")) {
             case "won", "charge_refunded" -> Dispute.Status.WON;

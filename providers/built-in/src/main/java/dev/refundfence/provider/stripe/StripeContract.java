@@ -42,8 +42,8 @@ public final class StripeContract {
     // Half of one endpoint's rate limit, because the merchant's other systems use the same account.
     private static final Wire WIRE = new Wire(Duration.ofSeconds(3), Duration.ofSeconds(8), 12);
 
-    // Webhooks arrive late, twice and in any order, so they are hints. A refund may be returned, with no documented
-    // deadline.
+    // Webhooks arrive late, twice and in any order, so they are hints.
+    // A refund may be returned, with no documented deadline.
     // A refund request has no currency, so the payment is read first.
     private static final Terms TERMS = new Terms(false, true, StripeAmounts.COARSER_THAN_ISO, true);
 

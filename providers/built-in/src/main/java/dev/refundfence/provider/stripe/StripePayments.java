@@ -171,7 +171,7 @@ final class StripePayments {
                 && charge.idIn("transfer_data", "destination").isEmpty()) {
             return Split.NONE;
         }
-        // A capture may have changed the fee, so the charge's counts. One of zero is no fee.
+        // A capture may have changed the fee, so the charge's fee counts. A fee of zero counts as none.
         Long fee = charge.number("application_fee_amount");
         return fee == null || fee == 0 ? Split.TRANSFER : Split.TRANSFER_AND_FEE;
     }

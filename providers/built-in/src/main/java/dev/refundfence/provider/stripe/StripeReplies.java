@@ -215,7 +215,7 @@ final class StripeReplies {
                 "payment_intent_unexpected_state",
                 "payment_not_completed");
 
-        // These say nothing about other money of the payment.
+        // Final refusals that do not suggest that other money has left the payment.
         private static final Set<String> FINAL = Set.of(
                 "refund_window_expired", "partial_refund_refused", "amount_too_small", "expired_card", "card_declined");
 

@@ -120,8 +120,8 @@ public final class StripeWebhooks implements WebhookReader {
             if (!aboutRefund) {
                 return new WebhookMessage.Ignored();
             }
-            // A thin event only names its object. That of charge.refunded is a charge, by which no payment is
-            // registered.
+            // A thin event has only its object's id. For charge.refunded that is a charge's id, whereas payments are
+            // registered by their payment intent.
             String relatedId = event.string("related_object", "id");
             return isId(relatedId) && !type.equals("charge.refunded")
                     ? new Authentic(ProviderEvent.changed(id, relatedId))
