@@ -16,7 +16,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [providers, desk, files, crashes, ledger, shop, model, instances, cluster, soak]
+        part: [providers, desk, files, crashes, ledger, shop, model, instances, cluster, soak, recordings]
     steps:
       - uses: actions/checkout@v6
         with:
@@ -32,7 +32,9 @@ jobs:
           init-shell: none
       - if: matrix.part == 'providers'
         run: .ci/install-stripe-mock .cache/stripe-mock && echo "$PWD/.cache/stripe-mock/bin" >>"$GITHUB_PATH"
-      - run: . .ci/prepare && ./refunds test -B -Plong -T1 -Dgroups=${{ matrix.part }}
+      - if: matrix.part == 'recordings'
+        run: .ci/fetch-recordings "$RUNNER_TEMP/recordings"
+      - run: . .ci/prepare && ./refunds test -B -Plong -T1 -Dgroups=${{ matrix.part }} -Drecordings="$RUNNER_TEMP/recordings"
         env:
           # The runner has Chrome, and Ubuntu lacks the Debian package that .ci/prepare would install.
           CHROMIUM: /usr/bin/google-chrome

@@ -23,6 +23,8 @@
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-stand-ins</artifactId><scope>test</scope></dependency>
     <!-- The second opinion on our form for Stripe, our check of its signatures and the API version. -->
     <dependency><groupId>com.stripe</groupId><artifactId>stripe-java</artifactId><scope>test</scope></dependency>
+    <!-- Reads the cassettes of RecordingsTest. -->
+    <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>

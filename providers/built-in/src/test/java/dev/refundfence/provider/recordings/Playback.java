@@ -1,0 +1,184 @@
+package dev.refundfence.provider.recordings;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
+import dev.refundfence.provider.ProviderType;
+import dev.refundfence.provider.testkit.TestAccount;
+import dev.refundfence.standin.StandIn;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/** A server that gives one provider's recorded replies. It keeps the score of the provider's adapter, and compares its stand-in with them. */
+final class Playback implements AutoCloseable {
+
+    private record Reply(int status, String body, boolean isRecorded) {}
+
+    final StandIn standIn;
+
+    private final ProviderType type;
+    private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    private final Map<String, Reply> replies = new ConcurrentHashMap<>();
+    private final Map<String, Set<String>> recordedFields = new ConcurrentHashMap<>();
+    private final Map<String, Integer> understood = new TreeMap<>();
+    private final List<String> unknown = new ArrayList<>();
+    private final List<String> misread = new ArrayList<>();
+    private final Set<String> invented = new TreeSet<>();
+
+    Playback(ProviderType type) throws IOException {
+        this.type = type;
+        this.standIn = StandIn.start(type.name());
+        server.createContext("/", this::serve);
+        server.start();
+    }
+
+    /** An adapter that calls this server. It has the stand-in's settings, except for these. */
+    TestAccount account(Map<String, String> settings) {
+        Map<String, String> all = new HashMap<>(standIn.settings());
+        all.putAll(settings);
+        return new TestAccount(type, URI.create("http://127.0.0.1:" + server.getAddress().getPort()), all);
+    }
+
+    /** From now on requests for this path get this recorded reply. */
+    void answer(String path, int status, Object body) {
+        replies.put(path, new Reply(status, body.toString(), true));
+    }
+
+    /** The same for a reply that the adapter needs, and of which no recording is known. */
+    void assume(String path, Object body) {
+        replies.put(path, new Reply(200, body.toString(), false));
+    }
+
+    /** Notes a recorded webhook, for {@link #compareStandIn}. */
+    void noteEvent(String body) {
+        note(recordedFields, eventKind(body), body);
+    }
+
+    /**
+     * Scores one message. Both meanings are in the words of {@link Meanings}.
+     *
+     * @param recorded what the recording's own fields say
+     * @param read what the adapter has made of them
+     */
+    void judge(String kind, Object source, String recorded, String read) {
+        if (read.equals(recorded)) {
+            understood.merge(kind, 1, Integer::sum);
+        } else {
+            (read.startsWith(Meanings.UNKNOWN) ? unknown : misread)
+                    .add("%s in %s: says '%s', read as '%s'".formatted(kind, source, recorded, read));
+        }
+    }
+
+    /**
+     * Refunds a payment at the stand-in. Of a message that has recordings, the stand-in may give only fields that one of them has, with the
+     * same type and format of time. Returns the stand-in's answer to a second refund that exceeds what is left.
+     *
+     * @param documented names of fields that the provider documents, and that no recording had a cause to show
+     */
+    ProviderResult compareStandIn(String currency, String disputeStatus, String... documented) {
+        Map<String, Set<String>> given = new ConcurrentHashMap<>();
+        standIn.observe((request, reply) ->
+                note(given, replyKind(request.method(), request.path(), reply.status()), reply.body()));
+        var account = new TestAccount(type, standIn.address(), standIn.settings());
+        String payment = standIn.paymentId(1);
+        var captured = new Money(15_000, currency);
+        var part = new Money(10_000, currency);
+        standIn.capture(payment, captured.minor(), currency);
+        account.read(payment, captured);
+        CallOrder order = account.order(payment, part);
+        String refund = account.gateway().send(order).outcome().namedRefundId();
+        if (refund != null) {
+            account.gateway().find(refund);
+        }
+        ProviderResult excess = account.gateway().send(account.order(payment, part));
+        account.gateway().send(account.order(standIn.paymentId(2), part));
+        account.read(standIn.paymentId(2), captured);
+        standIn.dispute(payment, disputeStatus);
+        account.read(payment, captured);
+        standIn.events().forEach(event -> note(given, eventKind(event), event));
+
+        given.keySet().retainAll(recordedFields.keySet());
+        assertThat(given).as("the stand-in's messages that have recordings").isNotEmpty();
+        given.forEach((kind, fields) -> fields.stream()
+                .filter(field -> !recordedFields.get(kind).contains(field))
+                .filter(field -> Stream.of(documented).noneMatch(name -> field.contains("/" + name)))
+                .forEach(field -> invented.add(kind + ": " + field)));
+        return excess;
+    }
+
+    /** Prints the score, and fails unless every message was understood and the stand-in has invented nothing. */
+    @Override
+    public void close() {
+        server.stop(0);
+        standIn.close();
+        System.out.printf(
+                "%s: %s understood, %s needlessly unknown, %s misread; understood were %s%n",
+                type.name(),
+                understood.values().stream().mapToInt(Integer::intValue).sum(),
+                unknown.size(),
+                misread.size(),
+                understood);
+        assertThat(Stream.of(misread, invented, unknown).flatMap(faults -> faults.stream().limit(20)))
+                .as("misread messages, fields that only the stand-in gives, and needlessly unknown messages")
+                .isEmpty();
+    }
+
+    private void serve(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            String path = exchange.getRequestURI().getPath();
+            Reply reply = replies.getOrDefault(path, new Reply(501, "no recording", false));
+            if (reply.isRecorded()) {
+                note(recordedFields, replyKind(exchange.getRequestMethod(), path, reply.status()), reply.body());
+            }
+            byte[] body = reply.body().getBytes(UTF_8);
+            exchange.sendResponseHeaders(reply.status(), body.length);
+            exchange.getResponseBody().write(body);
+        }
+    }
+
+    /** Such as {@code GET /v1/refunds/ID 200}. */
+    private static String replyKind(String method, String path, int status) {
+        return method + " " + path.replaceAll("/(\\w+_\\w*\\d\\w*|[a-z]{2}_\\w+|[A-Z0-9]{16,})", "/ID") + " " + status;
+    }
+
+    private static String eventKind(String body) {
+        JsonNode event = Recordings.json(body);
+        return "event " + event.path("event_type").asText(event.findPath("eventCode").asText());
+    }
+
+    private static void note(Map<String, Set<String>> fieldsByKind, String kind, String body) {
+        Stream<String> fields = body.startsWith("{")
+                ? fields("", Recordings.json(body))
+                : Stream.of(body.split("&")).filter(field -> field.matches("\\w+=.*")).map(field -> "/" + field.split("=", 2)[0]);
+        fields.forEach(fieldsByKind.computeIfAbsent(kind, any -> ConcurrentHashMap.newKeySet())::add);
+    }
+
+    /** Each field with its type, such as {@code /amount/value STRING} or {@code /create_time 0000-00-00T00:00:00Z}. */
+    private static Stream<String> fields(String path, JsonNode node) {
+        if (node.isObject()) {
+            return node.propertyStream().flatMap(field -> fields(path + "/" + field.getKey(), field.getValue()));
+        }
+        if (node.isArray()) {
+            return node.valueStream().flatMap(item -> fields(path, item));
+        }
+        boolean isTime = node.asText().matches("\\d{4}-\\d\\d-\\d\\dT.*");
+        return Stream.of(path + " " + (isTime ? node.asText().replaceAll("\\d", "0") : node.getNodeType()));
+    }
+}

@@ -1,0 +1,540 @@
+package dev.refundfence.provider.recordings;
+
+import static dev.refundfence.provider.recordings.Meanings.DECLINED;
+import static dev.refundfence.provider.recordings.Meanings.IGNORED;
+import static dev.refundfence.provider.recordings.Meanings.LOW_BALANCE;
+import static dev.refundfence.provider.recordings.Meanings.MONEY_LEFT;
+import static dev.refundfence.provider.recordings.Meanings.NO_SUCH_PAYMENT;
+import static dev.refundfence.provider.recordings.Meanings.ofPayment;
+import static dev.refundfence.provider.recordings.Recordings.JSON;
+import static dev.refundfence.provider.recordings.Recordings.cassette;
+import static dev.refundfence.provider.recordings.Recordings.files;
+import static dev.refundfence.provider.recordings.Recordings.json;
+import static dev.refundfence.provider.recordings.Recordings.literalAfter;
+import static dev.refundfence.provider.recordings.Recordings.text;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.refundfence.core.Money;
+import dev.refundfence.csv.CsvFile;
+import dev.refundfence.csv.CsvRow;
+import dev.refundfence.csv.LineFaults;
+import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.WebhookMessage;
+import dev.refundfence.provider.adyen.AdyenProvider;
+import dev.refundfence.provider.adyen.AdyenReport;
+import dev.refundfence.provider.ecpay.EcPayProvider;
+import dev.refundfence.provider.linepay.LinePayProvider;
+import dev.refundfence.provider.mollie.MollieProvider;
+import dev.refundfence.provider.newebpay.NewebPayProvider;
+import dev.refundfence.provider.paypal.PayPalProvider;
+import dev.refundfence.provider.paypal.PayPalWebhooksAt;
+import dev.refundfence.provider.recordings.Recordings.Exchange;
+import dev.refundfence.provider.stripe.StripeProvider;
+import dev.refundfence.provider.testkit.TestAccount;
+import dev.refundfence.standin.StandInAdyen;
+import dev.refundfence.standin.StandInPayPal;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.net.URLEncoder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.crypto.Cipher;
+import javax.crypto.spec.IvParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/**
+ * Plays what the providers really sent to other projects through our adapters. What a message means is taken from its own fields, and the
+ * adapter must read the same. Then each stand-in is compared with the recordings. {@code docs/how-to/test.md} says where the files come from.
+ */
+@Tag("long")
+@Tag("recordings")
+@EnabledIfSystemProperty(named = "recordings", matches = ".+", disabledReason = "-Drecordings is not set")
+class RecordingsTest {
+
+    private static final String CASSETTES = "antiwork/gumroad/spec/support/fixtures/vcr_cassettes";
+    private static final String SMASHPIG = "wikimedia/wikimedia-fundraising-SmashPig/PaymentProviders/Adyen/Tests/Data";
+    private static final Money ANY_AMOUNT = new Money(100, "USD");
+
+    @Test
+    void stripe() throws IOException {
+        try (var playback = new Playback(new StripeProvider())) {
+            TestAccount account = playback.account(Map.of("reverse-transfer", "true", "refund-application-fee", "true"));
+            for (Path file : files(CASSETTES, ".*\\.yml")) {
+                List<Exchange> exchanges = cassette(file, "https://api.stripe.com");
+                exchanges.forEach(exchange -> playStripeReply(playback, account, file, exchange));
+                playStripePayments(playback, account, file, exchanges);
+            }
+            assertThat(Meanings.of(playback.compareStandIn("USD", "needs_response", "provider_key", "operation_key")))
+                    .isEqualTo(MONEY_LEFT);
+        }
+    }
+
+    private static void playStripeReply(Playback playback, TestAccount account, Path file, Exchange exchange) {
+        JsonNode reply = exchange.reply();
+        String id = reply.path("id").asText();
+        String succeeded = reply.path("status").asText() + " as " + id;
+        if (exchange.call().equals("POST /v1/refunds")) {
+            playback.answer("/v1/refunds", exchange.status(), reply);
+            if (exchange.status() == 200) {
+                CallOrder order = account.order(reply.path("payment_intent").asText(), stripeMoney(reply, "amount"));
+                playback.judge("refund", file, succeeded, Meanings.of(account.gateway().send(order)));
+            } else {
+                String message = reply.at("/error/message").asText();
+                String says = message.matches(".*(been refunded|charged back|unrefunded).*") ? MONEY_LEFT : DECLINED;
+                playback.judge("refusal", file, says, send(account, "pi_1", ANY_AMOUNT));
+            }
+        } else if (exchange.call().startsWith("GET /v1/refunds/re_")) {
+            playback.answer("/v1/refunds/" + id, exchange.status(), reply);
+            CallOrder order = account.order(reply.path("payment_intent").asText(), stripeMoney(reply, "amount"));
+            var known = new CallOrder(
+                    order.key(), "", order.providerKey(), order.providerPaymentId(), order.amount(), id, null, null);
+            playback.judge("look-up", file, succeeded, Meanings.of(account.gateway().lookUp(known, Way.PROVIDER_ID)));
+        } else if (exchange.call().startsWith("GET /v1/payment_intents/") && exchange.status() == 404) {
+            playback.answer("/v1/payment_intents/pi_1", 404, reply);
+            playback.judge("unknown payment", file, NO_SUCH_PAYMENT, ofPayment(account, "pi_1", ANY_AMOUNT));
+        }
+    }
+
+    /**
+     * Gumroad reads a payment's charge, refunds and disputes one by one. We ask for the charge inside its payment intent, and for lists, so
+     * these replies are put together from the last recorded state of each object. A payment is left out if the cassette lacks a part of it.
+     */
+    private static void playStripePayments(Playback playback, TestAccount account, Path file, List<Exchange> exchanges) {
+        Map<String, JsonNode> objects = new LinkedHashMap<>();
+        exchanges.forEach(exchange -> objects.put(exchange.reply().path("id").asText(), exchange.reply()));
+        objects.forEach((id, intent) -> {
+            JsonNode charge = objects.getOrDefault(intent.path("latest_charge").asText("none"), JSON.nullNode());
+            List<JsonNode> refunds = stripeObjects(objects, "refund", id);
+            List<JsonNode> disputes = stripeObjects(objects, "dispute", id);
+            long refunded = refunds.stream().mapToLong(refund -> refund.path("amount").asLong()).sum();
+            if (!id.startsWith("pi_")
+                    || charge.path("amount_captured").asLong() != intent.path("amount_received").asLong()
+                    || charge.path("amount_refunded").asLong() != refunded
+                    || charge.path("disputed").asBoolean() == disputes.isEmpty()) {
+                return;
+            }
+            playback.answer("/v1/payment_intents/" + id, 200, intent.<ObjectNode>deepCopy().set("latest_charge", charge));
+            playback.answer("/v1/refunds", 200, stripeList(refunds));
+            playback.answer("/v1/disputes", 200, stripeList(disputes));
+            String says = Meanings.payment(stripeMoney(intent, "amount_received"), refunded);
+            for (JsonNode dispute : disputes) {
+                Dispute.Status status = Map.of("won", Dispute.Status.WON, "lost", Dispute.Status.LOST)
+                        .getOrDefault(dispute.path("status").asText(), Dispute.Status.OPEN);
+                says += Meanings.dispute(status, stripeMoney(dispute, "amount"));
+            }
+            String kind = intent.hasNonNull("transfer_data") ? "destination charge" : "payment";
+            playback.judge(
+                    disputes.isEmpty() ? kind : "disputed " + kind,
+                    file,
+                    says,
+                    ofPayment(account, id, stripeMoney(intent, "amount")));
+        });
+    }
+
+    private static List<JsonNode> stripeObjects(Map<String, JsonNode> objects, String type, String payment) {
+        return objects.values().stream()
+                .filter(each -> each.path("object").asText().equals(type))
+                .filter(each -> each.path("payment_intent").asText().equals(payment))
+                .toList();
+    }
+
+    private static JsonNode stripeList(List<JsonNode> items) {
+        return JSON.valueToTree(Map.of("object", "list", "has_more", false, "data", items.reversed()));
+    }
+
+    private static Money stripeMoney(JsonNode object, String field) {
+        return new Money(object.path(field).asLong(), object.path("currency").asText().toUpperCase(Locale.ROOT));
+    }
+
+    @Test
+    void paypal() throws IOException {
+        try (var playback = new Playback(new PayPalProvider())) {
+            List<Exchange> exchanges = new ArrayList<>();
+            for (Path file : files(CASSETTES, ".*\\.yml")) {
+                exchanges.addAll(cassette(file, "https://api.sandbox.paypal.com"));
+            }
+            Exchange token = exchanges.stream()
+                    .filter(exchange -> exchange.call().equals("POST /v1/oauth2/token"))
+                    .findFirst()
+                    .orElseThrow();
+            playback.answer("/v1/oauth2/token", token.status(), token.reply());
+            playback.assume("/v1/customer/disputes", "{\"items\":[]}");
+            TestAccount account = playback.account(Map.of());
+            // A send uses the token that an earlier read has fetched.
+            exchanges.forEach(exchange -> playPayPalOrder(playback, account, exchange.reply()));
+            exchanges.stream()
+                    .filter(exchange -> exchange.call().matches("POST /v2/payments/captures/.*/refund"))
+                    .forEach(exchange -> playPayPalRefund(playback, account, exchange));
+
+            playback.assume(StandInPayPal.CERTIFICATE, StandInPayPal.KEY.certificate());
+            for (Path file : files("solidusio/solidus_paypal_commerce_platform/spec/jobs", ".*\\.json")) {
+                playPayPalEvent(playback, account, Files.readString(file));
+            }
+            json(text("jnk1m/paypal-doorbell/fixtures/witness/deliveries.json")).findValuesAsText("raw").stream()
+                    .filter(event -> event.contains("PAYMENT.CAPTURE.REFUNDED"))
+                    .forEach(event -> playPayPalEvent(playback, account, event));
+            playPayPalsSignedDeliveries(playback);
+            assertThat(Meanings.of(playback.compareStandIn("USD", "OPEN", "custom_id")))
+                    .isEqualTo(MONEY_LEFT);
+        }
+    }
+
+    /** No reply to a request for a capture is recorded. It is assumed to be the capture in its order, with the order's id as in a webhook. */
+    private static void playPayPalOrder(Playback playback, TestAccount account, JsonNode order) {
+        String orderId = order.path("id").asText();
+        for (JsonNode payments : order.path("purchase_units").findValues("payments")) {
+            ObjectNode capture = payments.at("/captures/0").deepCopy();
+            String id = capture.path("id").asText();
+            capture.withObject("/supplementary_data/related_ids").put("order_id", orderId);
+            playback.assume("/v2/payments/captures/" + id, capture);
+            playback.answer("/v2/checkout/orders/" + orderId, 200, order);
+            long refunded = payments.path("refunds")
+                    .valueStream()
+                    .mapToLong(refund -> payPalMoney(refund).minor())
+                    .sum();
+            Money captured = payPalMoney(capture);
+            playback.judge("order", orderId, Meanings.payment(captured, refunded), ofPayment(account, id, captured));
+        }
+    }
+
+    private static void playPayPalRefund(Playback playback, TestAccount account, Exchange exchange) {
+        JsonNode reply = exchange.reply();
+        boolean isMade = reply.path("status").asText().equals("COMPLETED");
+        String capture = isMade ? exchange.call().split("/", -1)[4] : playback.standIn.paymentId(1);
+        playback.answer("/v2/payments/captures/" + capture + "/refund", exchange.status(), reply);
+        String says = switch (reply.at("/details/0/issue").asText()) {
+            case "" -> "succeeded as " + reply.path("id").asText();
+            case "CAPTURE_FULLY_REFUNDED", "REFUND_AMOUNT_EXCEEDED" -> MONEY_LEFT;
+            case "REFUND_FAILED_INSUFFICIENT_FUNDS" -> LOW_BALANCE;
+            default -> DECLINED;
+        };
+        Money amount = isMade ? payPalMoney(reply) : ANY_AMOUNT;
+        playback.judge(isMade ? "refund" : "refusal", exchange.call(), says, send(account, capture, amount));
+    }
+
+    /** These have no valid signature, so the stand-in signs them. */
+    private static void playPayPalEvent(Playback playback, TestAccount account, String body) {
+        JsonNode event = json(body);
+        JsonNode refund = event.path("resource");
+        String says = IGNORED;
+        if (event.path("event_type").asText().endsWith(".REFUNDED")) {
+            String capture = refund.findValuesAsText("href").getLast().replaceFirst(".*/", "");
+            says = Meanings.refund("SUCCEEDED", refund.path("id").asText(), List.of(capture), payPalMoney(refund));
+        }
+        playback.noteEvent(body);
+        List<WebhookMessage> read = account.hear(playback.standIn.signed(body).headers(), body);
+        playback.judge("event", event.path("id"), says, Meanings.of(read));
+    }
+
+    private static void playPayPalsSignedDeliveries(Playback playback) throws IOException {
+        String node = text("paypal/PayPal-node-SDK/test/notification.js");
+        String mocks = text("paypal/PayPal-node-SDK/test/mocks/notification.js");
+        playPayPalDelivery(
+                playback,
+                literalAfter(".reply(200,", mocks.substring(mocks.indexOf("/certs/"))).asText(),
+                Stream.of("webhookId", "transmissionId", "timeStamp", "actualSignature", "eventBody")
+                        .map(name -> literalAfter("var " + name + " =", node).asText())
+                        .toList());
+        String folder = "paypal/PayPal-Java-SDK/rest-api-sdk/src/test/";
+        String java = text(folder + "java/com/paypal/base/ValidateCertTest.java");
+        playPayPalDelivery(
+                playback,
+                text(folder + "resources/testClientCert.crt"),
+                Stream.of("WEBHOOK_ID,", "TRANSMISSION_ID,", "TRANSMISSION_TIME,", "TRANSMISSION_SIG,", "requestBody =")
+                        .map(marker -> literalAfter(marker, java).asText())
+                        .toList());
+    }
+
+    /** {@code delivery}: the webhook's id, the transmission's id, time and signature, and the body. */
+    private static void playPayPalDelivery(Playback playback, String certificate, List<String> delivery) {
+        String path = "/v1/notifications/certs/CERT-recorded";
+        playback.answer(path, 200, certificate);
+        Map<String, List<String>> headers = Map.of(
+                "paypal-cert-url", List.of("https://api.sandbox.paypal.com" + path),
+                "paypal-transmission-id", List.of(delivery.get(1)),
+                "paypal-transmission-time", List.of(delivery.get(2)),
+                "paypal-transmission-sig", List.of(delivery.get(3)));
+        TestAccount account = playback.account(Map.of("webhook-secrets", delivery.get(0)));
+        WebhookMessage read = PayPalWebhooksAt.time(Instant.parse(delivery.get(2)), account.settings())
+                .read(headers, delivery.get(4).getBytes(UTF_8));
+        playback.judge("signed delivery", delivery.get(2), IGNORED, Meanings.of(List.of(read)));
+    }
+
+    /** Version 1 of the API has other names, and a negative amount for a refund. */
+    private static Money payPalMoney(JsonNode object) {
+        JsonNode amount = object.path("amount");
+        return amount.has("total") ? money(amount, "total", "currency") : money(amount, "value", "currency_code");
+    }
+
+    @Test
+    void adyen() throws IOException {
+        try (var playback = new Playback(new AdyenProvider())) {
+            String library = "Adyen/adyen-python-api-library/test/";
+            String key = literalAfter("hmac_key =", text(library + "UtilTest.py")).asText();
+            for (Path file : files(library + "mocks/util", ".*\\.json")) {
+                JsonNode item = json(Files.readString(file));
+                String account = item.path("merchantAccountCode").asText() + "/test";
+                TestAccount signedFor = playback.account(Map.of("account", account, "webhook-secrets", key));
+                playback.judge("signed delivery", file, IGNORED, hearAdyen(playback, signedFor, item));
+            }
+            TestAccount account = playback.account(Map.of());
+            for (Path file : files(SMASHPIG, "ipn_.*\\.json")) {
+                playAdyenEvent(playback, account, file);
+            }
+            for (Path file : files(SMASHPIG, "settlement_detail_report.*\\.csv")) {
+                playAdyenReport(playback, file);
+            }
+            String ruby = text("activemerchant/active_merchant/test/unit/gateways/adyen_test.rb");
+            JsonNode refusal = literalAfter("<<-RESPONSE", ruby.substring(ruby.indexOf("def failed_refund_response")));
+            String payment = playback.standIn.paymentId(1);
+            playback.answer("/v72/payments/" + payment + "/refunds", refusal.path("status").asInt(), refusal);
+            playback.judge("refusal", "adyen_test.rb", DECLINED, send(account, payment, ANY_AMOUNT));
+            playback.compareStandIn("EUR", "CHARGEBACK");
+        }
+    }
+
+    /** Their references and signatures are partly placeholders, so the stand-in signs them for its own account. */
+    private static void playAdyenEvent(Playback playback, TestAccount account, Path file) throws IOException {
+        JsonNode recorded = json(Files.readString(file).replaceAll("YOUR_(PSP|MERCHANT)_REFERENCE", "$10000000000000"));
+        ObjectNode item = recorded.findParents("eventCode").getFirst().deepCopy();
+        item.put("merchantAccountCode", "ShopECOM");
+        String[] signed = Stream.of(("pspReference originalReference merchantAccountCode merchantReference amount/value"
+                                + " amount/currency eventCode success")
+                        .split(" "))
+                .map(field -> item.at("/" + field).asText(""))
+                .toArray(String[]::new);
+        JsonNode signature = json(((StandInAdyen) playback.standIn).event(signed)).findValue("hmacSignature");
+        item.withObjectProperty("additionalData").set("hmacSignature", signature);
+
+        String id = item.path("pspReference").asText();
+        List<String> payment = item.findValuesAsText("originalReference");
+        var amount = new Money(item.at("/amount/value").asLong(), item.at("/amount/currency").asText());
+        boolean isLost = item.at("/additionalData/disputeStatus").asText().equals("Lost");
+        String says = switch (item.path("eventCode").asText() + " " + item.path("success").asText()) {
+            case "REFUND true" -> Meanings.refund("SUCCEEDED", id, payment, amount);
+            case "REFUNDED_REVERSED true" -> Meanings.refund("FAILED", id, payment, amount);
+            case "NOTIFICATION_OF_CHARGEBACK true", "CHARGEBACK true" ->
+                payment + Meanings.dispute(isLost ? Dispute.Status.LOST : Dispute.Status.OPEN, amount);
+            case "CHARGEBACK_REVERSED true", "PREARBITRATION_WON true" ->
+                payment + Meanings.dispute(Dispute.Status.WON, amount);
+            case "SECOND_CHARGEBACK true", "PREARBITRATION_LOST true" ->
+                payment + Meanings.dispute(Dispute.Status.LOST, amount);
+            case "CANCELLATION true", "CAPTURE_FAILED true" -> "never collected: " + payment.getFirst();
+            case "AUTHORISATION false", "OFFER_CLOSED true" -> "never collected: " + id;
+            default -> IGNORED;
+        };
+        playback.judge("event", file, says, hearAdyen(playback, account, item));
+    }
+
+    private static String hearAdyen(Playback playback, TestAccount account, JsonNode item) {
+        String body = "{\"live\":\"false\",\"notificationItems\":[{\"NotificationRequestItem\":" + item + "}]}";
+        playback.noteEvent(body);
+        return Meanings.of(account.hear(playback.standIn.signed(body).headers(), body));
+    }
+
+    private static void playAdyenReport(Playback playback, Path file) throws IOException {
+        Map<String, String> statuses =
+                Map.of("Refunded", "SUCCEEDED", "Chargeback", "CHARGEBACK", "ChargebackReversed", "CHARGEBACK_REVERSED");
+        List<String> says = new ArrayList<>();
+        List<String> read = new ArrayList<>();
+        try (var rows = new CsvFile(Files.newBufferedReader(file));
+                var report = new CsvFile(Files.newBufferedReader(file))) {
+            for (CsvRow row = rows.next(); row != null; row = rows.next()) {
+                if (statuses.containsKey(row.text("type"))) {
+                    says.add(Meanings.refund(
+                            statuses.get(row.text("type")),
+                            row.text("modification reference"),
+                            List.of(row.text("psp reference")),
+                            money(row.text("gross debit (gc)") + row.text("gross credit (gc)"), row.text("gross currency"))));
+                }
+            }
+            LineFaults faults = new AdyenReport.Format()
+                    .open(report, "")
+                    .readAll(line -> read.add(Meanings.refund(
+                            line.status(), line.providerRefundId(), line.providerPaymentIds(), line.amount())));
+            playback.judge("report", file, "" + says, faults.count() == 0 ? "" + read : Meanings.UNKNOWN + faults.first());
+        }
+    }
+
+    @Test
+    void mollie() throws IOException {
+        try (var playback = new Playback(new MollieProvider())) {
+            TestAccount account = playback.account(Map.of());
+            for (Path file : files("mollie/mollie-api-node/tests/__nock-fixtures__", ".*\\.json")) {
+                for (JsonNode exchange : json(Files.readString(file))) {
+                    JsonNode reply = exchange.path("response");
+                    String id = reply.path("id").asText("tr_1");
+                    playback.answer("/v2/payments/" + id, reply.has("id") ? 200 : exchange.path("status").asInt(), reply);
+                    if (reply.path("resource").asText().equals("payment")) {
+                        for (String list : List.of("refunds", "chargebacks")) {
+                            playback.assume(
+                                    "/v2/payments/" + id + "/" + list,
+                                    "{\"_embedded\":{\"" + list + "\":[]},\"_links\":{\"next\":null}}");
+                        }
+                        Money amount = money(reply.path("amount"), "value", "currency");
+                        long captured = reply.path("status").asText().equals("paid") ? amount.minor() : 0;
+                        String says = Meanings.payment(new Money(captured, amount.currency()), 0);
+                        playback.judge("payment", id, says, ofPayment(account, id, amount));
+                    } else if (exchange.path("status").asInt() == 404) {
+                        playback.judge("unknown payment", file, NO_SUCH_PAYMENT, ofPayment(account, id, ANY_AMOUNT));
+                    }
+                }
+            }
+            // Only unpaid payments are recorded.
+            playback.compareStandIn("EUR", "received", "amountRefunded", "amountChargedBack", "chargebacks");
+        }
+    }
+
+    /** The keys are those of ECPay's public staging merchants. */
+    @Test
+    void ecpay() throws IOException, GeneralSecurityException {
+        try (var playback = new Playback(new EcPayProvider())) {
+            String paid = "paid-tw/payment/packages/payment-ecpay/src/";
+            String details = text(paid + "credit/__tests__/credit-fixtures.ts").replaceAll("(?<=\\d)_(?=\\d)", "");
+            JsonNode detail = literalAfter("DETAIL_AUTHORIZED =", details);
+            String config = text(paid + "config.ts");
+            playEcPayOrder(
+                    playback,
+                    literalAfter("QUERY_PAID =", text(paid + "__tests__/ecpay-fixtures.ts")).asText(),
+                    detail,
+                    literalAfter("hashKey:", config).asText(), literalAfter("hashIv:", config).asText());
+
+            String aio = "simenkid/node-ecpay-aio/src/__tests__/";
+            String settings = text(aio + "test_setting.ts");
+            String key = literalAfter("HashKey:", settings).asText();
+            String iv = literalAfter("HashIV:", settings).asText();
+            List<String> examples = List.of(text(aio + "queries/TradeInfoQuery.test.ts").split("// Example"));
+            for (String example : examples.subList(1, examples.size())) {
+                String form = json(example)
+                        .propertyStream()
+                        .map(field -> field.getKey() + "=" + field.getValue().asText())
+                        .collect(Collectors.joining("&"));
+                // Only cards are refunded. An unknown order has no type.
+                if (form.matches(".*&PaymentType=(Credit_CreditCard)?&.*")) {
+                    playEcPayOrder(playback, form, detail, key, iv);
+                }
+            }
+            playback.compareStandIn("TWD", "");
+        }
+    }
+
+    /** {@code detail}: the one recorded card detail. It stands for that of each order whose record has no {@code gwsr}. */
+    private static void playEcPayOrder(Playback playback, String form, JsonNode detail, String key, String iv)
+            throws GeneralSecurityException {
+        JsonNode order = fields(form);
+        Cipher aes = Cipher.getInstance("AES/CBC/PKCS5Padding");
+        aes.init(Cipher.ENCRYPT_MODE, new SecretKeySpec(key.getBytes(UTF_8), "AES"), new IvParameterSpec(iv.getBytes(UTF_8)));
+        byte[] data = aes.doFinal(URLEncoder.encode(detail.toString(), UTF_8).getBytes(UTF_8));
+        playback.assume("/1.0.0/CreditDetail/QueryTrade", "{\"TransCode\":1,\"Data\":\"" + Base64.getEncoder().encodeToString(data) + "\"}");
+
+        boolean isPaid = order.path("TradeStatus").asText().equals("1");
+        String dollars = isPaid ? order.path("TradeAmt").asText() : "1";
+        String gwsr = order.path("gwsr").asText(detail.at("/RtnValue/TradeID").asText());
+        playback.assume("/CreditDetail/QueryTrade/V2", """
+            {"RtnMsg":"","RtnValue":{"TradeID":"%s","amount":"%2$s","status":"已關帳",
+            "close_data":[{"status":"已關帳","amount":"%2$s"}]}}\
+            """.formatted(gwsr, dollars));
+        playback.answer("/Cashier/QueryTradeInfo/V5", 200, form);
+        TestAccount account = playback.account(
+                Map.of("merchant-id", order.path("MerchantID").asText(), "hash-key", key, "hash-iv", iv));
+        String id = order.path("MerchantTradeNo").asText() + "/" + (isPaid ? order.path("TradeNo").asText() : "1") + "/" + gwsr;
+        Money amount = money(dollars, "TWD");
+        String says = isPaid ? Meanings.payment(amount, 0) : NO_SUCH_PAYMENT;
+        playback.judge("signed order", id, says, ofPayment(account, id, amount));
+    }
+
+    /** The keys are those of the example in NewebPay's manual. */
+    @Test
+    void newebpay() throws IOException {
+        try (var playback = new Playback(new NewebPayProvider())) {
+            String tests = "omnipay-taiwan/omnipay-newebpay/tests/";
+            String php = text(tests + "Message/FetchTransactionRequestTest.php");
+            TestAccount account = playback.account(Map.of(
+                    "merchant-id", literalAfter("'MerchantID' =>", php).asText(),
+                    "hash-key", literalAfter("'HashKey' =>", php).asText(),
+                    "hash-iv", literalAfter("'HashIV' =>", php).asText()));
+
+            JsonNode query = json(text(tests + "Mock/FetchTransactionSuccessJSON.txt").lines().toList().getLast());
+            JsonNode payment = query.path("Result");
+            playback.answer("/API/QueryTradeInfo", 200, query);
+            Money amount = money(payment.path("Amt").asText(), "TWD");
+            long captured = payment.path("CloseStatus").asText().equals("3") ? amount.minor() : 0;
+            String says = Meanings.payment(new Money(captured, "TWD"), 0);
+            playback.judge("signed payment", tests, says, ofPayment(account, newebPayId(payment), amount));
+
+            // It was asked for as a form, and we ask for JSON.
+            JsonNode refusal = fields(text(tests + "Mock/RefundFailed.txt").lines().toList().getLast());
+            playback.assume("/API/CreditCard/Close", JSON.valueToTree(Map.of("Status", refusal.path("Status"), "Result", refusal)));
+            playback.judge("refusal", tests, DECLINED, send(account, newebPayId(refusal), amount));
+            // The recorded payment is not captured yet.
+            playback.compareStandIn("TWD", "", "CloseAmt");
+        }
+    }
+
+    private static String newebPayId(JsonNode trade) {
+        return trade.path("MerchantOrderNo").asText() + "/" + trade.path("TradeNo").asText();
+    }
+
+    @Test
+    void linepay() throws IOException {
+        try (var playback = new Playback(new LinePayProvider())) {
+            TestAccount account = playback.account(Map.of());
+            JsonNode details = linePayReply("payment-details.md");
+            JsonNode payment = details.at("/info/0");
+            String id = payment.path("transactionId").asText();
+            Money paid = money(payment.at("/payInfo/0/amount").asText(), "TWD");
+            Money refunded = money(payment.at("/refundList/0/refundAmount").asText(), "TWD");
+            playback.answer("/v4/payments", 200, details);
+            playback.judge("payment", id, Meanings.payment(paid, refunded.minor()), ofPayment(account, id, paid));
+
+            JsonNode refund = linePayReply("refund.md");
+            playback.answer("/v4/payments/" + id + "/refund", 200, refund);
+            // The reply names no amount, so it proves nothing yet.
+            playback.judge("refund", id, "pending as " + refund.at("/info/refundTransactionId"), send(account, id, refunded));
+            playback.compareStandIn("TWD", "");
+        }
+    }
+
+    /** The library that printed these replies has put their ids into quotes. LINE Pay sends numbers. */
+    private static JsonNode linePayReply(String page) throws IOException {
+        String text = text("enylin/line-pay-merchant/docs/api-reference/" + page);
+        return literalAfter("```json", text.replaceAll("\"(\\d{19})\"", "$1")).path("body");
+    }
+
+    private static String send(TestAccount account, String payment, Money amount) {
+        return Meanings.of(account.gateway().send(account.order(payment, amount)));
+    }
+
+    private static JsonNode fields(String form) {
+        ObjectNode fields = JSON.createObjectNode();
+        Stream.of(form.split("&")).map(field -> field.split("=", 2)).forEach(field -> fields.put(field[0], field[1]));
+        return fields;
+    }
+
+    private static Money money(JsonNode amount, String valueField, String currencyField) {
+        return money(amount.path(valueField).asText(), amount.path(currencyField).asText());
+    }
+
+    /** {@code major}: in major units; its sign is dropped. */
+    private static Money money(String major, String currency) {
+        return new Money(new BigDecimal(major).abs().movePointRight(Money.decimals(currency)).longValueExact(), currency);
+    }
+}
