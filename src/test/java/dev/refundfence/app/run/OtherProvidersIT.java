@@ -17,6 +17,7 @@ import dev.refundfence.store.payment.Payment;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -182,7 +183,8 @@ class OtherProvidersIT {
         shop.register(early.name, new Payment.At("adyen", "ShopECOM/test", early.id), new Money(10_000, "EUR"));
         Scene partly = Scene.at("adyen", "partly");
         partly.tell(adyen.event("PARTLY", partly.id, "ShopECOM", "", "4000", "EUR", "CHARGEBACK", "true"));
-        partly.tell(adyen.event("PARTLY", partly.id, "ShopECOM", "", "1000", "EUR", "CHARGEBACK_REVERSED", "true"));
+        partly.tell(aMinuteLater(
+                adyen.event("PARTLY", partly.id, "ShopECOM", "", "1000", "EUR", "CHARGEBACK_REVERSED", "true")));
 
         assertThat(List.of(early, partly))
                 .allSatisfy(scene -> assertThat(scene.outflows()).contains("unexplained reported"));
@@ -195,9 +197,15 @@ class OtherProvidersIT {
         scene.tell(adyen.event("AFTERALL", scene.id, "ShopECOM", "", "3000", "EUR", "REFUND", "false"));
         assertThat(scene.outflows()).containsExactly("refund reversed");
 
-        scene.tell(adyen.event("AFTERALL", scene.id, "ShopECOM", "", "3000", "EUR", "REFUND", "true"));
+        scene.tell(aMinuteLater(adyen.event("AFTERALL", scene.id, "ShopECOM", "", "3000", "EUR", "REFUND", "true")));
 
         assertThat(scene.outflows()).contains("unexplained reported");
+    }
+
+    /** Adyen dates its events to the second, and does not sign the date. */
+    private static String aMinuteLater(String event) {
+        return event.replaceFirst(
+                "(?<=\"eventDate\":\")[^\"]*", Instant.now().plusSeconds(60).toString());
     }
 
     @Test

@@ -3,6 +3,8 @@ package dev.refundfence.standin;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Currency;
 import java.util.HashMap;
@@ -148,6 +150,12 @@ public abstract class Records {
 
     synchronized Instant now() {
         return clock.instant().plus(passed);
+    }
+
+    /** As Adyen and PayPal write a time: in whole seconds, with the offset of their own zone. */
+    static String localTime(Instant time, String zone) {
+        return DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ssxxx", Locale.ROOT)
+                .format(time.atZone(ZoneId.of(zone)));
     }
 
     static int decimals(String currency) {

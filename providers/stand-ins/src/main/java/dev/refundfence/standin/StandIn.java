@@ -321,7 +321,9 @@ public abstract class StandIn extends Records implements AutoCloseable {
             if (reply.status() > 0) {
                 byte[] bytes = reply.body().getBytes(StandardCharsets.UTF_8);
                 exchange.getResponseHeaders().set("Content-Type", contentType());
-                exchange.getResponseHeaders().set("Idempotent-Replayed", "" + reply.replayed());
+                if (reply.replayed()) {
+                    exchange.getResponseHeaders().set("Idempotent-Replayed", "true");
+                }
                 exchange.sendResponseHeaders(reply.status(), bytes.length);
                 exchange.getResponseBody().write(bytes);
             }

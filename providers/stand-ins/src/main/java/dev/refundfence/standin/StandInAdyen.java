@@ -88,7 +88,7 @@ public final class StandInAdyen extends StandIn {
                         fields[5],
                         fields[6],
                         fields[7],
-                        now());
+                        localTime(now(), "Europe/Amsterdam"));
     }
 
     /** The next refund of this payment is received, and then refused by a webhook with this {@code reason}. */

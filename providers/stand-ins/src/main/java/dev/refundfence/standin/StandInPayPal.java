@@ -227,7 +227,7 @@ public final class StandInPayPal extends StandIn {
         Optional<Payment> payment = Optional.ofNullable(payments.get(id.replaceFirst("^(O|PP-)", "")));
         Optional<String> found = switch (request.part(3)) {
             case "refunds" -> shown(id).map(this::json);
-            case "captures" -> Optional.ofNullable(payments.get(id)).map(this::json);
+            case "captures" -> Optional.ofNullable(payments.get(id)).map(paid -> capture(paid, !sales.contains(id)));
             case "orders" ->
                 payment.filter(paid -> !withoutOrder.contains(paid.id())).map(this::order);
             case "disputes" -> payment.map(this::dispute);
@@ -271,7 +271,8 @@ public final class StandInPayPal extends StandIn {
         return new Reply(200, "{\"access_token\":\"%s\",\"expires_in\":%s}".formatted(token, TOKEN_LIFE.toSeconds()));
     }
 
-    private String json(Payment payment) {
+    /** A capture inside its order does not name that order, and a sale has none. */
+    private String capture(Payment payment, boolean namesOrder) {
         long left = left(payment.id());
         String order = ",\"supplementary_data\":{\"related_ids\":{\"order_id\":\"O" + payment.id() + "\"}}";
         return """
@@ -280,13 +281,14 @@ public final class StandInPayPal extends StandIn {
                         payment.id(),
                         left <= 0 ? "REFUNDED" : left < payment.captured() ? "PARTIALLY_REFUNDED" : "COMPLETED",
                         amount(payment.captured(), payment),
-                        sales.contains(payment.id()) ? "" : order);
+                        namesOrder ? order : "");
     }
 
     private String order(Payment payment) {
         String listed = listed(payment.id()).stream().map(this::json).collect(Collectors.joining(","));
         return "{\"id\":\"O%s\",\"status\":\"COMPLETED\",\"purchase_units\":[{\"payments\":{\"captures\":[%s]%s}}]}"
-                .formatted(payment.id(), json(payment), listed.isEmpty() ? "" : ",\"refunds\":[" + listed + "]");
+                .formatted(
+                        payment.id(), capture(payment, false), listed.isEmpty() ? "" : ",\"refunds\":[" + listed + "]");
     }
 
     /** A refund without references of its own shows the payment's. Its total leaves out all later refunds. */
@@ -305,7 +307,7 @@ public final class StandInPayPal extends StandIn {
                         amount(refund.amount(), payment(refund.payment())),
                         refund.references().getOrDefault("custom_id", "7f9c24e8-3b12-4fef-91e0-56a2b9d1c0aa"),
                         refund.references().getOrDefault("invoice_id", "invoice-1"),
-                        refund.madeAt().truncatedTo(ChronoUnit.SECONDS),
+                        localTime(refund.madeAt(), "America/Los_Angeles"),
                         amount(total, payment(refund.payment())),
                         API,
                         refund.payment());

@@ -162,7 +162,15 @@ public final class StandInStripe extends StandIn {
         if (left == 0) {
             return error(400, "invalid_request_error", "\"code\":\"charge_already_refunded\"");
         }
-        return order.amount() > left ? error(400, "invalid_request_error", "\"param\":\"amount\"") : make(order);
+        if (order.amount() > left) {
+            // This refusal has no code. Only its message says whether an earlier refund is the cause.
+            String limit = refunded(order.payment()) > 0 ? "unrefunded amount on charge" : "charge amount";
+            return error(
+                    400,
+                    "invalid_request_error",
+                    "\"param\":\"amount\",\"message\":\"Refund amount is greater than " + limit + "\"");
+        }
+        return make(order);
     }
 
     private @Nullable String invalidParameter(Order order) {

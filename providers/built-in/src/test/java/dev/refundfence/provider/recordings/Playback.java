@@ -53,7 +53,8 @@ final class Playback implements AutoCloseable {
     TestAccount account(Map<String, String> settings) {
         Map<String, String> all = new HashMap<>(standIn.settings());
         all.putAll(settings);
-        return new TestAccount(type, URI.create("http://127.0.0.1:" + server.getAddress().getPort()), all);
+        return new TestAccount(
+                type, URI.create("http://127.0.0.1:" + server.getAddress().getPort()), all);
     }
 
     /** From now on requests for this path get this recorded reply. */
@@ -135,7 +136,8 @@ final class Playback implements AutoCloseable {
                 unknown.size(),
                 misread.size(),
                 understood);
-        assertThat(Stream.of(misread, invented, unknown).flatMap(faults -> faults.stream().limit(20)))
+        assertThat(Stream.of(misread, invented, unknown)
+                        .flatMap(faults -> faults.stream().limit(20)))
                 .as("misread messages, fields that only the stand-in gives, and needlessly unknown messages")
                 .isEmpty();
     }
@@ -160,13 +162,16 @@ final class Playback implements AutoCloseable {
 
     private static String eventKind(String body) {
         JsonNode event = Recordings.json(body);
-        return "event " + event.path("event_type").asText(event.findPath("eventCode").asText());
+        return "event "
+                + event.path("event_type").asText(event.findPath("eventCode").asText());
     }
 
     private static void note(Map<String, Set<String>> fieldsByKind, String kind, String body) {
         Stream<String> fields = body.startsWith("{")
                 ? fields("", Recordings.json(body))
-                : Stream.of(body.split("&")).filter(field -> field.matches("\\w+=.*")).map(field -> "/" + field.split("=", 2)[0]);
+                : Stream.of(body.split("&"))
+                        .filter(field -> field.matches("\\w+=.*"))
+                        .map(field -> "/" + field.split("=", 2)[0]);
         fields.forEach(fieldsByKind.computeIfAbsent(kind, any -> ConcurrentHashMap.newKeySet())::add);
     }
 

@@ -78,7 +78,10 @@ final class Recordings {
                 .filter(each -> each.at("/response/body/string").asText().startsWith("{"))
                 .map(each -> new Exchange(
                         each.at("/request/method").asText().toUpperCase(Locale.ROOT) + " "
-                                + each.at("/request/uri").asText().replace(host, "").replaceFirst("\\?.*", ""),
+                                + each.at("/request/uri")
+                                        .asText()
+                                        .replace(host, "")
+                                        .replaceFirst("\\?.*", ""),
                         each.at("/request/body/string").asText(),
                         each.at("/response/status/code").asInt(),
                         json(each.at("/response/body/string").asText())))

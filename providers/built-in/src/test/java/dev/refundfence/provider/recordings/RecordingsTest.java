@@ -76,7 +76,8 @@ class RecordingsTest {
     @Test
     void stripe() throws IOException {
         try (var playback = new Playback(new StripeProvider())) {
-            TestAccount account = playback.account(Map.of("reverse-transfer", "true", "refund-application-fee", "true"));
+            TestAccount account =
+                    playback.account(Map.of("reverse-transfer", "true", "refund-application-fee", "true"));
             for (Path file : files(CASSETTES, ".*\\.yml")) {
                 List<Exchange> exchanges = cassette(file, "https://api.stripe.com");
                 exchanges.forEach(exchange -> playStripeReply(playback, account, file, exchange));
@@ -95,7 +96,8 @@ class RecordingsTest {
             playback.answer("/v1/refunds", exchange.status(), reply);
             if (exchange.status() == 200) {
                 CallOrder order = account.order(reply.path("payment_intent").asText(), stripeMoney(reply, "amount"));
-                playback.judge("refund", file, succeeded, Meanings.of(account.gateway().send(order)));
+                playback.judge(
+                        "refund", file, succeeded, Meanings.of(account.gateway().send(order)));
             } else {
                 String message = reply.at("/error/message").asText();
                 String says = message.matches(".*(been refunded|charged back|unrefunded).*") ? MONEY_LEFT : DECLINED;
@@ -106,7 +108,8 @@ class RecordingsTest {
             CallOrder order = account.order(reply.path("payment_intent").asText(), stripeMoney(reply, "amount"));
             var known = new CallOrder(
                     order.key(), "", order.providerKey(), order.providerPaymentId(), order.amount(), id, null, null);
-            playback.judge("look-up", file, succeeded, Meanings.of(account.gateway().lookUp(known, Way.PROVIDER_ID)));
+            playback.judge(
+                    "look-up", file, succeeded, Meanings.of(account.gateway().lookUp(known, Way.PROVIDER_ID)));
         } else if (exchange.call().startsWith("GET /v1/payment_intents/") && exchange.status() == 404) {
             playback.answer("/v1/payment_intents/pi_1", 404, reply);
             playback.judge("unknown payment", file, NO_SUCH_PAYMENT, ofPayment(account, "pi_1", ANY_AMOUNT));
@@ -117,21 +120,28 @@ class RecordingsTest {
      * Gumroad reads a payment's charge, refunds and disputes one by one. We ask for the charge inside its payment intent, and for lists, so
      * these replies are put together from the last recorded state of each object. A payment is left out if the cassette lacks a part of it.
      */
-    private static void playStripePayments(Playback playback, TestAccount account, Path file, List<Exchange> exchanges) {
+    private static void playStripePayments(
+            Playback playback, TestAccount account, Path file, List<Exchange> exchanges) {
         Map<String, JsonNode> objects = new LinkedHashMap<>();
         exchanges.forEach(exchange -> objects.put(exchange.reply().path("id").asText(), exchange.reply()));
         objects.forEach((id, intent) -> {
             JsonNode charge = objects.getOrDefault(intent.path("latest_charge").asText("none"), JSON.nullNode());
             List<JsonNode> refunds = stripeObjects(objects, "refund", id);
             List<JsonNode> disputes = stripeObjects(objects, "dispute", id);
-            long refunded = refunds.stream().mapToLong(refund -> refund.path("amount").asLong()).sum();
+            long refunded = refunds.stream()
+                    .mapToLong(refund -> refund.path("amount").asLong())
+                    .sum();
             if (!id.startsWith("pi_")
-                    || charge.path("amount_captured").asLong() != intent.path("amount_received").asLong()
+                    || charge.path("amount_captured").asLong()
+                            != intent.path("amount_received").asLong()
                     || charge.path("amount_refunded").asLong() != refunded
                     || charge.path("disputed").asBoolean() == disputes.isEmpty()) {
                 return;
             }
-            playback.answer("/v1/payment_intents/" + id, 200, intent.<ObjectNode>deepCopy().set("latest_charge", charge));
+            playback.answer(
+                    "/v1/payment_intents/" + id,
+                    200,
+                    intent.<ObjectNode>deepCopy().set("latest_charge", charge));
             playback.answer("/v1/refunds", 200, stripeList(refunds));
             playback.answer("/v1/disputes", 200, stripeList(disputes));
             String says = Meanings.payment(stripeMoney(intent, "amount_received"), refunded);
@@ -142,7 +152,9 @@ class RecordingsTest {
             }
             String kind = intent.hasNonNull("transfer_data") ? "destination charge" : "payment";
             playback.judge(
-                    disputes.isEmpty() ? kind : "disputed " + kind,
+                    disputes.isEmpty()
+                            ? kind
+                            : "dispute " + disputes.getFirst().path("status").asText(),
                     file,
                     says,
                     ofPayment(account, id, stripeMoney(intent, "amount")));
@@ -161,7 +173,8 @@ class RecordingsTest {
     }
 
     private static Money stripeMoney(JsonNode object, String field) {
-        return new Money(object.path(field).asLong(), object.path("currency").asText().toUpperCase(Locale.ROOT));
+        return new Money(
+                object.path(field).asLong(), object.path("currency").asText().toUpperCase(Locale.ROOT));
     }
 
     @Test
@@ -249,7 +262,8 @@ class RecordingsTest {
         String mocks = text("paypal/PayPal-node-SDK/test/mocks/notification.js");
         playPayPalDelivery(
                 playback,
-                literalAfter(".reply(200,", mocks.substring(mocks.indexOf("/certs/"))).asText(),
+                literalAfter(".reply(200,", mocks.substring(mocks.indexOf("/certs/")))
+                        .asText(),
                 Stream.of("webhookId", "transmissionId", "timeStamp", "actualSignature", "eventBody")
                         .map(name -> literalAfter("var " + name + " =", node).asText())
                         .toList());
@@ -288,7 +302,8 @@ class RecordingsTest {
     void adyen() throws IOException {
         try (var playback = new Playback(new AdyenProvider())) {
             String library = "Adyen/adyen-python-api-library/test/";
-            String key = literalAfter("hmac_key =", text(library + "UtilTest.py")).asText();
+            String key =
+                    literalAfter("hmac_key =", text(library + "UtilTest.py")).asText();
             for (Path file : files(library + "mocks/util", ".*\\.json")) {
                 JsonNode item = json(Files.readString(file));
                 String account = item.path("merchantAccountCode").asText() + "/test";
@@ -305,7 +320,10 @@ class RecordingsTest {
             String ruby = text("activemerchant/active_merchant/test/unit/gateways/adyen_test.rb");
             JsonNode refusal = literalAfter("<<-RESPONSE", ruby.substring(ruby.indexOf("def failed_refund_response")));
             String payment = playback.standIn.paymentId(1);
-            playback.answer("/v72/payments/" + payment + "/refunds", refusal.path("status").asInt(), refusal);
+            playback.answer(
+                    "/v72/payments/" + payment + "/refunds",
+                    refusal.path("status").asInt(),
+                    refusal);
             playback.judge("refusal", "adyen_test.rb", DECLINED, send(account, payment, ANY_AMOUNT));
             playback.compareStandIn("EUR", "CHARGEBACK");
         }
@@ -321,14 +339,17 @@ class RecordingsTest {
                         .split(" "))
                 .map(field -> item.at("/" + field).asText(""))
                 .toArray(String[]::new);
-        JsonNode signature = json(((StandInAdyen) playback.standIn).event(signed)).findValue("hmacSignature");
+        JsonNode signature =
+                json(((StandInAdyen) playback.standIn).event(signed)).findValue("hmacSignature");
         item.withObjectProperty("additionalData").set("hmacSignature", signature);
 
         String id = item.path("pspReference").asText();
         List<String> payment = item.findValuesAsText("originalReference");
-        var amount = new Money(item.at("/amount/value").asLong(), item.at("/amount/currency").asText());
+        var amount = new Money(
+                item.at("/amount/value").asLong(), item.at("/amount/currency").asText());
         boolean isLost = item.at("/additionalData/disputeStatus").asText().equals("Lost");
-        String says = switch (item.path("eventCode").asText() + " " + item.path("success").asText()) {
+        String says = switch (item.path("eventCode").asText() + " "
+                + item.path("success").asText()) {
             case "REFUND true" -> Meanings.refund("SUCCEEDED", id, payment, amount);
             case "REFUNDED_REVERSED true" -> Meanings.refund("FAILED", id, payment, amount);
             case "NOTIFICATION_OF_CHARGEBACK true", "CHARGEBACK true" ->
@@ -351,8 +372,8 @@ class RecordingsTest {
     }
 
     private static void playAdyenReport(Playback playback, Path file) throws IOException {
-        Map<String, String> statuses =
-                Map.of("Refunded", "SUCCEEDED", "Chargeback", "CHARGEBACK", "ChargebackReversed", "CHARGEBACK_REVERSED");
+        Map<String, String> statuses = Map.of(
+                "Refunded", "SUCCEEDED", "Chargeback", "CHARGEBACK", "ChargebackReversed", "CHARGEBACK_REVERSED");
         List<String> says = new ArrayList<>();
         List<String> read = new ArrayList<>();
         try (var rows = new CsvFile(Files.newBufferedReader(file));
@@ -363,14 +384,17 @@ class RecordingsTest {
                             statuses.get(row.text("type")),
                             row.text("modification reference"),
                             List.of(row.text("psp reference")),
-                            money(row.text("gross debit (gc)") + row.text("gross credit (gc)"), row.text("gross currency"))));
+                            money(
+                                    row.text("gross debit (gc)") + row.text("gross credit (gc)"),
+                                    row.text("gross currency"))));
                 }
             }
             LineFaults faults = new AdyenReport.Format()
                     .open(report, "")
                     .readAll(line -> read.add(Meanings.refund(
                             line.status(), line.providerRefundId(), line.providerPaymentIds(), line.amount())));
-            playback.judge("report", file, "" + says, faults.count() == 0 ? "" + read : Meanings.UNKNOWN + faults.first());
+            playback.judge(
+                    "report", file, "" + says, faults.count() == 0 ? "" + read : Meanings.UNKNOWN + faults.first());
         }
     }
 
@@ -382,7 +406,10 @@ class RecordingsTest {
                 for (JsonNode exchange : json(Files.readString(file))) {
                     JsonNode reply = exchange.path("response");
                     String id = reply.path("id").asText("tr_1");
-                    playback.answer("/v2/payments/" + id, reply.has("id") ? 200 : exchange.path("status").asInt(), reply);
+                    playback.answer(
+                            "/v2/payments/" + id,
+                            reply.has("id") ? 200 : exchange.path("status").asInt(),
+                            reply);
                     if (reply.path("resource").asText().equals("payment")) {
                         for (String list : List.of("refunds", "chargebacks")) {
                             playback.assume(
@@ -413,15 +440,18 @@ class RecordingsTest {
             String config = text(paid + "config.ts");
             playEcPayOrder(
                     playback,
-                    literalAfter("QUERY_PAID =", text(paid + "__tests__/ecpay-fixtures.ts")).asText(),
+                    literalAfter("QUERY_PAID =", text(paid + "__tests__/ecpay-fixtures.ts"))
+                            .asText(),
                     detail,
-                    literalAfter("hashKey:", config).asText(), literalAfter("hashIv:", config).asText());
+                    literalAfter("hashKey:", config).asText(),
+                    literalAfter("hashIv:", config).asText());
 
             String aio = "simenkid/node-ecpay-aio/src/__tests__/";
             String settings = text(aio + "test_setting.ts");
             String key = literalAfter("HashKey:", settings).asText();
             String iv = literalAfter("HashIV:", settings).asText();
-            List<String> examples = List.of(text(aio + "queries/TradeInfoQuery.test.ts").split("// Example"));
+            List<String> examples =
+                    List.of(text(aio + "queries/TradeInfoQuery.test.ts").split("// Example"));
             for (String example : examples.subList(1, examples.size())) {
                 String form = json(example)
                         .propertyStream()
@@ -441,9 +471,14 @@ class RecordingsTest {
             throws GeneralSecurityException {
         JsonNode order = fields(form);
         Cipher aes = Cipher.getInstance("AES/CBC/PKCS5Padding");
-        aes.init(Cipher.ENCRYPT_MODE, new SecretKeySpec(key.getBytes(UTF_8), "AES"), new IvParameterSpec(iv.getBytes(UTF_8)));
+        aes.init(
+                Cipher.ENCRYPT_MODE,
+                new SecretKeySpec(key.getBytes(UTF_8), "AES"),
+                new IvParameterSpec(iv.getBytes(UTF_8)));
         byte[] data = aes.doFinal(URLEncoder.encode(detail.toString(), UTF_8).getBytes(UTF_8));
-        playback.assume("/1.0.0/CreditDetail/QueryTrade", "{\"TransCode\":1,\"Data\":\"" + Base64.getEncoder().encodeToString(data) + "\"}");
+        playback.assume(
+                "/1.0.0/CreditDetail/QueryTrade",
+                "{\"TransCode\":1,\"Data\":\"" + Base64.getEncoder().encodeToString(data) + "\"}");
 
         boolean isPaid = order.path("TradeStatus").asText().equals("1");
         String dollars = isPaid ? order.path("TradeAmt").asText() : "1";
@@ -455,7 +490,8 @@ class RecordingsTest {
         playback.answer("/Cashier/QueryTradeInfo/V5", 200, form);
         TestAccount account = playback.account(
                 Map.of("merchant-id", order.path("MerchantID").asText(), "hash-key", key, "hash-iv", iv));
-        String id = order.path("MerchantTradeNo").asText() + "/" + (isPaid ? order.path("TradeNo").asText() : "1") + "/" + gwsr;
+        String id = order.path("MerchantTradeNo").asText() + "/"
+                + (isPaid ? order.path("TradeNo").asText() : "1") + "/" + gwsr;
         Money amount = money(dollars, "TWD");
         String says = isPaid ? Meanings.payment(amount, 0) : NO_SUCH_PAYMENT;
         playback.judge("signed order", id, says, ofPayment(account, id, amount));
@@ -472,7 +508,10 @@ class RecordingsTest {
                     "hash-key", literalAfter("'HashKey' =>", php).asText(),
                     "hash-iv", literalAfter("'HashIV' =>", php).asText()));
 
-            JsonNode query = json(text(tests + "Mock/FetchTransactionSuccessJSON.txt").lines().toList().getLast());
+            JsonNode query = json(text(tests + "Mock/FetchTransactionSuccessJSON.txt")
+                    .lines()
+                    .toList()
+                    .getLast());
             JsonNode payment = query.path("Result");
             playback.answer("/API/QueryTradeInfo", 200, query);
             Money amount = money(payment.path("Amt").asText(), "TWD");
@@ -481,8 +520,11 @@ class RecordingsTest {
             playback.judge("signed payment", tests, says, ofPayment(account, newebPayId(payment), amount));
 
             // It was asked for as a form, and we ask for JSON.
-            JsonNode refusal = fields(text(tests + "Mock/RefundFailed.txt").lines().toList().getLast());
-            playback.assume("/API/CreditCard/Close", JSON.valueToTree(Map.of("Status", refusal.path("Status"), "Result", refusal)));
+            JsonNode refusal = fields(
+                    text(tests + "Mock/RefundFailed.txt").lines().toList().getLast());
+            playback.assume(
+                    "/API/CreditCard/Close",
+                    JSON.valueToTree(Map.of("Status", refusal.path("Status"), "Result", refusal)));
             playback.judge("refusal", tests, DECLINED, send(account, newebPayId(refusal), amount));
             // The recorded payment is not captured yet.
             playback.compareStandIn("TWD", "", "CloseAmt");
@@ -490,7 +532,8 @@ class RecordingsTest {
     }
 
     private static String newebPayId(JsonNode trade) {
-        return trade.path("MerchantOrderNo").asText() + "/" + trade.path("TradeNo").asText();
+        return trade.path("MerchantOrderNo").asText() + "/"
+                + trade.path("TradeNo").asText();
     }
 
     @Test
@@ -508,7 +551,8 @@ class RecordingsTest {
             JsonNode refund = linePayReply("refund.md");
             playback.answer("/v4/payments/" + id + "/refund", 200, refund);
             // The reply names no amount, so it proves nothing yet.
-            playback.judge("refund", id, "pending as " + refund.at("/info/refundTransactionId"), send(account, id, refunded));
+            playback.judge(
+                    "refund", id, "pending as " + refund.at("/info/refundTransactionId"), send(account, id, refunded));
             playback.compareStandIn("TWD", "");
         }
     }
@@ -530,11 +574,17 @@ class RecordingsTest {
     }
 
     private static Money money(JsonNode amount, String valueField, String currencyField) {
-        return money(amount.path(valueField).asText(), amount.path(currencyField).asText());
+        return money(
+                amount.path(valueField).asText(), amount.path(currencyField).asText());
     }
 
     /** {@code major}: in major units; its sign is dropped. */
     private static Money money(String major, String currency) {
-        return new Money(new BigDecimal(major).abs().movePointRight(Money.decimals(currency)).longValueExact(), currency);
+        return new Money(
+                new BigDecimal(major)
+                        .abs()
+                        .movePointRight(Money.decimals(currency))
+                        .longValueExact(),
+                currency);
     }
 }
