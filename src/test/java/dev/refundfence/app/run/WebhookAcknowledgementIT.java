@@ -66,8 +66,8 @@ class WebhookAcknowledgementIT {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            stripe | {"id":"evt_thin","type":"v1.charge.refunded","related_object":{"id":"ch_thin","type":"charge"}}
-            stripe | {"id":"evt_thin2","type":"v1.charge.dispute.created","related_object":{"id":"dp_thin"}}
+            stripe | {"id":"evt_thin_charge","type":"v1.charge.refunded","related_object":{"id":"ch_thin","type":"charge"}}
+            stripe | {"id":"evt_thin_dispute","type":"v1.charge.dispute.created","related_object":{"id":"dp_thin"}}
             mollie | {"id":"event_thin","type":"chargeback.received","entityId":"chb_thin","_links":{"self":{}}}
             paypal | {"id":"WH-odd","event_type":"PAYMENT.CAPTURE.REFUNDED","resource":{"total":"5.00"}}
             """)
