@@ -194,9 +194,16 @@ public record RefundFacts(
         return trailing(call -> call.kind() == NextAction.RECONCILE && call.isInconclusive());
     }
 
-    /** The time of the first send, or of the first claim if no send has begun. */
+    /**
+     * The time of the first send, or of the first claim if no send has begun. A refusal may be weeks old, so after one the first send
+     * counts that was not declined, if there is any.
+     */
     public Optional<Instant> underWaySince() {
-        return Optional.ofNullable(firstSentAt)
+        return openSends().stream()
+                .filter(send -> hasDeclinedSend() && !send.isDeclined())
+                .findFirst()
+                .map(Call::begun)
+                .or(() -> Optional.ofNullable(firstSentAt))
                 .or(() -> calls.stream().findFirst().map(Call::claimedAt));
     }
 

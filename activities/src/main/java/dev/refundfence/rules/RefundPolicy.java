@@ -93,8 +93,8 @@ public final class RefundPolicy {
         String text = "pending at the provider: " + pending.reason()
                 + (pending.awaitsFunds() ? "; it waits for a top-up of the balance" : "");
         Why why = new Why(text, pending.providerRefundId());
-        // A pending refund has its own time limit, counted from the first send.
-        if (hasExpired(contract.timeLimits().pendingFor(), facts.underWaySince())) {
+        // A pending refund has its own time limit. One that waits for a top-up is in the operators' list already.
+        if (!pending.awaitsFunds() && hasExpired(contract.timeLimits().pendingFor(), facts.underWaySince())) {
             return new Review(ReviewReason.PENDING_TOO_LONG, why);
         }
         return new Reschedule(NextAction.RECONCILE, contract.timeLimits().pollAfter(facts.lookUps()), why);
@@ -198,15 +198,9 @@ public final class RefundPolicy {
 
     private Decision onDeclinedAfterUnknown(String refusal) {
         String text = refusal + ", but another send may have been carried out";
-        // Count from the send that is in doubt: an earlier refusal may be days old.
-        Optional<Instant> since = facts.openSends().stream()
-                .filter(send -> !send.isDeclined())
-                .findFirst()
-                .map(RefundFacts.Call::begun)
-                .or(facts::underWaySince);
         // After a refusal the key must not be sent again, so a confirmed not-found leads to review and never to a
         // resend.
-        if (absence.isConfirmed() || hasExpired(contract.timeLimits().unknownFor(), since)) {
+        if (absence.isConfirmed() || isUnknownForTooLong()) {
             return review(ReviewReason.DECLINED_AFTER_UNKNOWN, text);
         }
         Duration wait = switch (facts.action()) {

@@ -33,9 +33,21 @@ enum PolicyRow {
             pending, first delay                  | send 0 pending                                                                | pending | usual | 1             | reschedule reconcile 60.0s
             pending, second delay                 | send 0 pending, look-up 60 pending                                            | pending | usual | 61            | reschedule reconcile 300.0s
             pending, last delay repeats           | send 0 pending, look-up 60 pending, look-up 360 pending, look-up 3960 pending | pending | usual | 3961          | reschedule reconcile 3600.0s
+            pending, sent long after a refusal    | send 0 declined, send 604800 pending                                          | pending | usual | 604801        | reschedule reconcile 60.0s
             pending, just within the limit        | send 0 pending, look-up 60 pending                                            | pending | usual | 604799.999999 | reschedule reconcile 300.0s
             """),
-    PENDING_TOO_LONG("Pending", "`pending-for` has passed", "review pending_too_long", """
+    QUEUED(
+            "Pending",
+            "the provider holds the refund until a top-up: poll without a time limit",
+            "reschedule reconcile",
+            """
+            queued beyond the limit | send 0 pending | queued | usual | 604800 | reschedule reconcile 60.0s
+            """),
+    PENDING_TOO_LONG(
+            "Pending",
+            "`pending-for` has passed since the first send that was not declined",
+            "review pending_too_long",
+            """
             pending, limit reached  | send 0 pending, look-up 60 pending | pending | usual | 604800 | review pending_too_long
             """),
     FAILED(

@@ -102,6 +102,7 @@ class RefundPolicyTest {
             case "replayed" -> new Declined("low", ReviewReason.INSUFFICIENT_BALANCE, true);
             case "for_now" -> new Declined("wrong_account", ReviewReason.REFUSED_FOR_NOW, false);
             case "unclear" -> new Declined("new_code", ReviewReason.REFUSAL_UNCLEAR, false);
+            case "queued" -> new Pending("re_1", "queued", true);
             case "failed_low" -> new Failed("re_1", "low", ReviewReason.INSUFFICIENT_BALANCE);
             case "declined" -> new Declined("card_closed");
             case "not_sent" -> new NotSent("connect_refused");

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  *   <li>an ambiguous reply to the current call; an earlier one proves nothing
  *   <li>a pending refund that is not known to have failed: it may still move money
  *   <li>a failure: our refund ended without moving money
- *   <li>a declined send: that request moves nothing
+ *   <li>the newest declined send: that request moves nothing
  *   <li>the outcome of the current call
  * </ol>
  *
@@ -47,10 +47,18 @@ public final class EvidenceFold {
     private EvidenceFold(List<Observation> observations, ProviderOutcome current, boolean failureIsFinal) {
         this.current = current;
         this.failureIsFinal = failureIsFinal;
+        long lastDeclined = observations.stream()
+                .filter(EvidenceFold::isDeclined)
+                .mapToLong(EvidenceFold::attempt)
+                .max()
+                .orElse(0);
         // This claim's own call needs no confirmation.
         this.proofs = Stream.concat(
                         Stream.of(current),
-                        observations.stream().filter(Observation::verified).map(Observation::outcome))
+                        observations.stream()
+                                .filter(Observation::verified)
+                                .filter(proof -> !isDeclined(proof) || attempt(proof) == lastDeclined)
+                                .map(Observation::outcome))
                 .toList();
         this.hints = observations.stream()
                 .filter(observation -> !observation.verified())
@@ -68,6 +76,14 @@ public final class EvidenceFold {
     public static ProviderOutcome fold(
             List<Observation> observations, ProviderOutcome current, boolean failureIsFinal) {
         return new EvidenceFold(observations, current, failureIsFinal).strongest();
+    }
+
+    private static boolean isDeclined(Observation observation) {
+        return observation.outcome() instanceof Declined;
+    }
+
+    private static long attempt(Observation observation) {
+        return Objects.requireNonNullElse(observation.attempt(), 0L);
     }
 
     private ProviderOutcome strongest() {

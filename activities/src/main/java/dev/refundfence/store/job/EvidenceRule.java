@@ -84,23 +84,47 @@ public final class EvidenceRule {
             Origin origin,
             ProviderOutcome outcome) {
         LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.REFUND, told.providerRefundId());
+        boolean refusedAndPaid = refund != null && isRefusedAndPaid(refund, outflow, told, outcome);
         outflow.learn(told, origin, refund == null ? null : refund.row);
         save(sql, refund, outflow, outcome instanceof Failed failed ? failed.code() : "failed");
         if (refund != null && origin.source().isRefutable() && told.status() == ReportedRefund.Status.FAILED) {
             doubtBooking(refund, told.providerRefundId(), origin);
         }
-        if (isPaidAfterItsFailure(outflow.row(), told, origin)) {
-            Outflows.lockPayments(sql, origin.provider(), origin.account(), told.providerPaymentIds())
-                    .forEach(payment -> Outflows.readAgain(sql, payment));
+        if (origin.grade() == Origin.Grade.PROOF && origin.source() == Outflow.Source.EVENT) {
+            if (refusedAndPaid) {
+                Outflows.readAgain(sql, Objects.requireNonNull(refund).payment());
+            } else if (isPaidAfterItsFailure(outflow.row(), told)) {
+                Outflows.lockPayments(sql, origin.provider(), origin.account(), told.providerPaymentIds())
+                        .forEach(payment -> Outflows.readAgain(sql, payment));
+            }
         }
         return outflow;
     }
 
-    /** A final failure beats a late success. But an event of one that is not known to be the older says that it may not have been final. */
-    private static boolean isPaidAfterItsFailure(OutflowsRecord row, ReportedRefund told, Origin origin) {
-        return origin.grade() == Origin.Grade.PROOF
-                && origin.source() == Outflow.Source.EVENT
+    /**
+     * Whether this report and an earlier one show the same refund as paid, and as failed in a way that allows a send under a new key. Such
+     * a failure is a refusal and not a return, so the two contradict each other whatever their dates are.
+     */
+    private static boolean isRefusedAndPaid(
+            LockedRefund refund, LockedOutflow before, ReportedRefund told, ProviderOutcome outcome) {
+        ReportedRefund.Status proven = before.outflow().status().proven();
+        if (proven == ReportedRefund.Status.SUCCEEDED) {
+            return isRefusal(outcome);
+        }
+        return proven == ReportedRefund.Status.FAILED
                 && told.status() == ReportedRefund.Status.SUCCEEDED
+                && refund.history().observations().stream()
+                        .filter(earlier -> told.providerRefundId().equals(earlier.providerRefundId()))
+                        .anyMatch(earlier -> isRefusal(earlier.outcome()));
+    }
+
+    private static boolean isRefusal(ProviderOutcome outcome) {
+        return outcome instanceof Failed failed && failed.reviewReason() != null;
+    }
+
+    /** A final failure beats a late success. But an event of one that is not known to be the older says that it may not have been final. */
+    private static boolean isPaidAfterItsFailure(OutflowsRecord row, ReportedRefund told) {
+        return told.status() == ReportedRefund.Status.SUCCEEDED
                 && Outflows.of(row).status().proven() == ReportedRefund.Status.FAILED
                 && told.madeBy() != null
                 && (row.getReversedAt() == null || told.madeBy().isAfter(row.getReversedAt()));

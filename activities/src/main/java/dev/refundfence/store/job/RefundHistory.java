@@ -2,6 +2,7 @@ package dev.refundfence.store.job;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Attempt;
 import dev.refundfence.rules.LockOut;
@@ -297,6 +298,18 @@ public record RefundHistory(
                 && EvidenceFold.fold(ofPresentKey(), ProviderOutcome.Unknown.NO_WAY, true)
                         instanceof ProviderOutcome.Failed failed
                 && failed.reviewReason() != null;
+    }
+
+    /** Why the provider's newest refusal, under any key, needs an operator; null if it is final or there is none. */
+    public @Nullable ReviewReason lastRefusal() {
+        return observations.stream()
+                .filter(Observation::verified)
+                .filter(seen -> seen.outcome() instanceof ProviderOutcome.Declined
+                        || seen.outcome() instanceof ProviderOutcome.Failed)
+                .max(Comparator.comparingLong(Observation::id))
+                .map(last -> OutcomeColumns.reviewReason(last.outcome()))
+                .map(ReviewReason::of)
+                .orElse(null);
     }
 
     /** When the newest claim for a send was granted; now if there is none. */

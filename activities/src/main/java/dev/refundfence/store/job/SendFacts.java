@@ -7,17 +7,14 @@ import dev.refundfence.core.Money;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
-import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.rules.Cause;
 import dev.refundfence.rules.DifferenceRules;
 import dev.refundfence.rules.SendRules;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
-import dev.refundfence.store.evidence.Observation;
 import dev.refundfence.store.payment.Balances;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -81,12 +78,7 @@ final class SendFacts {
 
     private static boolean wasJustDeclined(LockedRefund refund) {
         return refund.history().facts(refund.row).isRefusalUnexplained()
-                && refund.history().observations().stream()
-                        .filter(reply -> reply.outcome() instanceof ProviderOutcome.Declined)
-                        .max(Comparator.comparingLong(Observation::id))
-                        .filter(last -> ((ProviderOutcome.Declined) last.outcome()).reviewReason()
-                                == ReviewReason.REFUSAL_UNCLEAR)
-                        .isPresent();
+                && refund.history().lastRefusal() == ReviewReason.REFUSAL_UNCLEAR;
     }
 
     /** Whether the caller has cleared the flag since the claim. That dispute may be newer than the read, and open or lost. */

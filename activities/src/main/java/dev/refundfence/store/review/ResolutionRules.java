@@ -29,8 +29,8 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
             "the payment is disputed, so the customer's bank may give the money back; wait until the dispute is decided");
 
     /**
-     * The reviews in which the customer may not be owed the money at all. For example, a transfer of 80.00 for a payment that was never
-     * collected would be a gift. In these no transfer is accepted, and ending the refund takes two operators.
+     * The reviews and refusals after which the customer may not be owed the money at all. For example, a transfer of 80.00 for a payment that was never
+     * collected would be a gift. No transfer is accepted then, and ending the refund takes two operators.
      */
     private static final Set<String> DOUBTFUL_DEBTS = Set.of(
             ReviewReason.REFUSAL_UNCLEAR.word(), ReviewReason.NOT_CAPTURED.word(), ReviewReason.CAPTURED_LESS.word());
@@ -213,14 +213,21 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
     }
 
     private @Nullable Refused doubtfulDebt() {
-        String reason = situation.row().getReviewReason();
-        return reason != null && DOUBTFUL_DEBTS.contains(reason)
-                ? new Refused(
+        if (!isInReview()) {
+            return null;
+        }
+        // A lost reply, a failover or an outage may have given the review another reason than its refusal.
+        return Stream.concat(
+                        Stream.ofNullable(situation.row().getReviewReason()),
+                        Stream.ofNullable(situation.history().lastRefusal()).map(ReviewReason::word))
+                .filter(DOUBTFUL_DEBTS::contains)
+                .findFirst()
+                .map(reason -> new Refused(
                         Obstacle.MAY_BE_PAID,
                         "the customer may have this money, or may never have paid it (" + reason
-                                + "): check the payment at the"
-                                + " provider; if the refund is owed, two operators end it with confirm_nothing_moved first")
-                : null;
+                                + "): check the payment at the provider; if the refund is owed, two operators end it with"
+                                + " confirm_nothing_moved first"))
+                .orElse(null);
     }
 
     /** A caller that hears "unpaid" after "paid another way" asks again, although it may have done so already. */

@@ -3,6 +3,7 @@ package dev.refundfence.store.job;
 import static dev.refundfence.core.NextAction.RECONCILE;
 import static dev.refundfence.core.NextAction.SEND;
 import static dev.refundfence.provider.ReviewReason.INSUFFICIENT_BALANCE;
+import static dev.refundfence.provider.ReviewReason.REFUSAL_UNCLEAR;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -15,6 +16,7 @@ import dev.refundfence.provider.ProviderOutcome.Failed;
 import dev.refundfence.provider.ProviderOutcome.Pending;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.store.Reports;
@@ -30,6 +32,8 @@ import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A top-up sends each waiting refund once more, and under a new provider key only if nothing can be paid under the old one. */
 @Tag("service")
@@ -181,6 +185,34 @@ class TopUpTest {
         writes.write(sender);
 
         assertThat(store.rows.job(job).getReviewReason()).isEqualTo("refunded_outside");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_refund_that_is_reported_as_both_refused_and_paid_is_not_sent_again(boolean refusalFirst) {
+        long job = waiting(new Pending("pr-1", "received"));
+        List<ProviderOutcome> events = List.of(failed("pr-1"), new ProviderOutcome.Succeeded("pr-1"));
+        (refusalFirst ? events : events.reversed()).forEach(event -> store.evidenceArrived(job, event, true));
+        call(job, RECONCILE, Unknown.NO_WAY);
+        release();
+
+        assertThat(begin(store.claimed(job), SEND))
+                .isInstanceOfSatisfying(
+                        BeginAnswer.Refused.class,
+                        refused -> assertThat(refused.reason()).isEqualTo(StopReason.OUTSIDE_REPORTED));
+    }
+
+    @Test
+    void a_look_up_does_not_turn_a_newer_refusal_back_into_a_low_balance() {
+        long job = waiting(NO_MONEY);
+        release();
+        call(job, SEND, new Declined("not_allowed", REFUSAL_UNCLEAR, false));
+
+        store.decide(store.proposal(job, Resolution.LOOK_UP_AGAIN, Details.NONE));
+        call(job, RECONCILE, Unknown.NO_WAY);
+
+        assertThat(store.rows.job(job).getReviewReason()).isEqualTo("refusal_unclear");
+        assertThat(balances.list()).isEmpty();
     }
 
     private static Failed failed(String id) {

@@ -4,6 +4,8 @@ import static dev.refundfence.store.review.Resolution.CONFIRM_NOTHING_MOVED;
 import static dev.refundfence.store.review.Resolution.PAID_ANOTHER_WAY;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.rules.Decision;
 import dev.refundfence.store.StoreFixture;
@@ -31,5 +33,18 @@ class DoubtfulDebtTest {
         assertThat(standing.offered().stream().anyMatch(choice -> choice.resolution() == PAID_ANOTHER_WAY))
                 .isEqualTo(!isDoubtful);
         assertThat(standing.offered()).contains(new Standing.Choice(CONFIRM_NOTHING_MOVED, isDoubtful, null));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"DECLINED_AFTER_UNKNOWN", "LOST_COMMITS", "PROVIDER_UNREACHABLE"})
+    void an_unclear_refusal_stops_a_transfer_in_a_review_for_another_reason(ReviewReason reason) {
+        var sender = store.sending();
+        store.answered(sender, NextAction.SEND, new Declined("new_code", ReviewReason.REFUSAL_UNCLEAR, false));
+        store.write(sender, new Decision.Review(reason, Decision.Why.because("refused")));
+        store.rows.sendsWereBegun(sender.jobId(), "2 HOUR");
+
+        assertThat(store.standing(sender.jobId()).offered())
+                .noneMatch(choice -> choice.resolution() == PAID_ANOTHER_WAY)
+                .contains(new Standing.Choice(CONFIRM_NOTHING_MOVED, true, null));
     }
 }
