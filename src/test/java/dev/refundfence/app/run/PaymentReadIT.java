@@ -117,6 +117,10 @@ class PaymentReadIT {
         keys.parallelStream().forEach(key -> refund(key, "forty", 250, "EUR"));
         SHOP.awaitZero("unsent refunds", () -> 40 - STRIPE.moved("pi_forty").size());
         STRIPE.setStatus("pi_forty", "succeeded");
+        // In place of a wait for the next poll.
+        SHOP.updates
+                .sql("UPDATE refund_jobs SET next_run_at = created_at WHERE payment_id = 'forty' AND state = 'ready'")
+                .update();
         keys.forEach(key -> SHOP.awaitState(key, "succeeded"));
 
         assertThat(STRIPE.moved("pi_forty")).hasSize(40).containsOnly(250L);
