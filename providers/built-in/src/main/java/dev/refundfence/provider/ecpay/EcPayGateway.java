@@ -25,6 +25,9 @@ final class EcPayGateway implements ProviderGateway {
 
     private static final int MOST_REMEMBERED = 10_000;
 
+    /** The JSON call may be closed to this merchant, or a proxy may know only the form API. Waiting would change neither. */
+    private static final Set<Integer> NOT_OFFERED = Set.of(400, 401, 404, 405);
+
     private static final String UNCONFIRMED = "ECPay does not say whether the payment's gwsr belongs to its"
             + " MerchantTradeNo; send the refund only if ECPay's dashboard shows both on one order";
 
@@ -135,8 +138,7 @@ final class EcPayGateway implements ProviderGateway {
                         .header("User-Agent", "refund-fence"),
                 "POST",
                 call.request(trade).getBytes(StandardCharsets.UTF_8));
-        // A proxy may know only the form API, and waiting would not change that.
-        return result instanceof HttpResult.Replied reply && reply.status() == 404
+        return result instanceof HttpResult.Replied reply && NOT_OFFERED.contains(reply.status())
                 ? ""
                 : call.gwsr(UnreadPaymentException.body(result, EcPayReplies::lockOut));
     }

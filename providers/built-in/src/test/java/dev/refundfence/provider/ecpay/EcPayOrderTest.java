@@ -75,6 +75,14 @@ class EcPayOrderTest {
     }
 
     @Test
+    void a_refused_json_call_is_left_to_operators_but_one_that_failed_is_tried_again() throws IOException {
+        Reaction ordinary = answering(200, signed(PAID.replace("&gwsr=13401070", "")));
+
+        assertIsLeftToOperators(read(PAYMENT, ordinary, answering(400, "")));
+        assertThat(unread(read(PAYMENT, ordinary, answering(503, ""))).reason()).isEqualTo(StopReason.UNREACHABLE);
+    }
+
+    @Test
     void a_record_without_gwsr_must_be_paid_and_have_the_registered_amount() throws IOException {
         String ordinary = PAID.replace("&gwsr=13401070", "");
 
@@ -171,11 +179,15 @@ class EcPayOrderTest {
     }
 
     private static PaymentRead read(String payment, Reaction order) throws IOException {
+        return read(payment, order, answering(200, "{\"TransCode\":0}"));
+    }
+
+    private static PaymentRead read(String payment, Reaction order, Reaction cardDetail) throws IOException {
         Reaction authorised =
                 answering(200, """
             {"RtnMsg":"","RtnValue":{"TradeID":"%s","amount":"123123","status":"已授權"}}\
             """.formatted(EcPayTrade.of(payment).gwsr()));
-        try (var server = new RawServer(authorised, order, answering(200, "{\"TransCode\":0}"))) {
+        try (var server = new RawServer(authorised, order, cardDetail)) {
             Map<String, String> settings =
                     Map.of("merchant-id", "2000132", "hash-key", KEY, "hash-iv", IV, "credit-check-code", "87654321");
             return new TestAccount(new EcPayProvider(), server.address(), settings).read(payment, twd(12_312_300));
