@@ -18,6 +18,7 @@ import java.net.http.HttpClient;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -71,6 +72,20 @@ class OptionalProviderDataIT {
 
         assertThat(PAYPAL.moved(sale)).containsExactly(1_000L, 3_000L, 500L);
         assertThat(outsideOutflows(sale)).isEmpty();
+    }
+
+    @Test
+    void concurrent_refunds_of_a_subscription_explain_each_others_totals() {
+        String sale = subscription();
+
+        List<String> refunds = Stream.of(100L, 200L, 300L, 400L)
+                .parallel()
+                .map(minor -> ask(sale, minor))
+                .toList();
+
+        refunds.forEach(refund -> SHOP.awaitState(refund, "succeeded"));
+        assertThat(paymentAtTheOperatorApi(sale)).doesNotContain("hint_unproven");
+        assertThat(PAYPAL.moved(sale)).containsExactlyInAnyOrder(100L, 200L, 300L, 400L);
     }
 
     @Test
