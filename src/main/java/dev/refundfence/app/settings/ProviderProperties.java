@@ -3,6 +3,7 @@ package dev.refundfence.app.settings;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.ProviderType;
+import dev.refundfence.provider.RefundLabels;
 import dev.refundfence.provider.report.PlainReport;
 import dev.refundfence.provider.report.ReportFormat;
 import java.net.URI;
@@ -112,6 +113,7 @@ public record ProviderProperties(
         try {
             ProviderSettings settings = settings();
             faults.addAll(installedType().faults(settings));
+            faults.addAll(RefundLabels.faults(installedType(), settings));
             if (!webhookSecrets.isEmpty()) {
                 SettingsRules.read(
                         faults, "webhook-secrets", () -> installedType().webhooks(settings));

@@ -73,6 +73,8 @@ class RefundsPropertiesTest {
                 "refunds.providers.ledger.settlement-format|excel",
                 "refunds.providers.ledger.client|Not A Scope",
                 "refunds.providers.ledger.secret|too short",
+                "refunds.providers.ledger.order-number-from|payment-id",
+                "refunds.providers.ledger.send-reason|true",
                 "refunds.providers.ledger.webhook-secrets|too short",
                 "refunds.providers.ledger.connect-timeout|0s",
                 "refunds.providers.ledger.read-timeout|0s",

@@ -27,6 +27,11 @@ public interface ProviderType {
      */
     List<String> faults(ProviderSettings settings);
 
+    /** Whether its refund requests carry {@link RefundLabels}. If not, the application refuses the settings that ask for them. */
+    default boolean takesLabels() {
+        return false;
+    }
+
     /** Makes the adapter from settings without faults. It must not use the network yet. */
     ProviderGateway open(ProviderSettings settings);
 

@@ -50,8 +50,14 @@ public record RefundLabels(String orderNumber, String reason) {
                 .flatMap(number -> Stream.of(new RefundLabels(number, ""), new RefundLabels(number, fields.reason())));
     }
 
-    /** The faults of the two settings, for {@link ProviderType#faults}. */
-    public static List<String> faults(ProviderSettings settings) {
+    /** The faults of the two settings at a provider of that type, in the form of {@link ProviderType#faults}. */
+    public static List<String> faults(ProviderType type, ProviderSettings settings) {
+        if (!type.takesLabels()) {
+            return Stream.of(ORDER_NUMBER_FROM, SEND_REASON)
+                    .filter(key -> !settings.get(key).matches("(false)?"))
+                    .map(key -> key + " must not be set, because a refund at " + type.name() + " has no field for it")
+                    .toList();
+        }
         List<String> faults = new ArrayList<>();
         if (!settings.get(ORDER_NUMBER_FROM).matches("(payment-id|operation-key|metadata\\..+)?")) {
             faults.add(

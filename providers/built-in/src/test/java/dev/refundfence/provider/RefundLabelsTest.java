@@ -57,7 +57,9 @@ class RefundLabelsTest {
         assertThat(order(account("payment-id", "false"), FIELDS, 100).sentRequest())
                 .contains("pay-7")
                 .doesNotContainIgnoringCase("return");
-        assertThat(type.faults(account("order", "yes").settings()))
+        assertThat(RefundLabels.faults(type, account("payment-id", "true").settings()))
+                .isEmpty();
+        assertThat(RefundLabels.faults(type, account("order", "yes").settings()))
                 .satisfiesExactly(
                         fault -> assertThat(fault).startsWith("order-number-from"),
                         fault -> assertThat(fault).startsWith("send-reason"));

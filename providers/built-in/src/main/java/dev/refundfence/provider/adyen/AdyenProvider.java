@@ -11,7 +11,6 @@ import dev.refundfence.provider.ProviderContract.Wire;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.ProviderType;
-import dev.refundfence.provider.RefundLabels;
 import dev.refundfence.provider.WebhookReader;
 import java.net.URI;
 import java.time.Duration;
@@ -55,7 +54,7 @@ public final class AdyenProvider implements ProviderType {
 
     @Override
     public List<String> faults(ProviderSettings settings) {
-        List<String> faults = new ArrayList<>(RefundLabels.faults(settings));
+        List<String> faults = new ArrayList<>();
         if (!settings.get("api-key").matches("[!-~]{10,500}")) {
             faults.add("api-key must be the key of an API credential from Adyen's Customer Area");
         }
@@ -76,6 +75,11 @@ public final class AdyenProvider implements ProviderType {
             faults.add("webhook-user and webhook-password must be those of the webhook's basic authentication");
         }
         return faults;
+    }
+
+    @Override
+    public boolean takesLabels() {
+        return true;
     }
 
     @Override

@@ -13,7 +13,6 @@ import dev.refundfence.provider.ProviderContract.Wire;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.ProviderType;
-import dev.refundfence.provider.RefundLabels;
 import dev.refundfence.provider.WebhookReader;
 import java.net.URI;
 import java.time.Duration;
@@ -58,7 +57,7 @@ public final class MollieProvider implements ProviderType {
 
     @Override
     public List<String> faults(ProviderSettings settings) {
-        List<String> faults = new ArrayList<>(RefundLabels.faults(settings));
+        List<String> faults = new ArrayList<>();
         if (!KEY.matcher(settings.get("api-key")).matches()) {
             faults.add("api-key must be the API key of a website profile, live_… or test_…");
         } else if (!settings.account().matches(".+/" + mode(settings))) {
@@ -66,6 +65,11 @@ public final class MollieProvider implements ProviderType {
                     + mode(settings));
         }
         return faults;
+    }
+
+    @Override
+    public boolean takesLabels() {
+        return true;
     }
 
     @Override

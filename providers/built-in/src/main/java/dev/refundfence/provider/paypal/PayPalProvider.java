@@ -12,7 +12,6 @@ import dev.refundfence.provider.ProviderContract.Wire;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.ProviderType;
-import dev.refundfence.provider.RefundLabels;
 import dev.refundfence.provider.WebhookReader;
 import java.net.URI;
 import java.time.Clock;
@@ -55,7 +54,7 @@ public final class PayPalProvider implements ProviderType {
 
     @Override
     public List<String> faults(ProviderSettings settings) {
-        List<String> faults = new ArrayList<>(RefundLabels.faults(settings));
+        List<String> faults = new ArrayList<>();
         for (String key : List.of("client-id", "client-secret")) {
             if (!settings.get(key).matches("[A-Za-z0-9_-]{10,250}")) {
                 faults.add(key + " must be that of the application that took the payments, from PayPal's dashboard:"
@@ -75,6 +74,11 @@ public final class PayPalProvider implements ProviderType {
                     "contract.webhook-is-proof must not be set, because PayPal's signature does not protect the body");
         }
         return faults;
+    }
+
+    @Override
+    public boolean takesLabels() {
+        return true;
     }
 
     @Override

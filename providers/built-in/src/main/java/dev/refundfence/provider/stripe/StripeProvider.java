@@ -4,7 +4,6 @@ import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.ProviderType;
-import dev.refundfence.provider.RefundLabels;
 import dev.refundfence.provider.WebhookReader;
 import java.net.URI;
 import java.util.ArrayList;
@@ -34,7 +33,7 @@ public final class StripeProvider implements ProviderType {
 
     @Override
     public List<String> faults(ProviderSettings settings) {
-        List<String> faults = new ArrayList<>(RefundLabels.faults(settings));
+        List<String> faults = new ArrayList<>();
         boolean isKey = KEY.matcher(settings.get("api-key")).matches();
         if (!isKey) {
             faults.add("api-key must be a secret (sk_…) or restricted (rk_…) key from Stripe's dashboard");
@@ -48,6 +47,11 @@ public final class StripeProvider implements ProviderType {
         }
         SellersShare.fault(settings).ifPresent(faults::add);
         return faults;
+    }
+
+    @Override
+    public boolean takesLabels() {
+        return true;
     }
 
     @Override
