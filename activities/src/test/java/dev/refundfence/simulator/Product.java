@@ -255,6 +255,7 @@ class Product {
             case WebhookMessage.Disputed disputed -> inbox.store(source, disputed.dispute());
             case WebhookMessage.Hinted hinted -> inbox.store(source, hinted.hint());
             case WebhookMessage.Uncollected uncollected -> inbox.store(source, uncollected);
+            case WebhookMessage.Collected collected -> inbox.store(source, collected);
             case WebhookMessage.Rejected rejected -> {}
             case WebhookMessage.Ignored ignored -> {}
         }

@@ -167,12 +167,10 @@ class WebhookController {
             }
             case WebhookMessage.Hinted hinted -> inbox.store(endpoint.source(), hinted.hint());
             case WebhookMessage.Uncollected uncollected -> inbox.store(endpoint.source(), uncollected);
+            case WebhookMessage.Collected collected -> inbox.store(endpoint.source(), collected);
             case WebhookMessage.Ignored ignored
             when ignored.warning() != null ->
-                LOG.warn(
-                        "A webhook for {} was ignored, but one about a refund would be refused: {}",
-                        provider,
-                        ignored.warning());
+                LOG.warn("A webhook for {} was ignored, and could not be verified: {}", provider, ignored.warning());
             case WebhookMessage.Ignored ignored -> LOG.debug("A webhook from {} is not about refunds", provider);
         }
     }

@@ -101,6 +101,13 @@ class WebhookAcknowledgementIT {
         assertThat(post("stripe", SharedStack.STRIPE.signed(invoice))).isEqualTo(204);
     }
 
+    @Test
+    void mollies_classic_webhook_is_acknowledged_although_it_has_no_signature() throws Exception {
+        var classic = new Webhook(Map.of("content-type", "application/x-www-form-urlencoded"), "id=tr_WDqYK6vllg");
+
+        assertThat(post("mollie", classic)).isEqualTo(200);
+    }
+
     @ParameterizedTest
     @CsvSource({
         "CAPTURE_FAILED, true, 4000",
@@ -151,6 +158,31 @@ class WebhookAcknowledgementIT {
 
         shop.awaitState(payment, "succeeded");
         assertThat(ADYEN.moved(payment)).containsExactly(6_000L);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true, 10000, Transaction Recaptured, 10000",
+        "false, 10000, Transaction Auto-recaptured, 10000",
+        "true, 4000, Transaction Recaptured, 0",
+        "true, 10000, '', 0"
+    })
+    void a_failed_capture_stops_refunds_only_until_adyen_has_recaptured_that_amount(
+            boolean registeredFirst, long minor, String reason, String refundable) throws Exception {
+        String payment = ADYEN.paymentId(PAYMENTS.incrementAndGet());
+        if (registeredFirst) {
+            register(payment, 10_000);
+        }
+        String capture =
+                event(payment, "CAPTURE", "true", minor).replace("\"reason\":\"\"", "\"reason\":\"" + reason + "\"");
+
+        post("adyen", ADYEN.signed(event(payment, "CAPTURE_FAILED", "true", 10_000)));
+        assertThat(post("adyen", ADYEN.signed(capture))).isEqualTo(200);
+
+        if (!registeredFirst) {
+            register(payment, 10_000);
+        }
+        assertThat(refundable(payment)).isEqualTo(refundable);
     }
 
     /** Events about the authorisation itself name the payment as their own reference. */

@@ -263,6 +263,14 @@ public final class EvidenceInbox {
         });
     }
 
+    /** Ends what an {@link WebhookMessage.Uncollected} message has counted. Does nothing if none was stored. */
+    public void store(EvidenceSource source, WebhookMessage.Collected event) {
+        transactions.write(sql -> {
+            Outflows.collected(sql, source.provider(), source.account(), event);
+            return true;
+        });
+    }
+
     // The read before a first send finds what was said about a payment before it was registered.
     private static int count(DSLContext sql, Origin origin, PaymentHint hint) {
         List<PaymentsRecord> payments = sql.fetch(

@@ -299,6 +299,18 @@ public final class Outflows {
         }
     }
 
+    /** Reverses the outflow that {@link #uncollected} has counted, even if operators have confirmed it meanwhile. */
+    public static void collected(DSLContext sql, String provider, String account, WebhookMessage.Collected event) {
+        String reference = Outflow.uncollectedReference(event.providerPaymentId(), event.eventType());
+        Long id = sql.fetchValue(OUTFLOWS.ID, is(provider, account, Outflow.Kind.UNEXPLAINED, reference));
+        if (id != null) {
+            LockedOutflow outflow = LockedOutflow.lock(sql, id);
+            outflow.set(OutflowStatus.NONE);
+            outflow.save();
+            outflow.recount();
+        }
+    }
+
     /**
      * Example: a shop authorises 100.00, and captures and registers 60.00. The event that ends the rest names 40.00 or 100.00, and must
      * not stop refunds of the 60.00.

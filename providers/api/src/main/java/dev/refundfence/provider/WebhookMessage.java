@@ -41,7 +41,7 @@ public sealed interface WebhookMessage {
      * whose payments cannot be read.
      *
      * @param providerPaymentId at most 255 characters
-     * @param eventType the provider's name of the event, for operators; at most 32 characters
+     * @param eventType the provider's name of the event, for operators; at most 50 characters
      * @param amount what was cancelled or has expired. A payment that is registered with another amount was captured in part, and
      *     only its rest has ended. Null if the event counts whatever is registered
      * @param wasAuthorised false for a declined payment. Those are many, so they are not remembered until a registration
@@ -51,6 +51,9 @@ public sealed interface WebhookMessage {
             String eventType,
             @Nullable Money amount,
             boolean wasAuthorised) implements WebhookMessage {}
+
+    /** Authentic. It says that the money of the {@link Uncollected} message with these two values was collected after all. */
+    record Collected(String providerPaymentId, String eventType) implements WebhookMessage {}
 
     /** Several messages, which are stored in this order. If one of them is forged, the reader must reject the whole. */
     record Batch(List<WebhookMessage> messages) implements WebhookMessage {
@@ -69,7 +72,7 @@ public sealed interface WebhookMessage {
     /**
      * Irrelevant to refunds, and not stored. Rejecting it would only hold up the provider's queue.
      *
-     * @param warning for the log: why a relevant webhook would have been rejected; null if this one is authentic
+     * @param warning for the log: why it could not be verified, and the setting that fixes that; null if it is authentic
      */
     record Ignored(@Nullable String warning) implements WebhookMessage {
 

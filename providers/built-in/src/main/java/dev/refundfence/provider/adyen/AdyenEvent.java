@@ -40,11 +40,15 @@ record AdyenEvent(Json item) {
             case "POSTPONED_REFUND" -> refund(happened ? Status.PENDING : Status.UNKNOWN);
             case "CANCEL_OR_REFUND", "REVERSAL" -> happened ? cancelOrRefund(code) : new Ignored();
             case "CANCELLATION", "TECHNICAL_CANCEL", "EXPIRE" ->
-                success.equals("false") ? new Ignored() : uncollected(AdyenAmounts.fromWire(item), true);
+                success.equals("false") ? new Ignored() : uncollected(code, AdyenAmounts.fromWire(item), true);
             // Its amount may be that of one capture among several, so any amount counts.
-            case "CAPTURE_FAILED" -> success.equals("false") ? new Ignored() : uncollected(null, true);
-            case "AUTHORISATION" -> success.equals("false") ? uncollected(null, false) : new Ignored();
-            case "OFFER_CLOSED" -> uncollected(null, false);
+            case "CAPTURE_FAILED" -> success.equals("false") ? new Ignored() : uncollected(failedCapture(), null, true);
+            case "CAPTURE" ->
+                isRecaptured() && isReference(item.string("originalReference"))
+                        ? new WebhookMessage.Collected(item.string("originalReference"), failedCapture())
+                        : new Ignored();
+            case "AUTHORISATION" -> success.equals("false") ? uncollected(code, null, false) : new Ignored();
+            case "OFFER_CLOSED" -> uncollected(code, null, false);
             // The customer has the money; only Adyen's own settlement is open.
             case "REFUND_NOT_CLEARED" -> new Ignored();
             // Which refund it names is not documented. That refund goes on counting, which is the safe side.
@@ -98,12 +102,19 @@ record AdyenEvent(Json item) {
         return switch (item.string("additionalData", "modification.action")) {
             case "refund" -> refund(Status.SUCCEEDED);
             // A REVERSAL may also have cancelled a refund.
-            case "cancel" -> code.equals("REVERSAL") ? unreadable() : uncollected(AdyenAmounts.fromWire(item), true);
+            case "cancel" ->
+                code.equals("REVERSAL") ? unreadable() : uncollected(code, AdyenAmounts.fromWire(item), true);
             default -> refund(Status.UNKNOWN);
         };
     }
 
-    private WebhookMessage uncollected(@Nullable Money amount, boolean wasAuthorised) {
+    /** With its amount, so that the recapture of 40.00 leaves a failed capture of 60.00 standing. */
+    private String failedCapture() {
+        Money amount = AdyenAmounts.fromWire(item);
+        return "CAPTURE_FAILED" + (amount == null ? "" : " " + amount);
+    }
+
+    private WebhookMessage uncollected(String eventType, @Nullable Money amount, boolean wasAuthorised) {
         String code = item.string("eventCode");
         // A modification has a reference of its own. These three are about the authorisation itself.
         boolean isOfAuthorisation =
@@ -111,7 +122,7 @@ record AdyenEvent(Json item) {
                         && item.string("originalReference").isEmpty();
         String payment = item.string(isOfAuthorisation ? "pspReference" : "originalReference");
         return isReference(payment)
-                ? new WebhookMessage.Uncollected(payment, code, amount, wasAuthorised)
+                ? new WebhookMessage.Uncollected(payment, eventType, amount, wasAuthorised)
                 : unreadable();
     }
 
@@ -188,8 +199,12 @@ record AdyenEvent(Json item) {
     }
 
     private boolean isPaidAfterAll() {
+        return item.string("eventCode").equals("REFUND") && isRecaptured();
+    }
+
+    /** https://docs.adyen.com/online-payments/capture/failure-reasons */
+    private boolean isRecaptured() {
         return item.scalar("success").equals("true")
-                && item.string("eventCode").equals("REFUND")
                 && item.string("reason").toLowerCase(Locale.ROOT).contains("recaptured");
     }
 

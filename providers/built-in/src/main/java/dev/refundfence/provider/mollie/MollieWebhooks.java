@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Reads Mollie's signed webhooks, which it calls next-gen. A classic one has no signature, and is refused. Thread-safe. */
+/** Reads Mollie's signed webhooks, which it calls next-gen. A classic one has no signature, and is ignored. Thread-safe. */
 final class MollieWebhooks implements WebhookReader {
 
     private static final int SHORTEST_SECRET = 16;
@@ -39,13 +39,14 @@ final class MollieWebhooks implements WebhookReader {
     @Override
     public WebhookMessage read(Map<String, List<String>> headers, byte[] body) {
         String text = new String(body, StandardCharsets.UTF_8);
+        // It names only a payment, which is read before every send. Mollie would repeat a refused one for a day.
+        if (text.startsWith("id=")) {
+            return new Ignored("it is a classic webhook, which has no signature: point the payments' webhookUrl at your"
+                    + " shop, and create a next-gen webhook for this address");
+        }
         List<String> signatures = headers.getOrDefault("x-mollie-signature", List.of());
         if (signatures.isEmpty()) {
-            return new Forged(
-                    text.startsWith("id=")
-                            ? "it is a classic webhook, which has no signature: point the payments' webhookUrl at your"
-                                    + " shop, and create a next-gen webhook for this address"
-                            : "it has no X-Mollie-Signature header: let every proxy pass that header on");
+            return new Forged("it has no X-Mollie-Signature header: let every proxy pass that header on");
         }
         // While a secret is rotated the header comes twice, and a proxy may join the two.
         boolean signed = signatures.stream()

@@ -215,14 +215,20 @@ class MollieTest {
     @Test
     void a_refusal_names_its_one_cause() {
         assertThat(List.of(
-                        account.hear(Map.of(), "id=tr_1"),
                         account.hear(Map.of(), "{}"),
                         account.hear(mollie.signed("{ }").headers(), "{}")))
                 .map(heard -> ((Forged) heard.getFirst()).why())
                 .satisfiesExactly(
-                        why -> assertThat(why).contains("classic", "webhookUrl"),
                         why -> assertThat(why).contains("X-Mollie-Signature"),
-                        why -> assertThat(why).contains("webhook-secrets").doesNotContain("classic"));
+                        why -> assertThat(why).contains("webhook-secrets"));
+    }
+
+    @Test
+    void a_classic_webhook_is_ignored_with_a_warning_that_names_the_fix() {
+        assertThat(account.hear(Map.of(), "id=tr_1"))
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        Ignored.class, ignored -> assertThat(ignored.warning()).contains("classic", "webhookUrl"));
     }
 
     private ProviderOutcome send(CallOrder order) {
