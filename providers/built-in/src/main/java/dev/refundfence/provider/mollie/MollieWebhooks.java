@@ -39,12 +39,13 @@ final class MollieWebhooks implements WebhookReader {
     @Override
     public WebhookMessage read(Map<String, List<String>> headers, byte[] body) {
         String text = new String(body, StandardCharsets.UTF_8);
-        // It names only a payment, which is read before every send. Mollie would repeat a refused one for a day.
-        if (text.startsWith("id=")) {
+        List<String> signatures = headers.getOrDefault("x-mollie-signature", List.of());
+        // A classic webhook names only a payment, which is read before every send. If we refused the webhook, Mollie
+        // would repeat it for a day.
+        if (signatures.isEmpty() && text.startsWith("id=")) {
             return new Ignored("it is a classic webhook, which has no signature: point the payments' webhookUrl at your"
                     + " shop, and create a next-gen webhook for this address");
         }
-        List<String> signatures = headers.getOrDefault("x-mollie-signature", List.of());
         if (signatures.isEmpty()) {
             return new Forged("it has no X-Mollie-Signature header: let every proxy pass that header on");
         }
