@@ -64,7 +64,9 @@ public final class RefundPolicy {
 
     /** Whether the provider has been asked about a lost send as far as it can be. */
     public static boolean hasAskedEnough(RefundFacts facts, ProviderContract contract) {
-        return !contract.lookup().findsWithoutId() || new AbsenceCheck(facts, contract).isConfirmed();
+        return !contract.lookup().findsWithoutId()
+                || new AbsenceCheck(facts, contract).isConfirmed()
+                || facts.isFailureReportedAfter(facts.visibleFrom(contract));
     }
 
     private Decision decideOn(ProviderOutcome outcome) {
@@ -120,8 +122,9 @@ public final class RefundPolicy {
             return new Fail(failed.code());
         }
         String text = "failed (" + failed.code() + ")";
-        if (facts.doubt() != null) {
-            return review(ReviewReason.LOST_COMMITS, text + "; the database may have lost a decision or a send");
+        Decision inDoubt = inDoubt(text);
+        if (inDoubt != null) {
+            return inDoubt;
         }
         // From the review, an operator can have the refund sent under a new key, so no send of ours may still be
         // under way. Unless the provider has accepted one of our sends, the failure may be that of a refund which

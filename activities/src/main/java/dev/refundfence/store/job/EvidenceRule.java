@@ -133,7 +133,10 @@ public final class EvidenceRule {
     /** A file may give a return an id of its own. The refund's key then says which money came back. */
     private static void doubtBooking(LockedRefund refund, String returnId, Origin origin) {
         String booked = refund.row.getProviderRefundId();
-        if (refund.state() == RefundState.SUCCEEDED && booked != null && !booked.equals(returnId)) {
+        if (refund.state() == RefundState.SUCCEEDED
+                && booked != null
+                && !booked.equals(returnId)
+                && !refund.history().failedUnderEarlierKeys().contains(returnId)) {
             var returned = new ReportedRefund(booked, List.of(), null, ReportedRefund.Status.FAILED);
             count(refund.sql, null, returned, origin, returned.outcome());
         }

@@ -23,7 +23,7 @@ final class KeyRenewal {
     /** Replaces a used-up key in the locked row. Call it before a claim for a send raises the attempt and writes the row. */
     static void renewIfUsedUp(LockedRefund refund) {
         RefundJobsRecord row = refund.row;
-        if (row.getFirstSentAt() != null && isUsedUp(refund) && !mayBePaid(refund)) {
+        if (isUsedUp(refund) && !mayBePaid(refund)) {
             row.setProviderKey(new ProviderKey(row.getProviderKey()).next().value());
             row.setKeyRenewedAfter(row.getAttempt());
             row.setSentRequest(null);

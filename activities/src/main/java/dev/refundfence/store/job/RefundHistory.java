@@ -282,14 +282,19 @@ public record RefundHistory(
 
     /** The observations without the refusals of earlier provider keys, and without any report of a refund that failed under such a key. */
     List<Observation> ofPresentKey() {
-        Set<String> failed = ofEarlierKeys.stream()
-                .filter(earlier -> earlier.verified() && earlier.outcome() instanceof ProviderOutcome.Failed)
-                .map(Observation::providerRefundId)
-                .collect(Collectors.toSet());
+        Set<String> failed = failedUnderEarlierKeys();
         return observations.stream()
                 .filter(seen -> !failed.contains(seen.providerRefundId()))
                 .filter(seen -> !(seen.outcome() instanceof ProviderOutcome.Declined && ofEarlierKeys.contains(seen)))
                 .toList();
+    }
+
+    /** The provider's ids of the refunds that are proven to have failed under earlier provider keys. */
+    Set<String> failedUnderEarlierKeys() {
+        return ofEarlierKeys.stream()
+                .filter(earlier -> earlier.verified() && earlier.outcome() instanceof ProviderOutcome.Failed)
+                .map(Observation::providerRefundId)
+                .collect(Collectors.toSet());
     }
 
     /** Whether the provider has proven that its refund under the present key has failed, for a reason that allows another send. */

@@ -33,7 +33,10 @@ record ComparedRefund(
             return isOnlyReturn ? DifferenceKind.NOT_IN_BOOKS : withoutBooking();
         }
         if (books.bookedAt() != null && !isBooked()) {
-            // Our key under another id of the provider.
+            // Our refund under another id of the provider. It may have failed there, before its key was replaced.
+            if (counting == null && has(everywhere, Status.SUCCEEDED) && has(everywhere, Status.RETURNED)) {
+                return unlessAmountDiffers(DifferenceKind.CAME_BACK);
+            }
             return movedNothing() ? null : DifferenceKind.TWICE;
         }
         return switch (books.state()) {

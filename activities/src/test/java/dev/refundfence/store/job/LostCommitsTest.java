@@ -5,6 +5,7 @@ import static dev.refundfence.core.NextAction.SEND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.NextAction;
+import dev.refundfence.core.ProviderKey;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.NotFound;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What happens to refunds after an adoption. The lease is 10 minutes, a request is in flight for an hour, and a key lives for a day. */
 @Tag("service")
@@ -341,6 +343,29 @@ class LostCommitsTest {
         confirmAbsence(job);
 
         assertThat(decide(job, Resolution.CONFIRM_NOTHING_MOVED)).isInstanceOf(ResolutionAnswer.Applied.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void refund_that_failed_for_funds_gets_the_next_key_once_every_lost_send_must_show(boolean firstSendIsLost) {
+        var noMoney = new ProviderOutcome.Failed("pr-1", "low", ReviewReason.INSUFFICIENT_BALANCE);
+        long job = store.accepted();
+        var first = new ProviderKey(store.rows.job(job).getProviderKey());
+        if (!firstSendIsLost) {
+            store.conclude(store.claimed(job), SEND, new ProviderOutcome.Pending("pr-1", "received"));
+        }
+        failOver();
+        if (firstSendIsLost) {
+            assertThat(tryToSend(job)).isEqualTo(LOOK_UP_FIRST);
+        }
+        assertThat(lookUp(job, noMoney)).as("a lost send may not show yet").isEqualTo("reconcile");
+        passes("2 HOUR", job);
+        assertThat(lookUp(job, noMoney)).isEqualTo("lost_commits");
+
+        assertThat(decide(job, Resolution.SEND_AGAIN)).isInstanceOf(ResolutionAnswer.Applied.class);
+
+        assertThat(tryToSend(job)).isInstanceOf(Begun.class);
+        assertThat(store.rows.job(job).getProviderKey()).isEqualTo(first.next().value());
     }
 
     @Test

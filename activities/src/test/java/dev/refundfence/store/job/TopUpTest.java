@@ -16,13 +16,18 @@ import dev.refundfence.provider.ProviderOutcome.Failed;
 import dev.refundfence.provider.ProviderOutcome.Pending;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.SettlementLine;
+import dev.refundfence.provider.ShownRefund;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.rules.BeginAnswer;
+import dev.refundfence.rules.Outflow;
 import dev.refundfence.store.Reports;
 import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.job.LowBalances.LowBalance;
 import dev.refundfence.store.operations.ProviderControls;
+import dev.refundfence.store.payment.Outflows;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
@@ -49,6 +54,11 @@ class TopUpTest {
             .with(ProviderContract.LookupPromise.NONE);
 
     private static final Declined NO_MONEY = new Declined("low", INSUFFICIENT_BALANCE, false);
+
+    private static final Money AMOUNT = new Money(1_500, "EUR");
+
+    private static final EvidenceInbox.EvidenceSource WEBHOOKS =
+            new EvidenceInbox.EvidenceSource(StoreFixture.LEDGER, StoreFixture.ACCOUNT, true);
 
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();
@@ -123,6 +133,50 @@ class TopUpTest {
         assertThat(second).isNotEqualTo(first).hasSameSizeAs(first).isEqualTo(key(job));
         assertThat(store.rows.job(job).getSentRequest()).isEqualTo("request of " + second);
         assertThat(store.rows.job(job).getState()).isEqualTo("succeeded");
+    }
+
+    @Test
+    void a_stalled_send_and_a_repeated_webhook_of_the_old_key_do_not_use_up_the_new_key() {
+        long job = store.accepted();
+        String first = key(job);
+        Fence stalled = store.claimed(job);
+        begin(stalled, SEND);
+        store.rows.leaseIsOver(job);
+        call(job, RECONCILE, Unknown.NO_WAY);
+        store.rows.goesBy(job, "1 MINUTE");
+        call(job, SEND, failed("pr-1"));
+        release();
+        call(job, SEND, new Unknown("timeout"));
+        String second = key(job);
+
+        store.answered(stalled, SEND, new Pending("pr-1", "received"));
+        String payment = "debit-" + store.rows.job(job).getPaymentId();
+        var refused = new ShownRefund(
+                "pr-1", first, payment, AMOUNT, ReportedRefund.Status.FAILED, "low", INSUFFICIENT_BALANCE);
+        new EvidenceInbox(store.transactions).store(WEBHOOKS, refused.event("again", "{}"));
+        store.rows.goesBy(job, "2 HOUR");
+        call(job, RECONCILE, Unknown.NO_WAY);
+        store.rows.goesBy(job, "1 MINUTE");
+        call(job, SEND, new ProviderOutcome.Succeeded("pr-2"));
+
+        assertThat(key(job)).isEqualTo(second).isNotEqualTo(first);
+        assertThat(store.rows.job(job).getState()).isEqualTo("succeeded");
+    }
+
+    @Test
+    void a_settlement_line_of_the_earlier_failure_does_not_doubt_what_the_new_key_has_paid() {
+        long job = waiting(failed("pr-1"));
+        String first = key(job);
+        release();
+        call(job, SEND, new ProviderOutcome.Succeeded("pr-2"));
+
+        var line = new SettlementLine(
+                1, first, "pr-1", AMOUNT, SettlementLine.Status.RETURNED, List.of(), "", false, null);
+        new EvidenceInbox(store.transactions).store(WEBHOOKS, line);
+
+        Outflow paid = store.transactions.read(
+                sql -> Outflows.of(Outflows.findRefund(sql, StoreFixture.LEDGER, StoreFixture.ACCOUNT, "pr-2")));
+        assertThat(paid.mayHaveComeBack()).isFalse();
     }
 
     @Test
