@@ -83,6 +83,7 @@ public final class StripeWebhooks implements WebhookReader {
 
     /** During the rotation of a secret, the header has one {@code v1} for each secret. Other schemes, such as {@code v0}, do not count. */
     private boolean hasOurSignature(String header, String signedText) {
+        // Not Hmac.matches, which computes the HMAC again for each signature: a forged header can hold thousands.
         List<byte[]> expected = secrets.stream()
                 .map(secret -> Hmac.of(secret, signedText.getBytes(StandardCharsets.UTF_8)))
                 .map(signature -> ("v1=" + HexFormat.of().formatHex(signature)).getBytes(StandardCharsets.UTF_8))
