@@ -47,6 +47,22 @@ public final class DatabaseWatch {
     private int ownerChanges;
     private long transfersSeen;
     private @Nullable RollCall lastRollCall;
+    private volatile State lastState = State.INTACT;
+    private volatile Obstacle whyUnchecked = Obstacle.TEMPORAL_UNREACHABLE;
+
+    /** Why an instance may not send. Each holds for all providers. */
+    public enum Obstacle {
+        /** The database has taken no heartbeat lately. Ends by itself when the database is back. */
+        DATABASE_UNREACHABLE,
+        /** Temporal has not confirmed lately that this database is the one in use. Ends by itself when Temporal is back. */
+        TEMPORAL_UNREACHABLE,
+        /** The database has restarted, and other instances have yet to look for their commits. Ends by itself within a lease. */
+        DATABASE_RESTARTED,
+        /** Everything was off for long, and operators must say whether the database was restored meanwhile. */
+        RESTORE_QUESTION_OPEN,
+        /** The database may have lost commits, and an operator must adopt it. */
+        DATABASE_NOT_ADOPTED
+    }
 
     /**
      * What the operator has configured.
@@ -106,8 +122,12 @@ public final class DatabaseWatch {
     public synchronized Finding check() {
         long started = System.nanoTime();
         witnesses.watchedBy(this::publishTransfers);
+        whyUnchecked = Obstacle.TEMPORAL_UNREACHABLE;
         Owner.Entry entry = registry.read();
+        whyUnchecked = Obstacle.DATABASE_UNREACHABLE;
         Finding found = compare(entry.owner());
+        whyUnchecked = Obstacle.TEMPORAL_UNREACHABLE;
+        lastState = found.state();
         Owner owner = entry.owner();
         if (found.state() == State.INTACT || owner == null) {
             registry.replace(entry, found.ours().withTransfers(transfersSeen));
@@ -252,6 +272,17 @@ public final class DatabaseWatch {
         return TransactionResult.commit(new Compared(new Finding(state, ours, owner), ownerChanged, news));
     }
 
+    /**
+     * Why this instance may not send now; null if it may. Reads only memory, never waits for a check, and is as old as the last check. It
+     * grants nothing: each send is guarded again in its own transaction.
+     */
+    public @Nullable Obstacle obstacle() {
+        if (lastState != State.INTACT) {
+            return Obstacle.DATABASE_NOT_ADOPTED;
+        }
+        return witnesses.holdsLease() ? null : whyUnchecked;
+    }
+
     /** Whether a recent check lets this process send and cancel. */
     public boolean holdsLease() {
         return witnesses.holdsLease();
@@ -300,6 +331,7 @@ public final class DatabaseWatch {
             // records.
             registry.replace(entry, next);
             if (next.equals(registry.read().owner()) && transactions.run(sql -> adopt(sql, next, by))) {
+                lastState = State.INTACT;
                 return State.UNADOPTED;
             }
         }
