@@ -33,6 +33,8 @@ CREATE TABLE refund_jobs (
     approval_required  BOOLEAN      NOT NULL DEFAULT FALSE,
     -- The operator who asked for it; null if its caller did.
     requested_by       VARCHAR(128) NULL,
+    -- Its request said that it is one of many, so single refunds go ahead of it.
+    bulk               BOOLEAN      NOT NULL DEFAULT FALSE,
 
     -- The fence. Another claim may take the refund over after lease_until.
     state              VARCHAR(16)  NOT NULL,

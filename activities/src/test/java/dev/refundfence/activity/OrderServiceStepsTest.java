@@ -119,7 +119,8 @@ class OrderServiceStepsTest {
     @Test
     void an_order_whose_text_cannot_be_decrypted_is_refused() {
         payments.register(payment("garbled", "ledger", 5000));
-        assertThat(steps.accept(new RefundOrder("shop", "garbled-1", "garbled", 600, "EUR", null, null, null, "AAAA")))
+        assertThat(steps.accept(
+                        new RefundOrder("shop", "garbled-1", "garbled", 600, "EUR", null, null, false, null, "AAAA")))
                 .extracting("code")
                 .isEqualTo(RefusalCode.SIGNATURE_INVALID);
     }

@@ -140,7 +140,7 @@ public final class ApprovalService {
 
     /**
      * Asks for 1 to {@link #MOST_LINES} refunds through the callers' intake, each in its own transaction; a refusal does not
-     * stop the others. Each waits for another operator's approval. A dry run stores nothing. For the role {@code reviewer}.
+     * stop the others. Each waits for another operator's approval. Several refunds are marked as bulk. A dry run stores nothing. For the role {@code reviewer}.
      */
     public Requested request(List<Line> lines, boolean dryRun, String operator) {
         if (lines.isEmpty() || lines.size() > MOST_LINES || lines.stream().anyMatch(Objects::isNull)) {
@@ -152,7 +152,7 @@ public final class ApprovalService {
         List<LineResult> results = new ArrayList<>();
         Map<String, Long> sums = new TreeMap<>();
         for (Line line : lines) {
-            LineResult result = ask(line, keys, answer);
+            LineResult result = ask(line, lines.size() > 1, keys, answer);
             results.add(result);
             if (result.status().equals(ACCEPTED)) {
                 sums.merge(line.currency(), line.amountMinor(), Long::sum);
@@ -189,8 +189,8 @@ public final class ApprovalService {
     }
 
     private static LineResult ask(
-            Line line, Set<RefundKey> keys, Function<RefundRequest, @Nullable AcceptAnswer> intake) {
-        return switch (RefundOrders.parse(order(line))) {
+            Line line, boolean bulk, Set<RefundKey> keys, Function<RefundRequest, @Nullable AcceptAnswer> intake) {
+        return switch (RefundOrders.parse(order(line).withBulk(bulk))) {
             case RefundOrders.Refused wrong -> refused(line, wrong.code().word(), wrong.message());
             case RefundOrders.Parsed(RefundRequest request) ->
                 keys.add(request.key())

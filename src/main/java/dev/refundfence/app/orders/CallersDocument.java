@@ -27,7 +27,7 @@ final class CallersDocument {
 
     // What an event's data lacks.
     private static final List<String> NOT_IN_EVENTS =
-            List.of("reason", "metadata", "bank_reference", "replayed", "workflow_id");
+            List.of("reason", "metadata", "bulk", "bank_reference", "replayed", "workflow_id");
 
     private CallersDocument() {}
 

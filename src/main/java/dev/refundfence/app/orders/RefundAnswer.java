@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param currency The currency that was asked for.
  * @param reason The text of the first request.
  * @param metadata The labels of the first request.
+ * @param bulk Whether the first request marked it as one of many.
  * @param state Where it stands (see docs/reference/state-machine.md).
  * @param nextAction What an open refund does next: {@code send}, or {@code reconcile} for a look-up.
  * @param attempt The number of its latest claim by a worker; 0 before the first.
@@ -56,6 +57,7 @@ record RefundAnswer(
         String currency,
         @Nullable String reason,
         @Nullable Map<String, String> metadata,
+        boolean bulk,
         String state,
         @Nullable String nextAction,
         long attempt,
@@ -88,6 +90,7 @@ record RefundAnswer(
                 refund.currency(),
                 ordered.extras().reason(),
                 labels(ordered.extras()),
+                ordered.extras().bulk(),
                 refund.state(),
                 closed ? null : refund.nextAction(),
                 refund.attempt(),
@@ -121,6 +124,7 @@ record RefundAnswer(
                 refund.amount().currency(),
                 request.extras().reason(),
                 labels(request.extras()),
+                request.extras().bulk(),
                 refund.state().word(),
                 refund.nextAction().word(),
                 0,

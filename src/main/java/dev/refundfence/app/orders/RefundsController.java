@@ -76,6 +76,7 @@ class RefundsController {
      * @param currency The payment's currency.
      * @param reason Your own text, which the customer may see if the provider has the setting send-reason. A repeat is not compared with it; the first request's is kept.
      * @param metadata Your own labels, each with a text as its value. The first request's are kept.
+     * @param bulk Set it if this refund is one of many that can wait. When the provider's rate limit is used up, single refunds overtake bulk refunds. The default is false, and the first request's value is kept.
      */
     @Schema(example = """
             {"payment_id":"pay-1001","amount_minor":1500,"currency":"TWD"}""")
@@ -84,7 +85,8 @@ class RefundsController {
             long amountMinor,
             String currency,
             @Nullable String reason,
-            @Nullable Map<String, String> metadata) {}
+            @Nullable Map<String, String> metadata,
+            @Nullable Boolean bulk) {}
 
     /**
      * Asks for a refund. It is safe to repeat with the same key: the reply is then the stored refund, with
@@ -100,7 +102,14 @@ class RefundsController {
             @RequestHeader(KEY) String key,
             @RequestBody(required = true) RefundBody body) {
         var order = new RefundOrder(
-                client, key, body.paymentId(), body.amountMinor(), body.currency(), body.reason(), body.metadata());
+                        client,
+                        key,
+                        body.paymentId(),
+                        body.amountMinor(),
+                        body.currency(),
+                        body.reason(),
+                        body.metadata())
+                .withBulk(Boolean.TRUE.equals(body.bulk()));
         RefundAnswer answer = accept(order, nonce);
         return ResponseEntity.status(answer.replayed() ? HttpStatus.OK : HttpStatus.CREATED)
                 .body(answer);

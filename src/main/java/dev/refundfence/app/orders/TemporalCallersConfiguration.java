@@ -8,6 +8,7 @@ import dev.refundfence.activity.StatusActivityImpl;
 import dev.refundfence.app.temporal.WorkflowWaker;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.store.query.RefundQueries;
+import java.util.Map;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import tools.jackson.databind.json.JsonMapper;
@@ -23,7 +24,12 @@ class TemporalCallersConfiguration {
             if (found == null) {
                 return "";
             }
-            var shown = withText ? found : new RefundQueries.Ordered(found.refund(), RefundRequest.Extras.NONE);
+            var shown = withText
+                    ? found
+                    : new RefundQueries.Ordered(
+                            found.refund(),
+                            new RefundRequest.Extras(
+                                    null, Map.of(), found.extras().bulk()));
             return json.writeValueAsString(RefundAnswer.of(shown, false));
         });
     }

@@ -71,6 +71,21 @@ class IntakeTest {
         assertThat(shop.post("/v1/refunds", name, chatty).brief()).isEqualTo("200 ready");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void first_request_decides_whether_a_refund_is_bulk(boolean bulk) {
+        shop.pay(pay, 100);
+        String body = "{\"payment_id\":\"" + pay + "\",\"amount_minor\":60,\"currency\":\"TWD\",\"bulk\":%s}";
+
+        Response first = shop.post("/v1/refunds", name, body.formatted(bulk));
+        Response repeat = shop.post("/v1/refunds", name, body.formatted(!bulk));
+
+        assertThat(first.brief()).isEqualTo("201 ready");
+        assertThat(repeat.brief()).isEqualTo("200 ready");
+        assertThat(first.body().required("bulk").asBoolean()).isEqualTo(bulk);
+        assertThat(repeat.body().required("bulk").asBoolean()).isEqualTo(bulk);
+    }
+
     @Test
     void key_that_was_used_for_another_refund_is_a_conflict_that_is_counted() {
         shop.pay(pay, 100);

@@ -59,6 +59,19 @@ class ApprovalsApiTest {
     }
 
     @Test
+    void refunds_that_are_asked_for_together_are_bulk_and_one_alone_is_not() {
+        ask("rita", false, line(name + "-a", 100), line(name + "-b", 100));
+        ask("rita", false, line(name + "-c", 100));
+
+        assertThat(fixture.sql
+                        .sql("SELECT bulk FROM refund_jobs WHERE payment_id = ? ORDER BY id")
+                        .param("pay-" + name)
+                        .query(Boolean.class)
+                        .list())
+                .containsExactly(true, true, false);
+    }
+
+    @Test
     void each_step_needs_its_role_and_the_approval_another_person() {
         assertThat(ask("vera", false, line(name, 600)).brief()).isEqualTo("403 role_missing");
         ask("ann", false, line(name, 600));

@@ -61,7 +61,7 @@ abstract class RefundClientSuite {
 
     @Test
     void a_refund_is_paid_once_and_shows_what_moved_and_the_callers_own_words() throws Exception {
-        var order = new NewRefund(id, id, euros(30), "for Müller", Map.of("ticket", "7 \"urgent\""));
+        var order = new NewRefund(id, id, euros(30), "for Müller", Map.of("ticket", "7 \"urgent\"")).asBulk();
 
         assertThat(refunds.request(order)).isEqualTo(new Acceptance.Accepted());
         Refund refund = refunds.await(id, PATIENCE);

@@ -54,7 +54,7 @@ final class OutboxScene implements AutoCloseable {
                         refund,
                         "pay-" + key,
                         new Money(1500, "TWD"),
-                        new RefundRequest.Extras("Ann Lee wants it", Map.of("mail", "ann@example.org"))));
+                        new RefundRequest.Extras("Ann Lee wants it", Map.of("mail", "ann@example.org"), false)));
         new Cancellations(transactions).cancel(refund);
     }
 

@@ -22,11 +22,12 @@ public record RefundRequest(RefundKey key, String paymentId, Money amount, Extra
      *
      * @param reason the caller's free text; null if none
      * @param metadata the caller's own labels; may be empty
+     * @param bulk whether the refund is one of many that can wait, so that single refunds overtake it
      */
-    public record Extras(@Nullable String reason, Map<String, String> metadata) {
+    public record Extras(@Nullable String reason, Map<String, String> metadata, boolean bulk) {
 
         /** The defaults. */
-        public static final Extras NONE = new Extras(null, Map.of());
+        public static final Extras NONE = new Extras(null, Map.of(), false);
 
         /** Takes a copy. */
         public Extras {

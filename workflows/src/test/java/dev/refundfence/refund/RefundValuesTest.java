@@ -42,7 +42,7 @@ class RefundValuesTest {
 
     @Test
     void reason_and_metadata_are_no_part_of_the_meaning() {
-        var extras = new RefundRequest.Extras("broken", Map.of("ticket", "7"));
+        var extras = new RefundRequest.Extras("broken", Map.of("ticket", "7"), true);
 
         assertThat(request("pay-1001", 1500, "TWD", extras).hash()).isEqualTo(hash("pay-1001", 1500, "TWD"));
     }

@@ -277,6 +277,7 @@ public final class RefundIntake {
         row.setCurrency(request.amount().currency());
         row.setReason(request.extras().reason());
         row.setMetadata(metadata.isEmpty() ? null : metadata.toString());
+        row.setBulk(request.extras().bulk());
         row.setProvider(valid.payment().getProvider());
         row.setProviderAccount(valid.payment().getProviderAccount());
         // Stored, so that a later change of the contract cannot change the key of an existing refund.

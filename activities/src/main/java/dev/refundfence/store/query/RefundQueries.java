@@ -29,7 +29,7 @@ import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Record1;
-import org.jooq.Record4;
+import org.jooq.Record2;
 import org.jooq.Records;
 import org.jooq.SelectField;
 import org.jooq.impl.DSL;
@@ -79,6 +79,10 @@ public final class RefundQueries {
                     REFUND_JOBS.CLOSED_AT)
             .mapping(RefundDetails.Refund::new);
 
+    private static final SelectField<Ordered> ORDERED = DSL.row(
+                    REFUND, REFUND_JOBS.REASON, REFUND_JOBS.METADATA, REFUND_JOBS.BULK)
+            .mapping(RefundQueries::ordered);
+
     private final Transactions transactions;
 
     public RefundQueries(Transactions transactions) {
@@ -121,14 +125,14 @@ public final class RefundQueries {
 
     /** As {@link #find}, for the refund's caller. */
     public @Nullable Ordered findOrdered(RefundKey key) {
-        return transactions.read(sql -> sql.select(REFUND, REFUND_JOBS.REASON, REFUND_JOBS.METADATA)
-                .from(REFUND_JOBS)
-                .where(Jobs.is(key))
-                .fetchOne(Records.mapping(RefundQueries::ordered)));
+        return transactions.read(
+                sql -> sql.select(ORDERED).from(REFUND_JOBS).where(Jobs.is(key)).fetchOne(Record1::value1));
     }
 
-    private static Ordered ordered(RefundDetails.Refund refund, @Nullable String reason, @Nullable String metadata) {
-        return new Ordered(refund, new RefundRequest.Extras(reason, Jobs.metadata(refund.operationKey(), metadata)));
+    private static Ordered ordered(
+            RefundDetails.Refund refund, @Nullable String reason, @Nullable String metadata, Boolean bulk) {
+        return new Ordered(
+                refund, new RefundRequest.Extras(reason, Jobs.metadata(refund.operationKey(), metadata), bulk));
     }
 
     /** Everything about that refund; null if there is none. */
@@ -192,13 +196,12 @@ public final class RefundQueries {
     /** A page of a caller's refunds. */
     public Listing list(Page page) {
         // One extra row shows whether another page follows.
-        Map<Long, Ordered> found =
-                transactions.read(sql -> sql.select(REFUND_JOBS.ID, REFUND, REFUND_JOBS.REASON, REFUND_JOBS.METADATA)
-                        .from(REFUND_JOBS)
-                        .where(which(page))
-                        .orderBy(REFUND_JOBS.ID.desc())
-                        .limit(page.limit() + 1)
-                        .fetchMap(Record4::value1, row -> ordered(row.value2(), row.value3(), row.value4())));
+        Map<Long, Ordered> found = transactions.read(sql -> sql.select(REFUND_JOBS.ID, ORDERED)
+                .from(REFUND_JOBS)
+                .where(which(page))
+                .orderBy(REFUND_JOBS.ID.desc())
+                .limit(page.limit() + 1)
+                .fetchMap(Record2::value1, Record2::value2));
         List<Long> ids = found.keySet().stream().limit(page.limit()).toList();
         return new Listing(ids.stream().map(found::get).toList(), found.size() > page.limit() ? ids.getLast() : null);
     }

@@ -228,7 +228,10 @@ class RefundIntakeTest {
 
     private static RefundRequest with(RefundRequest request, String reason, String colour) {
         return new RefundRequest(
-                request.key(), request.paymentId(), request.amount(), new Extras(reason, Map.of("colour", colour)));
+                request.key(),
+                request.paymentId(),
+                request.amount(),
+                new Extras(reason, Map.of("colour", colour), false));
     }
 
     private static Money eur(long minor) {

@@ -130,7 +130,7 @@ class OverdueRefundsTest {
                 StoreFixture.request(store.payment(), 1_500).key(),
                 store.payment(),
                 new Money(1_500, "EUR"),
-                new RefundRequest.Extras("broken", Map.of("order", "o-1")));
+                new RefundRequest.Extras("broken", Map.of("order", "o-1"), false));
         store.acceptances.accept(request);
         store.rows.changeTime(
                 store.rows.jobId(request.key()), REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6) - INTERVAL 1 HOUR");

@@ -42,6 +42,10 @@ record Fields(Map<String, Object> values) {
         throw new IllegalArgumentException(name + " is no whole number");
     }
 
+    boolean isTrue(String name) {
+        return Boolean.TRUE.equals(values.get(name));
+    }
+
     Map<String, String> labels(String name) {
         Map<String, String> labels = new HashMap<>();
         if (values.get(name) instanceof Map<?, ?> given) {

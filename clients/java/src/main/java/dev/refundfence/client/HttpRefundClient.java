@@ -90,6 +90,7 @@ public final class HttpRefundClient implements RefundClient {
         body.put("currency", refund.amount().currency());
         body.put("reason", refund.reason());
         body.put("metadata", refund.metadata());
+        body.put("bulk", refund.bulk());
         Reply reply = call("POST", REFUNDS, refund.key(), json(body));
         if (reply.confirms("operation_key", refund.key())) {
             return reply.status() == 201 ? new Acceptance.Accepted() : new Acceptance.AlreadyAccepted();

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A refund at one moment. Immutable.
  *
- * @param order what was requested, with the reason and metadata of the first request
+ * @param order what was requested, with the reason, metadata and {@code bulk} of the first request
  * @param moved what the customer got, if it has succeeded; else null. It differs from the order if the provider paid another amount
  *     and operators booked that
  * @param providerRefundId the provider's id of the refund; null while none is known
@@ -86,7 +86,8 @@ public record Refund(
                         fields.text("payment_id"),
                         new Money(fields.whole("amount_minor"), currency),
                         fields.optional("reason"),
-                        fields.labels("metadata")),
+                        fields.labels("metadata"),
+                        fields.isTrue("bulk")),
                 state,
                 state == State.SUCCEEDED
                         ? new Money(

@@ -29,6 +29,7 @@ final class Orders {
         body.put("key", refund.key());
         body.put("reason", refund.reason());
         body.put("metadata", new TreeMap<>(refund.metadata()));
+        body.put("bulk", refund.bulk());
         return write(body);
     }
 
@@ -49,7 +50,12 @@ final class Orders {
             labels.forEach((label, value) -> metadata.put((String) label, (String) value));
         }
         return new NewRefund(
-                text(body, "key"), text(body, "payment_id"), amount(body), (String) body.get("reason"), metadata);
+                text(body, "key"),
+                text(body, "payment_id"),
+                amount(body),
+                (String) body.get("reason"),
+                metadata,
+                Boolean.TRUE.equals(body.get("bulk")));
     }
 
     private static Map<String, @Nullable Object> body(String paymentId, Money amount) {

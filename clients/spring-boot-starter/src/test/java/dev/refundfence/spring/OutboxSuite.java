@@ -137,7 +137,7 @@ abstract class OutboxSuite {
 
     @Test
     void a_committed_refund_is_paid_and_heard_once_and_one_that_is_rolled_back_is_not() {
-        var order = new NewRefund("kept", "pay", euros(30), "for Müller 😀", Map.of("ticket", "7"));
+        var order = new NewRefund("kept", "pay", euros(30), "for Müller 😀", Map.of("ticket", "7")).asBulk();
         commit(() -> refunds.request(order));
         commit(() -> refunds.request("kept", "pay", euros(30)));
         transaction.executeWithoutResult(status -> {

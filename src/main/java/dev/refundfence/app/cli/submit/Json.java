@@ -22,10 +22,10 @@ final class Json {
         return MAPPER.writeValueAsString(record);
     }
 
-    static String writeWithout(String field, Object record) {
+    static ObjectNode without(String field, Object record) {
         ObjectNode fields = MAPPER.valueToTree(record);
         fields.remove(field);
-        return write(fields);
+        return fields;
     }
 
     /** Throws {@link tools.jackson.core.JacksonException} if the text cannot be parsed. */

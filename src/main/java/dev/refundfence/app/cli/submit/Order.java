@@ -34,7 +34,7 @@ sealed interface Order {
     /** The HTTP request, identical on every retry. */
     Call call();
 
-    /** A refund line. The components are its fields, in snake case. */
+    /** A refund line, which is always requested as bulk. The components are its fields, in snake case. */
     record RefundLine(
             String operationKey,
             String paymentId,
@@ -85,7 +85,11 @@ sealed interface Order {
 
         @Override
         public Call call() {
-            return new Call("POST", "/v1/refunds", operationKey, Json.writeWithout(keyField(), this));
+            return new Call(
+                    "POST",
+                    "/v1/refunds",
+                    operationKey,
+                    Json.write(Json.without(keyField(), this).put("bulk", true)));
         }
     }
 
@@ -136,7 +140,8 @@ sealed interface Order {
 
         @Override
         public Call call() {
-            return new Call("PUT", "/v1/payments/" + Call.part(paymentId), null, Json.writeWithout(keyField(), this));
+            return new Call(
+                    "PUT", "/v1/payments/" + Call.part(paymentId), null, Json.write(Json.without(keyField(), this)));
         }
     }
 }

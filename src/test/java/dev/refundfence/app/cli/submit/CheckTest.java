@@ -129,6 +129,14 @@ class CheckTest {
     }
 
     @Test
+    void refund_from_a_file_is_requested_as_bulk() {
+        assertThat(new Order.RefundLine("r-1", "pay-1", 5, "EUR", null, null)
+                        .call()
+                        .body())
+                .isEqualTo("{\"payment_id\":\"pay-1\",\"amount_minor\":5,\"currency\":\"EUR\",\"bulk\":true}");
+    }
+
+    @Test
     void wrong_encoding_is_reported() throws IOException {
         Path file = Files.write(
                 folder.resolve("latin"), (HEAD + "r-1,pay-1,5,EUR,zurück\n").getBytes(StandardCharsets.ISO_8859_1));

@@ -47,7 +47,7 @@ public final class OrderSigner {
         key = new SecretKeySpec(bytes, ALGORITHM);
     }
 
-    /** The signature that requests this refund. Reason and metadata are not covered. */
+    /** The signature that requests this refund. Reason, metadata and {@code bulk} are not covered. */
     public String refund(RefundRequest request) {
         return sign(
                 "refund",

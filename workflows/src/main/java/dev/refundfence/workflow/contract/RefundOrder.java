@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param currency upper-case ISO 4217 code, the payment's
  * @param reason the caller's free text; null if none
  * @param metadata the caller's labels; null means none
+ * @param bulk whether the refund is one of many that can wait, so that single refunds overtake it
  * @param signature see {@link OrderSigner}; {@link TemporalRefundClient} adds it; null if unsigned
  * @param encryptedText reason and metadata on their way through Temporal; {@link TemporalRefundClient} sets it; else null
  */
@@ -27,10 +28,11 @@ public record RefundOrder(
         String currency,
         @Nullable String reason,
         @Nullable Map<String, String> metadata,
+        boolean bulk,
         @Nullable String signature,
         @Nullable String encryptedText) {
 
-    /** Not signed yet. */
+    /** Not bulk, and not signed yet. */
     public RefundOrder(
             String scope,
             String operationKey,
@@ -39,19 +41,52 @@ public record RefundOrder(
             String currency,
             @Nullable String reason,
             @Nullable Map<String, String> metadata) {
-        this(scope, operationKey, paymentId, amountMinor, currency, reason, metadata, null, null);
+        this(scope, operationKey, paymentId, amountMinor, currency, reason, metadata, false, null, null);
+    }
+
+    /** A copy with that value of {@link #bulk}. */
+    public RefundOrder withBulk(boolean bulk) {
+        return new RefundOrder(
+                scope,
+                operationKey,
+                paymentId,
+                amountMinor,
+                currency,
+                reason,
+                metadata,
+                bulk,
+                signature,
+                encryptedText);
     }
 
     /** A copy with that signature; null for none. */
     public RefundOrder signed(@Nullable String signature) {
         return new RefundOrder(
-                scope, operationKey, paymentId, amountMinor, currency, reason, metadata, signature, encryptedText);
+                scope,
+                operationKey,
+                paymentId,
+                amountMinor,
+                currency,
+                reason,
+                metadata,
+                bulk,
+                signature,
+                encryptedText);
     }
 
     RefundOrder withText(
             @Nullable String reason, @Nullable Map<String, String> metadata, @Nullable String encryptedText) {
         return new RefundOrder(
-                scope, operationKey, paymentId, amountMinor, currency, reason, metadata, signature, encryptedText);
+                scope,
+                operationKey,
+                paymentId,
+                amountMinor,
+                currency,
+                reason,
+                metadata,
+                bulk,
+                signature,
+                encryptedText);
     }
 
     boolean hasText() {

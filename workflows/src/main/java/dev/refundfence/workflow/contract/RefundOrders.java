@@ -44,13 +44,14 @@ public final class RefundOrders {
     public static RefundOrder of(RefundRequest request) {
         Extras extras = request.extras();
         return new RefundOrder(
-                request.key().scope().value(),
-                request.key().operationKey().value(),
-                request.paymentId(),
-                request.amount().minor(),
-                request.amount().currency(),
-                extras.reason(),
-                extras.metadata());
+                        request.key().scope().value(),
+                        request.key().operationKey().value(),
+                        request.paymentId(),
+                        request.amount().minor(),
+                        request.amount().currency(),
+                        extras.reason(),
+                        extras.metadata())
+                .withBulk(extras.bulk());
     }
 
     /** The key of an order made by {@link RefundOrder#stored}; null for any other order, and for a malformed key. */
@@ -78,7 +79,7 @@ public final class RefundOrders {
                 key(order),
                 order.paymentId(),
                 new Money(order.amountMinor(), order.currency()),
-                new Extras(order.reason(), order.metadata() == null ? Map.of() : order.metadata()));
+                new Extras(order.reason(), order.metadata() == null ? Map.of() : order.metadata(), order.bulk()));
     }
 
     private static RefundKey key(RefundOrder order) {

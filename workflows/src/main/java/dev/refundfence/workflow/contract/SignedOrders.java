@@ -64,7 +64,7 @@ final class SignedOrders {
                 key(refund.key()),
                 refund.paymentId(),
                 refund.amount(),
-                new RefundRequest.Extras(refund.reason(), refund.metadata()));
+                new RefundRequest.Extras(refund.reason(), refund.metadata(), refund.bulk()));
         AcceptResult result = send.apply(signer.protect(RefundOrders.of(request), request), request);
         return switch (result.answer()) {
             case AcceptResult.ACCEPTED -> new Acceptance.Accepted();

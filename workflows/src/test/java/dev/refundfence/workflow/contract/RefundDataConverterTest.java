@@ -131,7 +131,8 @@ class RefundDataConverterTest {
         DataConverter to = fromClient ? OURS : TEMPORALS;
         Stream.of(
                         RefundOrder.of("shop", "order-1", "pay-1", 1250, "EUR"),
-                        new RefundOrder("shop", "order-1", "pay-1", 1250, "EUR", "broken", Map.of("a", "b")),
+                        new RefundOrder("shop", "order-1", "pay-1", 1250, "EUR", "broken", Map.of("a", "b"))
+                                .withBulk(true),
                         new AcceptResult(AcceptResult.ACCEPTED, "ready", null, null),
                         new StatusWorkflow.StatusOrder("shop", "order-1", "nonce", "signature"),
                         new RefundResult("succeeded", "re_1", null),
