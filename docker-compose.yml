@@ -51,7 +51,6 @@ services:
       - --search-attribute=RefundScope=Keyword
       - --search-attribute=RefundState=Keyword
       - --dynamic-config-value=history.transferProcessorMaxPollRPS=2000
-      - --dynamic-config-value=matching.enableFairness=true
       - --dynamic-config-value=matching.numTaskqueueReadPartitions=1
       - --dynamic-config-value=matching.numTaskqueueWritePartitions=1
     # The image's own user may not write to a volume that Docker makes.

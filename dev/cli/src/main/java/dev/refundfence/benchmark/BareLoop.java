@@ -11,7 +11,8 @@ import java.util.concurrent.Executors;
 
 /** Five commits and the call, without an engine: no timers, no retries, no second instance. */
 final class BareLoop implements Baseline.Intake {
-    private static final String OPEN = "SELECT operation_key, amount_minor FROM refund_jobs WHERE state <> 'succeeded'";
+    private static final String OPEN =
+            "SELECT operation_key, payment_id, amount_minor FROM refund_jobs WHERE state <> 'succeeded'";
     private static final String CLAIM =
             "UPDATE refund_jobs SET state = 'running', attempt = attempt + 1" + PlainSteps.BY_KEY;
     private static final String BEGIN_CALL =
@@ -32,7 +33,7 @@ final class BareLoop implements Baseline.Intake {
                 Statement statement = connection.createStatement();
                 ResultSet open = statement.executeQuery(OPEN)) {
             while (open.next()) {
-                loop.carryOut(new Refund(open.getString(1), open.getLong(2)));
+                loop.carryOut(new Refund(open.getString(1), open.getString(2), open.getLong(3)));
             }
         }
         return loop;

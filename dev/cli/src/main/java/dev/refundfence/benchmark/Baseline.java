@@ -7,8 +7,8 @@ import java.util.Objects;
 
 /** The process of a contender other than the product. It takes the product's requests, and checks no signature. */
 public final class Baseline {
-    /** A refund's key is also the id of its payment. */
-    public record Refund(String key, long amountMinor) {}
+    /** A refund request, in euro cents. {@code payment} is both our id of the payment and the provider's. */
+    public record Refund(String key, String payment, long amountMinor) {}
 
     /** Returns once the refund would survive a crash, and carries it out in the background. */
     interface Intake {
@@ -31,10 +31,16 @@ public final class Baseline {
             }
             JsonNode order = Http.JSON.readTree(exchange.getRequestBody());
             intake.accept(new Refund(
+                    exchange.getRequestHeaders().getFirst("Idempotency-Key"),
                     order.path("payment_id").asText(),
                     order.path("amount_minor").asLong()));
             Http.reply(exchange, 201, "{\"state\":\"ready\"}");
         });
+    }
+
+    /** Whether this process refunds at Stripe, within a rate limit. Otherwise it refunds at the ledger, without one. */
+    static boolean usesStripe() {
+        return System.getenv(CountedStripe.ADDRESS) != null;
     }
 
     static String setting(String name) {

@@ -3,6 +3,7 @@ package dev.refundfence.benchmark;
 import dev.refundfence.services.Folders;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -11,10 +12,12 @@ import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Visibility;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ScopeType;
 
 /** The options of {@code ./refunds bench}. */
 @Command(
         name = "bench",
+        subcommands = MassCommand.class,
         mixinStandardHelpOptions = true,
         sortOptions = false,
         showDefaultValues = true,
@@ -56,29 +59,51 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(names = "--in-flight", paramLabel = "N", description = "Calls in flight at the kill.")
     int inFlight = 32;
 
-    @Option(names = "--default-compilers", description = "Leave the JIT compilers as they are in production.")
+    @Option(
+            names = "--default-compilers",
+            scope = ScopeType.INHERIT,
+            description = "Leave the JIT compilers as they are in production.")
     boolean defaultCompilers;
 
-    @Option(names = "--production-server", description = "Use Temporal's production server on MySQL; needs Go.")
+    @Option(
+            names = "--production-server",
+            scope = ScopeType.INHERIT,
+            description = "Use Temporal's production server on MySQL; needs Go.")
     boolean productionServer;
 
-    @Option(names = "--database-delay", paramLabel = "MS", description = "Added to each round trip to the database.")
+    @Option(
+            names = "--database-delay",
+            scope = ScopeType.INHERIT,
+            paramLabel = "MS",
+            description = "Added to each round trip to the database.")
     int databaseDelay;
 
-    @Option(names = "--jvm", paramLabel = "OPTION", description = "One more JVM option for every contender.")
+    @Option(
+            names = "--jvm",
+            scope = ScopeType.INHERIT,
+            paramLabel = "OPTION",
+            description = "One more JVM option for every contender.")
     List<String> jvm = new ArrayList<>();
 
-    @Option(names = "--product-jvm", paramLabel = "OPTION", description = "One more JVM option for the product.")
+    @Option(
+            names = "--product-jvm",
+            scope = ScopeType.INHERIT,
+            paramLabel = "OPTION",
+            description = "One more JVM option for the product.")
     List<String> productJvm = new ArrayList<>();
 
     @Option(
             names = "--product-jar",
+            scope = ScopeType.INHERIT,
             paramLabel = "FILE",
             showDefaultValue = Visibility.NEVER,
             description = "The build of the product to measure; by default this one.")
     Path productJar = Folders.home().resolve("src/target/refunds-exec.jar");
 
-    @Option(names = "--write", description = "Put the table and its picture into docs/explanation/benchmark.md.")
+    @Option(
+            names = "--write",
+            scope = ScopeType.INHERIT,
+            description = "Put the table and its picture into docs/explanation/benchmark.md.")
     boolean write;
 
     @Override
@@ -93,5 +118,18 @@ public final class BenchCommand implements Callable<Integer> {
             report.write(Folders.home().resolve("docs"));
         }
         return report.median(Figure.DUPLICATES, Design.PRODUCT) > 0 ? 1 : 0;
+    }
+
+    /** A line for each option that changes the servers or the JVMs. */
+    String conditions() {
+        return (defaultCompilers ? "The JVM's default compilers.\n" : "")
+                + (productionServer ? "Temporal's production server on MySQL.\n" : "")
+                + (databaseDelay > 0 ? databaseDelay + " ms more for each round trip to the database.\n" : "")
+                + listed("JVM options", jvm)
+                + listed("JVM options of the product", productJvm);
+    }
+
+    static String listed(String title, Collection<?> values) {
+        return values.isEmpty() ? "" : title + ": " + values + ".\n";
     }
 }

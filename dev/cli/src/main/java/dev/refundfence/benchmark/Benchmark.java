@@ -4,10 +4,7 @@ import dev.refundfence.benchmark.BenchCommand.Leg;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -17,10 +14,15 @@ import java.util.function.Predicate;
 
 /** One run: start, warm-up, the rounds, the crash. */
 final class Benchmark {
+    /** The product's rate limit and request limit. No contender gets more refunds a second. */
+    private static final int MOST_A_SECOND = 1000;
+
     // Idle is less than a fifth of one core.
     private static final int IDLE_WINDOW_MILLIS = 200;
     private static final int IDLE_CPU_MILLIS = 40;
     private static final int IDLE_WITHIN_SECONDS = 3;
+
+    private static final int HISTORIES = 10;
 
     private final long started = System.nanoTime();
     private final BenchCommand options;
@@ -36,7 +38,7 @@ final class Benchmark {
     Report run() throws Exception {
         List<Design> designs = options.only.stream().sorted().toList();
         for (Design design : designs) {
-            loads.add(new Load(new Contender(design, servers, options, this::say), servers));
+            loads.add(new Load(new Contender(design, servers, options, settings(), this::say), servers));
         }
         for (Load load : loads) {
             load.contender.worker.awaitReady();
@@ -64,6 +66,23 @@ final class Benchmark {
             System.out.println("\n" + report.text());
         }
         return report;
+    }
+
+    /** The provider is the ledger, and no limit is in the way. */
+    private Map<String, String> settings() {
+        return Map.of(
+                "REFUNDS_CLIENTS_SHOP_REQUESTSPERSECOND",
+                "" + MOST_A_SECOND,
+                "REFUNDS_PROVIDERS_LEDGER_BASE_URL",
+                Http.url(servers.providerPort),
+                "REFUNDS_PROVIDERS_LEDGER_SECRET",
+                servers.secret,
+                "REFUNDS_PROVIDERS_LEDGER_CALLSPERSECOND",
+                "" + MOST_A_SECOND,
+                "REFUNDS_PROVIDERS_LEDGER_READTIMEOUT",
+                Provider.TIMEOUT.toSeconds() + "s",
+                "REFUNDS_PROVIDERS_LEDGER_CONTRACT_KEYLIFE",
+                "0s");
     }
 
     /** Returns the number of refunds per contender. It is the same for all, because the JIT compiler counts invocations. */
@@ -101,7 +120,7 @@ final class Benchmark {
     }
 
     private Map<Figure, Double> throughput(Load load) throws Exception {
-        List<String> keys = load.prepare(options.seconds * Contender.MOST_A_SECOND);
+        List<String> keys = load.prepare(options.seconds * MOST_A_SECOND);
         awaitIdle();
         Map<Figure, Double> before = counters(load.contender);
         double othersBefore = cpuOf(other -> other.design != load.design);
@@ -118,7 +137,7 @@ final class Benchmark {
         figures.put(Figure.THROUGHPUT, done.size() / seconds);
         figures.put(Figure.REFUNDS, (double) done.size());
         figures.put(Figure.OTHERS_CPU, 100 * othersMillis / (1000 * seconds));
-        load.contender.temporal.ifPresent(server -> figures.putAll(server.sampleHistories(done)));
+        load.contender.temporal.ifPresent(server -> figures.putAll(server.sampleHistories(done, HISTORIES)));
         say(String.format(
                 Locale.ROOT, "  %s: %.1f refunds a second over %.1f s", load.design, done.size() / seconds, seconds));
         return figures;
@@ -180,23 +199,11 @@ final class Benchmark {
     }
 
     private String conditions(int warmUpRefunds) throws SQLException {
-        return LocalDate.now(ZoneOffset.UTC) + ", " + Runtime.getRuntime().availableProcessors() + " cores, Java "
-                + Runtime.version().feature() + ", " + servers.mysql.product() + " (" + servers.database.durability()
-                + ").\n"
+        return servers.machine()
                 + "Warm-up: " + warmUpRefunds + " refunds each. Rounds: " + options.rounds + " of " + options.seconds
                 + " s with "
                 + options.clients + " clients. Latency: " + options.rounds * options.samples + " samples each.\n"
-                + (options.defaultCompilers ? "The JVM's default compilers.\n" : "")
-                + (options.productionServer ? "Temporal's production server on MySQL.\n" : "")
-                + (options.databaseDelay > 0
-                        ? options.databaseDelay + " ms more for each round trip to the database.\n"
-                        : "")
-                + listed("Skipped", options.skip) + listed("JVM options", options.jvm)
-                + listed("JVM options of the product", options.productJvm);
-    }
-
-    private static String listed(String title, Collection<?> values) {
-        return values.isEmpty() ? "" : title + ": " + values + ".\n";
+                + BenchCommand.listed("Skipped", options.skip) + options.conditions();
     }
 
     private void say(String line) {

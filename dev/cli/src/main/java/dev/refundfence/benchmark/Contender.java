@@ -8,15 +8,13 @@ import dev.refundfence.services.SchemaAccess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The process of one design, with its schema and its Temporal server. */
+/** The processes of one design, with its schema and its Temporal server. */
 final class Contender {
-    /** The product's rate limit and request limit. No contender gets more refunds a second. */
-    static final int MOST_A_SECOND = 1000;
-
     private static final List<String> JVM = List.of(
             // As much as Instance allows at most.
             "-Xms512m",
@@ -34,20 +32,28 @@ final class Contender {
 
     final Design design;
     final Optional<Temporal> temporal;
-    final Instance worker;
-    private final Servers servers;
-    private final int port = Ports.free();
-    private final int healthPort;
 
-    /** Starts it, without waiting until it is ready. */
-    Contender(Design design, Servers servers, BenchCommand options, Progress progress) {
+    /** The first instance. */
+    final Instance worker;
+
+    private final Servers servers;
+    private final Progress progress;
+    private final List<String> line = new ArrayList<>(JVM);
+    private final Map<String, String> environment = new HashMap<>();
+
+    /**
+     * Starts it, without waiting until it is ready.
+     *
+     * @param settings the product's environment variables (docs/reference/settings.md) for its provider and its callers. The other
+     *     designs read the addresses from the same names.
+     */
+    Contender(Design design, Servers servers, BenchCommand options, Map<String, String> settings, Progress progress) {
         this.design = design;
         this.servers = servers;
-        healthPort = design == Design.PRODUCT ? Ports.free() : port;
+        this.progress = progress;
         temporal = design == Design.BARE
                 ? Optional.empty()
                 : Optional.of(new Temporal(progress, Servers.LOGS.resolve("" + design), options.productionServer));
-        List<String> line = new ArrayList<>(JVM);
         line.addAll(options.defaultCompilers ? List.of() : QUICK_COMPILER);
         line.addAll(options.jvm);
         if (design == Design.PRODUCT) {
@@ -56,33 +62,31 @@ final class Contender {
         } else {
             line.addAll(List.of("-cp", System.getProperty("java.class.path"), Baseline.class.getName(), design.name()));
         }
-        Path log = Servers.LOGS.resolve(design + "/worker.log");
-        worker = new Instance(progress, new Instance.Recipe("" + design, line, environment(), port, healthPort, log));
-        worker.launch();
+        SchemaAccess schema = servers.mysql.createSchema("" + design);
+        environment.putAll(settings);
+        environment.put("SERVER_ADDRESS", "127.0.0.1");
+        environment.put("MANAGEMENT_SERVER_ADDRESS", "127.0.0.1");
+        environment.put(
+                "TEMPORAL_ADDRESS", temporal.map(server -> server.address).orElse(""));
+        environment.put("REFUNDS_DB_URL", schema.url().replace(servers.mysql.where(), servers.databaseAddress));
+        // As the schema's owner, each makes its tables when it starts.
+        environment.put("REFUNDS_DB_USER", schema.migrationUser());
+        environment.put("REFUNDS_DB_PASSWORD", schema.migrationPassword());
+        environment.put("REFUNDS_CLIENTS_SHOP_SECRETS_0", servers.secret);
+        worker = launch("worker");
     }
 
-    /** The product's settings (docs/reference/settings.md); the others read the addresses from the same names. */
-    private Map<String, String> environment() {
-        SchemaAccess schema = servers.mysql.createSchema("" + design);
-        return Map.ofEntries(
-                Map.entry("SERVER_ADDRESS", "127.0.0.1"),
-                Map.entry("SERVER_PORT", "" + port),
-                Map.entry("MANAGEMENT_SERVER_ADDRESS", "127.0.0.1"),
-                Map.entry("MANAGEMENT_SERVER_PORT", "" + healthPort),
-                Map.entry(
-                        "TEMPORAL_ADDRESS",
-                        temporal.map(server -> server.address).orElse("")),
-                Map.entry("REFUNDS_DB_URL", schema.url().replace(servers.mysql.where(), servers.databaseAddress)),
-                // As the schema's owner, each makes its tables when it starts.
-                Map.entry("REFUNDS_DB_USER", schema.migrationUser()),
-                Map.entry("REFUNDS_DB_PASSWORD", schema.migrationPassword()),
-                Map.entry("REFUNDS_CLIENTS_SHOP_SECRETS_0", servers.secret),
-                Map.entry("REFUNDS_CLIENTS_SHOP_REQUESTSPERSECOND", "" + MOST_A_SECOND),
-                Map.entry("REFUNDS_PROVIDERS_LEDGER_BASE_URL", Http.url(servers.providerPort)),
-                Map.entry("REFUNDS_PROVIDERS_LEDGER_SECRET", servers.secret),
-                Map.entry("REFUNDS_PROVIDERS_LEDGER_CALLSPERSECOND", "" + MOST_A_SECOND),
-                Map.entry("REFUNDS_PROVIDERS_LEDGER_READTIMEOUT", Provider.TIMEOUT.toSeconds() + "s"),
-                Map.entry("REFUNDS_PROVIDERS_LEDGER_CONTRACT_KEYLIFE", "0s"));
+    /** Starts one more instance on free ports, without waiting until it is ready. {@code name} is that of its log. */
+    Instance launch(String name) {
+        int port = Ports.free();
+        int healthPort = design == Design.PRODUCT ? Ports.free() : port;
+        Map<String, String> own = new HashMap<>(environment);
+        own.put("SERVER_PORT", "" + port);
+        own.put("MANAGEMENT_SERVER_PORT", "" + healthPort);
+        Path log = Servers.LOGS.resolve(design + "/" + name + ".log");
+        var instance = new Instance(progress, new Instance.Recipe("" + design, line, own, port, healthPort, log));
+        instance.launch();
+        return instance;
     }
 
     /** Returns when the refund is accepted. Its key is also the id of its payment. */

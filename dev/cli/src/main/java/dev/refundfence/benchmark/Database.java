@@ -1,42 +1,110 @@
 package dev.refundfence.benchmark;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import dev.refundfence.benchmark.Baseline.Refund;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The benchmark's own connection. Of the product it knows two tables, which the other contenders have too. Thread-safe. */
+/** The benchmark's own connection. Every contender has the tables payments and refund_jobs. Thread-safe. */
 final class Database {
+    /** A payment's provider, its account there and its id there, with # for our id. */
+    static final String AT_LEDGER = "'ledger', 'default', 'wallet/#'";
+
+    static final String AT_STRIPE = "'stripe', 'acct_1/test', '#'";
+    static final long CAPTURED = 5000;
+
     private final Connection connection;
 
     Database(Connection connection) {
         this.connection = connection;
     }
 
-    /** Written directly, because registering payments is not what is measured. */
-    synchronized void addPayments(Design design, List<String> ids) throws SQLException {
-        String row = "('" + Http.SCOPE + "', '#', 'ledger', 'default', 'wallet/#', 'EUR', 5000, NOW(6))";
-        try (Statement statement = connection.createStatement()) {
-            statement.execute("INSERT INTO `" + design + "`.payments (scope, payment_id, provider, provider_account,"
-                    + " provider_payment_id, currency, captured_minor, created_at) VALUES "
-                    + ids.stream().map(id -> row.replace("#", id)).collect(Collectors.joining(",")));
+    /** Payments of 50.00 EUR. Written directly, because registering payments is not what is measured. */
+    synchronized void addPayments(Design design, String scope, String atProvider, List<String> ids)
+            throws SQLException {
+        String row = "('" + scope + "', '#', " + atProvider + ", 'EUR', " + CAPTURED + ", NOW(6))";
+        execute("INSERT INTO `" + design + "`.payments (scope, payment_id, provider, provider_account,"
+                + " provider_payment_id, currency, captured_minor, created_at) VALUES "
+                + ids.stream().map(id -> row.replace("#", id)).collect(Collectors.joining(",")));
+    }
+
+    /** Keeps the product's row of this refund for {@link #addCopies}. Throws unless the refund still waits for its first claim. */
+    synchronized void keepAsTemplate(String key) throws SQLException {
+        // At this level, reading a row for a copy does not lock it.
+        connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
+        execute("CREATE TEMPORARY TABLE product.template AS SELECT * FROM product.refund_jobs WHERE " + byKey(key));
+        if (number("SELECT COUNT(*) FROM product.template WHERE attempt = 0") != 1) {
+            throw new IllegalStateException(key + " did not wait, so it cannot be copied; lower --limit");
         }
     }
 
+    /**
+     * Stores these refunds as copies of the template and reserves their amounts, in one transaction. No other refund may be waiting.
+     * The copies have no history and no event of their acceptance.
+     */
+    synchronized void addCopies(List<Refund> refunds) throws SQLException, JsonProcessingException {
+        Map<String, String> values = new LinkedHashMap<>();
+        for (String column : column("SELECT column_name FROM information_schema.columns WHERE table_schema = 'product'"
+                + " AND table_name = 'refund_jobs' AND extra NOT REGEXP 'auto_increment|(VIRTUAL|STORED) GENERATED'")) {
+            values.put(column, "template." + column);
+        }
+        values.put("operation_key", "copy.operation_key");
+        values.put("payment_id", "copy.payment_id");
+        values.put("amount_minor", "copy.amount_minor");
+        values.put("provider_key", "LEFT(SHA2(copy.operation_key, 256), 52)");
+        String insert = "INSERT INTO product.refund_jobs (" + String.join(", ", values.keySet()) + ") SELECT "
+                + String.join(", ", values.values()) + """
+                 FROM product.template, JSON_TABLE(?, '$[*]' COLUMNS (
+                    place FOR ORDINALITY, operation_key VARCHAR(128) PATH '$.key',
+                    payment_id VARCHAR(128) PATH '$.payment', amount_minor BIGINT PATH '$.amountMinor')) AS copy
+                ORDER BY copy.place""";
+        execute("START TRANSACTION");
+        try (PreparedStatement statement = connection.prepareStatement(insert)) {
+            statement.setString(1, Http.JSON.writeValueAsString(refunds));
+            statement.execute();
+        }
+        execute("UPDATE product.payments JOIN product.refund_jobs USING (scope, payment_id)"
+                + " SET reserved_minor = reserved_minor + amount_minor WHERE state = 'ready'");
+        execute("COMMIT");
+    }
+
     long succeeded(Design design) throws SQLException {
-        return number(countSucceeded(design));
+        return number(countSucceeded(design) + "scope = '" + Http.SCOPE + "'");
     }
 
     boolean hasSucceeded(Design design, String key) throws SQLException {
-        return number(countSucceeded(design) + " AND operation_key = '" + key + "'") == 1;
+        return number(countSucceeded(design) + byKey(key)) == 1;
     }
 
     private static String countSucceeded(Design design) {
-        return "SELECT COUNT(*) FROM `" + design + "`.refund_jobs WHERE state = 'succeeded' AND scope = '" + Http.SCOPE
-                + "'";
+        return "SELECT COUNT(*) FROM `" + design + "`.refund_jobs WHERE state = 'succeeded' AND ";
+    }
+
+    private static String byKey(String key) {
+        return "scope IN ('" + Http.SCOPE + "', '" + Http.OTHER_SCOPE + "') AND operation_key = '" + key + "'";
+    }
+
+    List<String> succeededRefunds(Design design) throws SQLException {
+        return column("SELECT operation_key FROM `" + design + "`.refund_jobs WHERE state = 'succeeded'");
+    }
+
+    /** The keys of the product's refunds that have not ended. */
+    List<String> openRefunds() throws SQLException {
+        return column("SELECT operation_key FROM product.refund_jobs WHERE closed_at IS NULL");
+    }
+
+    /** The product's refunds in review, and its cases. */
+    long neededAPerson() throws SQLException {
+        return number("SELECT COUNT(DISTINCT job_id) + (SELECT COUNT(*) FROM product.cases)"
+                + " FROM product.refund_transitions WHERE to_state = 'manual_review'");
     }
 
     /** A counter of the server, without this connection's share. Only differences mean anything. */
@@ -51,6 +119,23 @@ final class Database {
             settings.add(name + "=" + number("SELECT @@" + name));
         }
         return String.join(", ", settings);
+    }
+
+    private synchronized void execute(String sql) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
+    private synchronized List<String> column(String query) throws SQLException {
+        List<String> values = new ArrayList<>();
+        try (Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery(query)) {
+            while (rows.next()) {
+                values.add(rows.getString(1));
+            }
+        }
+        return values;
     }
 
     private synchronized long number(String query) throws SQLException {

@@ -16,10 +16,12 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.Executors;
+import org.jspecify.annotations.Nullable;
 
 /** The HTTP client and server of the load generator, the provider and the simpler contenders. */
 final class Http {
     static final String SCOPE = "shop";
+    static final String OTHER_SCOPE = "other";
     static final ObjectMapper JSON = new ObjectMapper();
 
     private final HttpClient client =
@@ -31,30 +33,40 @@ final class Http {
         void handle(HttpExchange exchange) throws Exception;
     }
 
-    Http(String secret, Duration timeout) {
-        this.signer = new Signer(SCOPE, SigningSecret.of(secret));
+    Http(String scope, String secret, Duration timeout) {
+        this.signer = new Signer(scope, SigningSecret.of(secret));
         this.timeout = timeout;
     }
 
     /** Sends one signed POST without retries. Throws unless the status is 201. */
     String post(String url, String key, String json) throws IOException, InterruptedException {
-        URI address = URI.create(url);
-        byte[] body = json.getBytes(StandardCharsets.UTF_8);
-        HttpRequest.Builder request = HttpRequest.newBuilder(address)
-                .timeout(timeout)
-                .headers("Content-Type", "application/json", "Idempotency-Key", key)
-                .POST(HttpRequest.BodyPublishers.ofByteArray(body));
-        signer.sign(Signable.of("POST", address, body, key)).forEach(request::header);
-        HttpResponse<String> answer = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
+        HttpResponse<String> answer = sendSigned("POST", url, key, json);
         if (answer.statusCode() != 201) {
             throw new IOException(url + " answered " + answer.statusCode() + " " + answer.body() + " for " + key);
         }
         return answer.body();
     }
 
+    /** Sends one signed request without retries. A GET has no {@code key}, and its {@code json} is empty. */
+    HttpResponse<String> sendSigned(String method, String url, @Nullable String key, String json)
+            throws IOException, InterruptedException {
+        URI address = URI.create(url);
+        byte[] body = json.getBytes(StandardCharsets.UTF_8);
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(address).method(method, HttpRequest.BodyPublishers.ofByteArray(body));
+        if (key != null) {
+            request.headers("Content-Type", "application/json", "Idempotency-Key", key);
+        }
+        signer.sign(Signable.of(method, address, body, key)).forEach(request::header);
+        return send(request);
+    }
+
     HttpResponse<String> get(String url) throws IOException, InterruptedException {
-        return client.send(
-                HttpRequest.newBuilder(URI.create(url)).timeout(timeout).build(), HttpResponse.BodyHandlers.ofString());
+        return send(HttpRequest.newBuilder(URI.create(url)));
+    }
+
+    HttpResponse<String> send(HttpRequest.Builder request) throws IOException, InterruptedException {
+        return client.send(request.timeout(timeout).build(), HttpResponse.BodyHandlers.ofString());
     }
 
     static String url(int port) {

@@ -32,7 +32,7 @@ final class Load {
     /** The keys of the next refunds, with a payment for each. */
     List<String> prepare(int count) throws SQLException {
         while (payments < requested + count) {
-            database.addPayments(design, keys(payments, 1000));
+            database.addPayments(design, Http.SCOPE, Database.AT_LEDGER, keys(payments, 1000));
             payments += 1000;
         }
         return keys(requested, count);

@@ -19,6 +19,7 @@ import java.time.Duration;
 /** The workflow that most people would write: three activities, default retries, no fence. */
 public final class NaiveWorkflow {
     private static final String QUEUE = "refunds";
+    private static final String LIMITED_QUEUE = "stripe";
     private static final Duration STEP = Provider.TIMEOUT.plusSeconds(1);
 
     // Enough that no refund waits for a poller or a slot; the default of five pollers is not.
@@ -42,30 +43,39 @@ public final class NaiveWorkflow {
         void complete(Refund refund, String receipt) throws SQLException;
     }
 
-    private record ThreeSteps(boolean local) implements Run {
+    private record ThreeSteps(boolean local, boolean limited) implements Run {
         @Override
         public void refund(Refund refund) throws Exception {
-            Steps steps = local
+            Steps steps = local || limited
                     ? Workflow.newLocalActivityStub(
                             Steps.class,
                             LocalActivityOptions.newBuilder()
                                     .setStartToCloseTimeout(STEP)
                                     .build())
-                    : Workflow.newActivityStub(
-                            Steps.class,
-                            ActivityOptions.newBuilder()
-                                    .setStartToCloseTimeout(STEP)
-                                    .build());
+                    : on(QUEUE);
             steps.store(refund);
-            String receipt = steps.send(refund);
+            String receipt = (limited ? on(LIMITED_QUEUE) : steps).send(refund);
             steps.complete(refund, receipt);
+        }
+
+        private static Steps on(String queue) {
+            return Workflow.newActivityStub(
+                    Steps.class,
+                    ActivityOptions.newBuilder()
+                            .setTaskQueue(queue)
+                            .setStartToCloseTimeout(STEP)
+                            .build());
         }
     }
 
     private NaiveWorkflow() {}
 
-    /** With {@code local} the activities are local ones, and workflows start eagerly. */
+    /**
+     * With {@code local} the activities are local ones, and workflows start eagerly. At Stripe the send waits on a rate-limited task
+     * queue, and the other two activities are local, because two cores could not reach the limit otherwise.
+     */
     static Baseline.Intake startWorker(Steps steps, boolean local) {
+        boolean limited = Baseline.usesStripe();
         WorkflowClient client = Temporal.connect(Baseline.setting("TEMPORAL_ADDRESS"));
         WorkerFactory factory = WorkerFactory.newInstance(client);
         Worker worker = factory.newWorker(
@@ -79,8 +89,14 @@ public final class NaiveWorkflow {
                         // A cold JVM can stall beyond the default second; a failed task would pay again.
                         .setDefaultDeadlockDetectionTimeout(STEP.toMillis())
                         .build());
-        worker.registerWorkflowImplementationFactory(Run.class, () -> new ThreeSteps(local));
+        worker.registerWorkflowImplementationFactory(Run.class, () -> new ThreeSteps(local, limited));
         worker.registerActivitiesImplementations(steps);
+        if (limited) {
+            WorkerOptions limit = WorkerOptions.newBuilder()
+                    .setMaxTaskQueueActivitiesPerSecond(Integer.parseInt(Baseline.setting(CountedStripe.LIMIT)))
+                    .build();
+            factory.newWorker(LIMITED_QUEUE, limit).registerActivitiesImplementations(steps);
+        }
         factory.start();
         return refund -> {
             WorkflowOptions options = WorkflowOptions.newBuilder()

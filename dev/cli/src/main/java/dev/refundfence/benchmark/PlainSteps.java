@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.benchmark.Baseline.Refund;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -14,8 +16,10 @@ final class PlainSteps implements NaiveWorkflow.Steps {
     static final String BY_KEY = " WHERE operation_key = ?";
 
     final HikariDataSource pool = new HikariDataSource();
-    private final Http http = new Http(Baseline.setting("REFUNDS_PROVIDERS_LEDGER_SECRET"), Provider.TIMEOUT);
-    private final String provider = Baseline.setting("REFUNDS_PROVIDERS_LEDGER_BASE_URL");
+    private final Http http =
+            new Http(Http.SCOPE, Baseline.setting("REFUNDS_CLIENTS_SHOP_SECRETS_0"), Provider.TIMEOUT);
+    private final String provider =
+            Baseline.setting(Baseline.usesStripe() ? CountedStripe.ADDRESS : "REFUNDS_PROVIDERS_LEDGER_BASE_URL");
 
     PlainSteps() throws SQLException {
         pool.setJdbcUrl(Baseline.setting("REFUNDS_DB_URL"));
@@ -37,17 +41,19 @@ final class PlainSteps implements NaiveWorkflow.Steps {
                     CHECK (reserved_minor + refunded_minor <= captured_minor))""");
         commit("""
                 CREATE TABLE IF NOT EXISTS refund_jobs (
-                    operation_key VARCHAR(128) PRIMARY KEY, scope VARCHAR(64), amount_minor BIGINT, state VARCHAR(16) DEFAULT 'ready',
-                    attempt BIGINT DEFAULT 0, called_at DATETIME(6), receipt TEXT, INDEX by_state (scope, state))""");
+                    operation_key VARCHAR(128) PRIMARY KEY, scope VARCHAR(64), payment_id VARCHAR(128), amount_minor BIGINT,
+                    state VARCHAR(16) DEFAULT 'ready', attempt BIGINT DEFAULT 0, called_at DATETIME(6), receipt TEXT,
+                    INDEX by_state (scope, state))""");
     }
 
     @Override
     public void store(Refund refund) throws SQLException {
-        String insert = "INSERT IGNORE INTO refund_jobs (scope, operation_key, amount_minor) VALUES (?, ?, ?)";
+        String insert =
+                "INSERT IGNORE INTO refund_jobs (scope, operation_key, payment_id, amount_minor) VALUES (?, ?, ?, ?)";
         String reserve = "UPDATE payments SET reserved_minor = reserved_minor + ? WHERE payment_id = ?";
         try (Connection connection = pool.getConnection()) {
-            if (update(connection, insert, Http.SCOPE, refund.key(), refund.amountMinor())) {
-                update(connection, reserve, refund.amountMinor(), refund.key());
+            if (update(connection, insert, Http.SCOPE, refund.key(), refund.payment(), refund.amountMinor())) {
+                update(connection, reserve, refund.amountMinor(), refund.payment());
             }
             connection.commit();
         }
@@ -55,9 +61,27 @@ final class PlainSteps implements NaiveWorkflow.Steps {
 
     @Override
     public String send(Refund refund) throws IOException, InterruptedException {
+        return Baseline.usesStripe() ? sendToStripe(refund) : sendToLedger(refund);
+    }
+
+    /** One call. The product reads the payment first, which takes a second call. */
+    private String sendToStripe(Refund refund) throws IOException, InterruptedException {
+        String form = "payment_intent=" + refund.payment() + "&amount=" + refund.amountMinor()
+                + "&metadata[operation_key]=" + refund.key();
+        HttpResponse<String> answer = http.send(HttpRequest.newBuilder(URI.create(provider + "/v1/refunds"))
+                .header("Authorization", "Bearer " + Baseline.setting("REFUNDS_PROVIDERS_STRIPE_API_KEY"))
+                .header("Idempotency-Key", refund.key())
+                .POST(HttpRequest.BodyPublishers.ofString(form)));
+        if (answer.statusCode() != 200) {
+            throw new IOException("Stripe answered " + answer.statusCode() + " for " + refund.key());
+        }
+        return answer.body();
+    }
+
+    private String sendToLedger(Refund refund) throws IOException, InterruptedException {
         ObjectNode order = Http.JSON
                 .createObjectNode()
-                .put("ref_tx", refund.key())
+                .put("ref_tx", refund.payment())
                 .put("account_id", "wallet")
                 .put("amount_minor", refund.amountMinor())
                 .put("currency", "EUR");
@@ -79,7 +103,7 @@ final class PlainSteps implements NaiveWorkflow.Steps {
                 + " WHERE payment_id = ?";
         try (Connection connection = pool.getConnection()) {
             if (update(connection, close, receipt, refund.key())) {
-                update(connection, book, refund.amountMinor(), refund.amountMinor(), refund.key());
+                update(connection, book, refund.amountMinor(), refund.amountMinor(), refund.payment());
             }
             connection.commit();
         }

@@ -3,6 +3,7 @@ package dev.refundfence.benchmark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -13,8 +14,6 @@ import java.util.stream.Collectors;
 
 /** The results, as a Markdown table and as a picture. */
 final class Report {
-    private static final String BEGIN = "<!-- results -->\n";
-    private static final String END = "<!-- end of results -->";
     private static final List<Figure> DRAWN = List.of(Figure.THROUGHPUT, Figure.CPU, Figure.DUPLICATES);
 
     private record Cell(Figure figure, Design design) {}
@@ -58,9 +57,14 @@ final class Report {
     }
 
     private String row(String title, Function<Design, String> cell) {
+        return row(String.format(Locale.ROOT, "%-36s", title), designs, cell);
+    }
+
+    /** One line of a Markdown table, with a column for each design. */
+    static String row(String title, Collection<Design> designs, Function<Design, String> cell) {
         return designs.stream()
                 .map(design -> String.format(Locale.ROOT, " %23s |", cell.apply(design)))
-                .collect(Collectors.joining("", String.format(Locale.ROOT, "| %-36s |", title), "\n"));
+                .collect(Collectors.joining("", "| " + title + " |", "\n"));
     }
 
     private OptionalDouble largest(Figure figure) {
@@ -72,17 +76,20 @@ final class Report {
 
     /** Replaces the results in the page, and leaves the rest of it as it is. */
     void write(Path docs) throws IOException {
+        replace(docs, "results", "![The main rows of the table as bars](../images/benchmark.svg)\n\n" + text());
+        Files.writeString(docs.resolve("images/benchmark.svg"), picture());
+    }
+
+    /** Replaces what the benchmark's page has between the two comments that name this part. */
+    static void replace(Path docs, String part, String text) throws IOException {
+        String begin = "<!-- " + part + " -->\n";
+        String end = "<!-- end of " + part + " -->";
         Path page = docs.resolve("explanation/benchmark.md");
         String old = Files.readString(page);
-        if (!old.contains(BEGIN) || !old.contains(END)) {
-            throw new IOException(page + " must have the lines " + BEGIN + END);
+        if (!old.contains(begin) || !old.contains(end)) {
+            throw new IOException(page + " must have the lines " + begin + end);
         }
-        Files.writeString(docs.resolve("images/benchmark.svg"), picture());
-        Files.writeString(
-                page,
-                old.substring(0, old.indexOf(BEGIN)) + BEGIN
-                        + "![The main rows of the table as bars](../images/benchmark.svg)\n\n" + text()
-                        + old.substring(old.indexOf(END)));
+        Files.writeString(page, old.substring(0, old.indexOf(begin)) + begin + text + old.substring(old.indexOf(end)));
     }
 
     private String picture() {

@@ -10,6 +10,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -20,7 +22,7 @@ final class Servers {
 
     final Path folder = Folders.temporary("run");
     final String secret = UUID.randomUUID().toString();
-    final Http http = new Http(secret, Wait.LIMIT);
+    final Http http = new Http(Http.SCOPE, secret, Wait.LIMIT);
     final Provider provider = new Provider();
     final int providerPort = Ports.free();
     final DatabaseServer mysql;
@@ -39,5 +41,11 @@ final class Servers {
                 : "127.0.0.1:"
                         + new Router(Integer.parseInt(mysql.where().replaceFirst(".*:", "")), databaseDelay).port();
         Http.serve(providerPort, provider::handle);
+    }
+
+    /** One line with the date, the machine and the database. */
+    String machine() throws SQLException {
+        return LocalDate.now(ZoneOffset.UTC) + ", " + Runtime.getRuntime().availableProcessors() + " cores, Java "
+                + Runtime.version().feature() + ", " + mysql.product() + " (" + database.durability() + ").\n";
     }
 }

@@ -18,8 +18,6 @@ import java.util.Set;
 
 /** One contender's own Temporal server, so that its measurements exclude the other contenders' timers and tables. */
 final class Temporal {
-    private static final int HISTORIES = 10;
-
     final String address;
     private final List<Optional<ProcessHandle>> processes;
     private final WorkflowClient client;
@@ -65,17 +63,17 @@ final class Temporal {
         return client.countWorkflows("ExecutionStatus = '" + status + "'").getCount();
     }
 
-    /** The means over histories that are spread evenly across these refunds. */
-    Map<Figure, Double> sampleHistories(List<String> keys) {
+    /** The means over this many histories, which are spread evenly across these refunds. */
+    Map<Figure, Double> sampleHistories(List<String> keys, int count) {
         double events = 0;
         double actions = 0;
-        for (int i = 0; i < HISTORIES; i++) {
-            List<HistoryEvent> history = client.fetchHistory(workflowId(keys.get(i * keys.size() / HISTORIES)))
+        for (int i = 0; i < count; i++) {
+            List<HistoryEvent> history = client.fetchHistory(workflowId(keys.get(i * keys.size() / count)))
                     .getEvents();
             events += history.size();
             actions += billableActions(history);
         }
-        return Map.of(Figure.EVENTS, events / HISTORIES, Figure.ACTIONS, actions / HISTORIES);
+        return Map.of(Figure.EVENTS, events / count, Figure.ACTIONS, actions / count);
     }
 
     /** By the rules of https://docs.temporal.io/cloud/actions, as far as a refund's history shows them. */

@@ -12,12 +12,11 @@ final class TemporalProcess implements ServerControl {
     private static final Duration START = Duration.ofSeconds(60);
 
     /**
-     * Settings that differ from the defaults. Without the first, each workflow step waits 50 ms. Fairness is off by default. With one
-     * partition, a rate limit is applied evenly.
+     * Settings that differ from the defaults. Without the first, each workflow step waits 50 ms. With one partition, a task queue's
+     * rate limit is applied evenly.
      */
     static final List<String> DYNAMIC_CONFIG = List.of(
             "history.transferProcessorMaxPollRPS=2000",
-            "matching.enableFairness=true",
             "matching.numTaskqueueReadPartitions=1",
             "matching.numTaskqueueWritePartitions=1");
 

@@ -1,0 +1,106 @@
+package dev.refundfence.benchmark;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import dev.refundfence.standin.Reply;
+import dev.refundfence.standin.Request;
+import dev.refundfence.standin.StandIn.Breach;
+import dev.refundfence.standin.StandInStripe;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * The fake Stripe of a mass refund, with a record of its calls and refunds. It ignores idempotency keys, so that every second send
+ * shows, and it does not enforce the rate limit, so that every excess shows. Thread-safe.
+ */
+final class CountedStripe implements AutoCloseable {
+    static final String ADDRESS = "REFUNDS_PROVIDERS_STRIPE_BASE_URL";
+    static final String LIMIT = "REFUNDS_PROVIDERS_STRIPE_CALLS_PER_SECOND";
+
+    private static final Duration READ = Duration.ofMillis(100);
+    private static final Duration REFUND = Duration.ofMillis(400);
+
+    private final StandInStripe stripe = new StandInStripe();
+    private final HttpClient webhooks =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final Queue<Long> arrivals = new ConcurrentLinkedQueue<>();
+    private final Map<String, Integer> timesPaid = new ConcurrentHashMap<>();
+
+    CountedStripe() throws IOException {
+        stripe.commit(Breach.IGNORES_KEYS);
+        stripe.observe(this::recordAndDelay);
+    }
+
+    private void recordAndDelay(Request request, Reply reply) {
+        arrivals.add(System.nanoTime());
+        boolean isRefund = request.method().equals("POST");
+        if (isRefund && reply.status() == 200) {
+            try {
+                String key = Http.JSON
+                        .readTree(reply.body())
+                        .at("/metadata/operation_key")
+                        .asText();
+                timesPaid.merge(key, 1, Integer::sum);
+            } catch (JsonProcessingException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        LockSupport.parkNanos((isRefund ? REFUND : READ).toNanos());
+    }
+
+    /** The environment variables that reach it. Time-outs and the contract keep their defaults. */
+    Map<String, String> settings(int callsPerSecond) {
+        Map<String, String> settings =
+                new HashMap<>(Map.of(ADDRESS, "" + stripe.address(), LIMIT, "" + callsPerSecond));
+        stripe.settings()
+                .forEach((key, value) -> settings.put(
+                        "REFUNDS_PROVIDERS_STRIPE_" + key.replace('-', '_').toUpperCase(Locale.ROOT), value));
+        return settings;
+    }
+
+    void capture(String payment) {
+        stripe.capture(payment, Database.CAPTURED, "EUR");
+    }
+
+    /** The bank returns this payment's refund. Returns when the application has acknowledged the webhook. */
+    void giveBack(String payment, String applicationUrl) throws Exception {
+        stripe.giveBack(payment);
+        String event = stripe.event("evt_" + payment, "refund.failed", payment);
+        URI receiver = URI.create(applicationUrl + "/webhooks/stripe");
+        Wait.until("a webhook is acknowledged", 1000, () -> stripe.signed(event).postTo(webhooks, receiver) / 100 == 2);
+    }
+
+    /** When each call between these two {@link System#nanoTime}s arrived, in seconds after the first of them, ascending. */
+    List<Double> calls(long from, long until) {
+        return arrivals.stream()
+                .filter(time -> time - from >= 0 && until - time > 0)
+                .map(time -> (time - from) / 1e9)
+                .sorted()
+                .toList();
+    }
+
+    boolean hasPaid(String key) {
+        return timesPaid.containsKey(key);
+    }
+
+    /** How many refunds were made beyond the first of each key. */
+    int paidTwice() {
+        return timesPaid.values().stream().mapToInt(times -> times - 1).sum();
+    }
+
+    @Override
+    public void close() {
+        stripe.close();
+        webhooks.shutdownNow();
+    }
+}

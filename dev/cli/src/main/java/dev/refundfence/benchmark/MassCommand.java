@@ -1,0 +1,103 @@
+package dev.refundfence.benchmark;
+
+import dev.refundfence.services.Folders;
+import dev.refundfence.services.Progress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
+
+/** The options of {@code ./refunds bench mass}. */
+@Command(
+        name = "mass",
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        showDefaultValues = true,
+        usageHelpWidth = 120,
+        description = {
+            "Measures a burst of refunds at a provider's rate limit, and how long other refunds wait beside it.",
+            "A naive workflow on a rate-limited task queue gets a smaller burst afterwards.",
+            "The exit status is 1 if the product paid a refund twice, lost one, or needed a person."
+        },
+        footer = {"%nWith 100,000 waiting:", "  ./refunds bench mass --refunds 100000 --over-http 2000 --seconds 60"})
+final class MassCommand implements Callable<Integer> {
+    // A backlog of a minute shows what the naive workflow does to other refunds.
+    private static final int NAIVE_REFUNDS = 1500;
+    private static final int NAIVE_SECONDS = 10;
+
+    @ParentCommand
+    BenchCommand bench;
+
+    @Option(names = "--refunds", paramLabel = "N", description = "The size of the burst.")
+    int refunds = 10_000;
+
+    @Option(
+            names = "--over-http",
+            paramLabel = "N",
+            description = "The most of them to request over HTTP. The others are copied into the database beforehand.")
+    int overHttp = 10_000;
+
+    @Option(names = "--limit", paramLabel = "N", description = "The provider's limit, in calls a second.")
+    int limit = 25;
+
+    @Option(names = "--instances", paramLabel = "N", description = "Instances of each contender.")
+    int instances = 1;
+
+    @Option(names = "--seconds", paramLabel = "SECONDS", description = "How long to watch after the last request.")
+    int seconds = 30;
+
+    @Option(names = "--to-the-end", description = "Watch until the whole burst is paid: 14 minutes for 10,000.")
+    boolean toTheEnd;
+
+    @Option(names = "--no-bulk", description = "The burst's requests do not say that they are bulk.")
+    boolean noBulk;
+
+    @Option(names = "--no-naive", description = "Measure only the product.")
+    boolean noNaive;
+
+    @Override
+    public Integer call() throws Exception {
+        if (Math.min(seconds, bench.databaseDelay) < 0
+                || IntStream.of(refunds, overHttp, limit, instances).anyMatch(size -> size < 1)) {
+            throw new IllegalArgumentException(
+                    "--seconds and --database-delay must be at least 0, and every other number at least 1");
+        }
+        long started = System.nanoTime();
+        Progress progress = line -> System.err.printf(Locale.ROOT, "%4.0f s  %s%n", Wait.secondsSince(started), line);
+        progress.say("starting; logs in " + Servers.LOGS);
+        Servers servers = new Servers(progress, Duration.ofMillis(bench.databaseDelay));
+        MassReport report = new MassReport(limit, servers.machine() + conditions());
+        MassRun product = new MassRun(Design.PRODUCT, servers, this, report, progress);
+        boolean sound = product.run(refunds, Math.min(refunds, overHttp), seconds);
+        try {
+            if (!noNaive) {
+                int size = Math.min(refunds, NAIVE_REFUNDS);
+                new MassRun(Design.NAIVE, servers, this, report, progress)
+                        .run(size, size, Math.min(seconds, NAIVE_SECONDS));
+            }
+        } finally {
+            // A failure of the naive workflow must not lose what was measured before it.
+            Path plot = Files.writeString(Servers.LOGS.resolve("mass.svg"), report.plot());
+            System.out.println("\n" + report.text() + "\nThe plot: " + plot);
+        }
+        if (bench.write) {
+            report.write(Folders.home().resolve("docs"));
+        }
+        return sound ? 0 : 1;
+    }
+
+    private String conditions() {
+        return "Stripe's limit: " + limit + " calls a second. Instances: " + instances + ". The burst's requests "
+                + (noBulk ? "do not say" : "say") + " that they are bulk.\n"
+                + (refunds > overHttp
+                        ? "The first " + (refunds - overHttp)
+                                + " refunds were not requested, but copied in the database from an accepted one.\n"
+                        : "")
+                + bench.conditions();
+    }
+}

@@ -1,0 +1,143 @@
+package dev.refundfence.benchmark;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
+
+/** The results of a mass refund, as a Markdown table and as a plot. */
+final class MassReport {
+    private static final int STRETCH_SECONDS = 10;
+
+    /** The rows of the table, in order, each with the format of its cells. */
+    enum Row {
+        REFUNDS("refunds in the burst", "%,.0f"),
+        SECONDS("watched for", "%,.0f s"),
+        ACCEPTED_A_SECOND("accepted a second", "%,.0f"),
+        TURNED_AWAY("requests repeated after a 429 or 503", "%,.0f"),
+        SHARE("share of the limit used", "%.1f %%"),
+        BUSIEST("most calls in ten seconds", "%.2f times the limit"),
+        SAME_CALLER("slowest single refund, same caller", "%.1f s"),
+        OTHER_CALLER("slowest single refund, other caller", "%.1f s"),
+        RETURN("slowest notice of a returned refund", "%.1f s"),
+        ACTIONS("billable actions a refund", "%.1f"),
+        STATEMENTS("statements a refund, in the first burst", "%.1f"),
+        HEAP_BEFORE("live heap before the burst", "%.0f MiB"),
+        HEAP_AFTER("live heap at the end", "%.0f MiB"),
+        PAID("all refunds: paid", "%,.0f"),
+        UNPAID("- not yet paid", "%,.0f"),
+        PAID_TWICE("- paid twice", "%,.0f"),
+        LOST("- lost", "%,.0f"),
+        NEEDED_A_PERSON("- needed a person", "%,.0f");
+
+        private final String title;
+        private final String format;
+
+        Row(String title, String format) {
+            this.title = title;
+            this.format = format;
+        }
+
+        String format(double value) {
+            return String.format(Locale.ROOT, format, value);
+        }
+    }
+
+    /** What is timed beside the burst. */
+    enum Kind {
+        SAME_CALLER(Row.SAME_CALLER, "single refund, same caller", "#0969da"),
+        OTHER_CALLER(Row.OTHER_CALLER, "single refund, other caller", "#1a7f37"),
+        RETURN(Row.RETURN, "returned refund", "#bc4c00");
+
+        final Row row;
+        final String title;
+        final String colour;
+
+        Kind(Row row, String title, String colour) {
+            this.row = row;
+            this.title = title;
+            this.colour = colour;
+        }
+    }
+
+    /** One timed wait, in seconds. {@code at} counts from the burst's start. Unless it is {@code done}, it was still waiting at the end. */
+    record Probe(Kind kind, double at, double waited, boolean done) {}
+
+    /** What was seen while the backlog stood. {@code calls}: when each reached the provider, in seconds from the start, ascending. */
+    record Window(int seconds, List<Double> calls, List<Probe> probes) {}
+
+    private final Map<Design, Map<Row, String>> cells = new EnumMap<>(Design.class);
+    private final Map<Design, Window> windows = new EnumMap<>(Design.class);
+    private final int limit;
+    private final String conditions;
+
+    /** {@code limit} is in calls a second. */
+    MassReport(int limit, String conditions) {
+        this.limit = limit;
+        this.conditions = conditions;
+    }
+
+    void put(Design design, Row row, double value) {
+        column(design).put(row, row.format(value));
+    }
+
+    void add(Design design, Window window) {
+        windows.put(design, window);
+        put(design, Row.SECONDS, window.seconds());
+        put(design, Row.SHARE, 100.0 * window.calls().size() / limit / window.seconds());
+        put(design, Row.BUSIEST, (double) mostInAStretch(window.calls()) / limit / STRETCH_SECONDS);
+        for (Kind kind : Kind.values()) {
+            List<Probe> probes = window.probes().stream()
+                    .filter(probe -> probe.kind() == kind)
+                    .toList();
+            String over = probes.stream().allMatch(Probe::done) ? "" : "over ";
+            probes.stream()
+                    .max(Comparator.comparingDouble(Probe::waited))
+                    .ifPresent(slowest -> column(design).put(kind.row, over + kind.row.format(slowest.waited())));
+        }
+    }
+
+    private static int mostInAStretch(List<Double> calls) {
+        int most = 0;
+        for (int first = 0, last = 0; last < calls.size(); last++) {
+            while (calls.get(last) - calls.get(first) >= STRETCH_SECONDS) {
+                first++;
+            }
+            most = Math.max(most, last - first + 1);
+        }
+        return most;
+    }
+
+    private Map<Row, String> column(Design design) {
+        return cells.computeIfAbsent(design, any -> new EnumMap<>(Row.class));
+    }
+
+    String text() {
+        StringBuilder text = new StringBuilder(row("", design -> design.title)).append(row("---", design -> "---:"));
+        for (Row row : Row.values()) {
+            text.append(row(row.title, design -> column(design).getOrDefault(row, "-")));
+        }
+        return text + "\n" + conditions;
+    }
+
+    private String row(String title, Function<Design, String> cell) {
+        return Report.row(String.format(Locale.ROOT, "%-39s", title), cells.keySet(), cell);
+    }
+
+    /** As SVG. */
+    String plot() {
+        return MassPlot.of(windows, limit);
+    }
+
+    /** Replaces these results in the page, and leaves the rest of it as it is. */
+    void write(Path docs) throws IOException {
+        String image = "![Calls at the provider and waiting times, during the burst](../images/benchmark-mass.svg)";
+        Report.replace(docs, "mass results", image + "\n\n" + text());
+        Files.writeString(docs.resolve("images/benchmark-mass.svg"), plot());
+    }
+}

@@ -1,0 +1,343 @@
+package dev.refundfence.benchmark;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.refundfence.benchmark.Baseline.Refund;
+import dev.refundfence.benchmark.MassReport.Kind;
+import dev.refundfence.benchmark.MassReport.Probe;
+import dev.refundfence.benchmark.MassReport.Row;
+import dev.refundfence.services.Instance;
+import dev.refundfence.services.Progress;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+
+/**
+ * One contender's mass refund. A small burst runs to its end first: it warms the JVM up, shows what a refund costs, and leaves refunds
+ * that can come back or be followed by a second one. Then the large burst is requested, and watched with probes beside it.
+ */
+final class MassRun {
+    private static final int CLIENTS = 8;
+    private static final int HISTORIES = 50;
+    private static final int PAYMENTS_AN_INSERT = 5000;
+
+    // Each takes five calls at Stripe instead of two. There are enough to fill ten seconds, early in the burst.
+    private static final int SECOND_REFUNDS = 125;
+    private static final int SECOND_REFUNDS_FROM = 250;
+    private static final int MOST_RETURNS = 35;
+
+    private static final int SECONDS_BETWEEN_SINGLES = 5;
+    private static final int SECONDS_BETWEEN_RETURNS = 10;
+    private static final int SECONDS_BETWEEN_REPORTS = 10;
+    // The last probes get this long to finish, with the backlog still standing.
+    private static final int SECONDS_OF_GRACE = 10;
+
+    private final Design design;
+    private final MassCommand options;
+    private final MassReport report;
+    private final Progress progress;
+    private final Database database;
+    private final Http shop;
+    private final Http otherCaller;
+    private final CountedStripe stripe = new CountedStripe();
+    private final Contender contender;
+    private final List<Instance> instances = new ArrayList<>();
+    private final List<Refund> first = IntStream.range(0, SECOND_REFUNDS + MOST_RETURNS)
+            .mapToObj(number -> refund("first", number, 700))
+            .toList();
+    private final Set<String> accepted = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger requests = new AtomicInteger();
+    private final AtomicInteger turnedAway = new AtomicInteger();
+    private volatile boolean watching = true;
+
+    /** Starts the contender, and waits until it is ready. */
+    MassRun(Design design, Servers servers, MassCommand options, MassReport report, Progress progress)
+            throws IOException {
+        this.design = design;
+        this.options = options;
+        this.report = report;
+        this.progress = progress;
+        database = servers.database;
+        String otherSecret = servers.secret + Http.OTHER_SCOPE;
+        shop = servers.http;
+        otherCaller = new Http(Http.OTHER_SCOPE, otherSecret, Wait.LIMIT);
+        Map<String, String> settings = stripe.settings(options.limit);
+        settings.put("REFUNDS_CLIENTS_OTHER_SECRETS_0", otherSecret);
+        contender = new Contender(design, servers, options.bench, settings, progress);
+        // The first instance makes the tables.
+        contender.worker.awaitReady();
+        instances.add(contender.worker);
+        while (instances.size() < options.instances) {
+            instances.add(contender.launch("worker-" + (instances.size() + 1)));
+        }
+        instances.forEach(Instance::awaitReady);
+    }
+
+    /**
+     * Measures into the report, and ends the contender. Returns whether no refund was paid twice, was lost or needed a person.
+     *
+     * @param overHttp how many of the burst's refunds are requested. Those before them are copied into the database.
+     * @param seconds how long to watch after the last request
+     */
+    boolean run(int size, int overHttp, int seconds) throws Exception {
+        runFirstBurst(overHttp < size);
+        report.put(design, Row.HEAP_BEFORE, liveHeapMebibytes());
+        List<Refund> burst = prepareBurst(size);
+        List<Refund> copied = burst.subList(0, size - overHttp);
+        if (!copied.isEmpty()) {
+            progress.say(design + ": copying " + copied.size() + " refunds into the database");
+            database.addCopies(copied);
+            copied.forEach(refund -> accepted.add(refund.key()));
+        }
+        watch(burst, burst.subList(copied.size(), size), seconds);
+        report.put(design, Row.HEAP_AFTER, liveHeapMebibytes());
+        Set<String> booked = Set.copyOf(database.succeededRefunds(design));
+        List<String> done =
+                burst.stream().map(Refund::key).filter(booked::contains).toList();
+        if (!done.isEmpty()) {
+            Map<Figure, Double> histories = contender.temporal.orElseThrow().sampleHistories(done, HISTORIES);
+            report.put(design, Row.ACTIONS, histories.getOrDefault(Figure.ACTIONS, Double.NaN));
+        }
+        instances.forEach(Instance::kill);
+        stripe.close();
+        return countMoney();
+    }
+
+    private void runFirstBurst(boolean keepTemplate) throws Exception {
+        progress.say(design + ": a first burst of " + first.size() + " refunds, to its end");
+        register(Http.SCOPE, first);
+        // A single refund loads the classes. Many at once would hold every connection meanwhile.
+        request(Http.SCOPE, first.getFirst(), false);
+        Wait.until("the first refund has succeeded", 100, () -> database.succeeded(design) == 1);
+        double before = database.counter("Questions");
+        requestAll(first.subList(1, first.size()));
+        if (keepTemplate) {
+            database.keepAsTemplate(first.getLast().key());
+        }
+        Wait.until("the first burst has succeeded", 100, () -> database.succeeded(design) == first.size());
+        report.put(design, Row.STATEMENTS, (database.counter("Questions") - before) / (first.size() - 1));
+    }
+
+    private List<Refund> prepareBurst(int size) throws SQLException {
+        progress.say(design + ": storing " + size + " payments");
+        List<Refund> burst = new ArrayList<>(IntStream.range(0, size)
+                .mapToObj(number -> refund("burst", number, 1500))
+                .toList());
+        register(Http.SCOPE, burst);
+        int from = Math.min(SECOND_REFUNDS_FROM, size / 4);
+        for (int i = 0; i < Math.min(SECOND_REFUNDS, size / 2); i++) {
+            Refund own = burst.get(from + i);
+            burst.set(from + i, new Refund(own.key(), first.get(i).payment(), own.amountMinor()));
+        }
+        return burst;
+    }
+
+    /** Requests the burst and sends probes, until the time is over or the provider has paid the whole burst. */
+    private void watch(List<Refund> burst, List<Refund> toRequest, int seconds) throws Exception {
+        long began = System.nanoTime();
+        try (ExecutorService threads = Executors.newCachedThreadPool()) {
+            try {
+                Future<Double> intake = threads.submit(() -> requestAll(toRequest));
+                List<Future<Probe>> probes = new ArrayList<>();
+                long paid = 0;
+                int lastPaidAt = 0;
+                int second = 0;
+                while (paid < burst.size()
+                        && (!intake.isDone() || second < intake.get() + seconds || options.toTheEnd)) {
+                    second++;
+                    TimeUnit.NANOSECONDS.sleep(began + TimeUnit.SECONDS.toNanos(second) - System.nanoTime());
+                    probeAt(second, began).ifPresent(probe -> probes.add(threads.submit(probe)));
+                    long paidNow = burst.stream()
+                            .filter(refund -> stripe.hasPaid(refund.key()))
+                            .count();
+                    lastPaidAt = paidNow > paid ? second : lastPaidAt;
+                    paid = paidNow;
+                    if (second - lastPaidAt > Wait.LIMIT.toSeconds()) {
+                        throw new TimeoutException("the burst stands still; see " + Servers.LOGS);
+                    }
+                    if (second % SECONDS_BETWEEN_REPORTS == 0) {
+                        progress.say(design + ": " + (accepted.size() - first.size()) + " accepted, " + paid
+                                + " of the burst paid, " + unfinished(probes) + " probes waiting");
+                    }
+                }
+                List<Double> calls = stripe.calls(began, began + TimeUnit.SECONDS.toNanos(second));
+                report.put(design, Row.REFUNDS, burst.size());
+                report.put(design, Row.ACCEPTED_A_SECOND, toRequest.size() / intake.get());
+                report.add(design, new MassReport.Window(second, calls, finish(probes)));
+            } finally {
+                watching = false;
+            }
+        }
+    }
+
+    private List<Probe> finish(List<Future<Probe>> probes) throws Exception {
+        long began = System.nanoTime();
+        Wait.until(
+                "the last probes have had their time",
+                100,
+                () -> unfinished(probes) == 0 || Wait.secondsSince(began) > SECONDS_OF_GRACE);
+        watching = false;
+        List<Probe> results = new ArrayList<>();
+        for (Future<Probe> probe : probes) {
+            results.add(probe.get());
+        }
+        return results;
+    }
+
+    private static long unfinished(List<Future<Probe>> probes) {
+        return probes.stream().filter(probe -> !probe.isDone()).count();
+    }
+
+    /** The probe that starts in this second of the burst. */
+    private Optional<Callable<Probe>> probeAt(int second, long began) {
+        int returns = second / SECONDS_BETWEEN_RETURNS;
+        if (second % SECONDS_BETWEEN_SINGLES == 2) {
+            return Optional.of(() -> single(Kind.SAME_CALLER, Http.SCOPE, second, began));
+        } else if (second % SECONDS_BETWEEN_SINGLES == 4) {
+            return Optional.of(() -> single(Kind.OTHER_CALLER, Http.OTHER_SCOPE, second, began));
+        } else if (second % SECONDS_BETWEEN_RETURNS == 5 && returns < MOST_RETURNS && design == Design.PRODUCT) {
+            return Optional.of(() -> returned(first.get(SECOND_REFUNDS + returns), began));
+        }
+        return Optional.empty();
+    }
+
+    /** From the request until the refund is booked as succeeded. */
+    private Probe single(Kind kind, String scope, int number, long began) throws Exception {
+        Refund refund = refund(scope, number, 1500);
+        register(scope, List.of(refund));
+        long asked = System.nanoTime();
+        request(scope, refund, false);
+        return await(
+                kind, began, asked, () -> stripe.hasPaid(refund.key()) && database.hasSucceeded(design, refund.key()));
+    }
+
+    /** From the bank's return of a succeeded refund until the callers' API shows it. */
+    private Probe returned(Refund refund, long began) throws Exception {
+        long returned = System.nanoTime();
+        stripe.giveBack(refund.payment(), nextUrl());
+        return await(Kind.RETURN, began, returned, () -> {
+            String answer = shop.sendSigned("GET", nextUrl() + "/v1/refunds/" + refund.key(), null, "")
+                    .body();
+            return Http.JSON.readTree(answer).path("state").asText().equals("returned");
+        });
+    }
+
+    private Probe await(Kind kind, long began, long since, Callable<Boolean> isDone) throws Exception {
+        boolean done = isDone.call();
+        while (!done && watching) {
+            // Ever more rarely, so that many waiting probes are no load. That adds at most 50 ms and 5 %.
+            Thread.sleep(50 + Math.round(50 * Wait.secondsSince(since)));
+            done = isDone.call();
+        }
+        return new Probe(kind, (since - began) / 1e9, Wait.secondsSince(since), done);
+    }
+
+    /** Requests them in order, as fast as they are accepted. Returns the seconds that it took. */
+    private double requestAll(List<Refund> refunds) throws Exception {
+        long began = System.nanoTime();
+        Queue<Refund> left = new ConcurrentLinkedQueue<>(refunds);
+        Wait.forAll(CLIENTS, client -> () -> {
+            for (Refund refund = left.poll(); refund != null && watching; refund = left.poll()) {
+                request(Http.SCOPE, refund, !options.noBulk);
+            }
+            return client;
+        });
+        return Wait.secondsSince(began);
+    }
+
+    /** Repeats the request after a 429 or a 503, as a caller does. */
+    private void request(String scope, Refund refund, boolean bulk) throws Exception {
+        ObjectNode body = Http.JSON
+                .createObjectNode()
+                .put("payment_id", refund.payment())
+                .put("amount_minor", refund.amountMinor())
+                .put("currency", "EUR");
+        Http caller = scope.equals(Http.SCOPE) ? shop : otherCaller;
+        String json = (bulk ? body.put("bulk", true) : body).toString();
+        Wait.until(refund.key() + " is accepted", 200, () -> {
+            HttpResponse<String> answer = caller.sendSigned("POST", nextUrl() + "/v1/refunds", refund.key(), json);
+            return switch (answer.statusCode()) {
+                case 200, 201 -> true;
+                case 429, 503 -> {
+                    turnedAway.incrementAndGet();
+                    yield false;
+                }
+                default -> throw new IOException(refund.key() + " got " + answer.statusCode() + " " + answer.body());
+            };
+        });
+        accepted.add(refund.key());
+    }
+
+    /** By the provider's records. A refund is lost if it was accepted, is not paid, and is not open in the database. */
+    private boolean countMoney() throws SQLException {
+        Set<String> unpaid = new HashSet<>(accepted);
+        unpaid.removeIf(stripe::hasPaid);
+        report.put(design, Row.TURNED_AWAY, turnedAway.get());
+        report.put(design, Row.PAID, accepted.size() - unpaid.size());
+        report.put(design, Row.UNPAID, unpaid.size());
+        report.put(design, Row.PAID_TWICE, stripe.paidTwice());
+        // The naive workflow has no reviews, and its accepted refunds need not have a row yet.
+        if (design != Design.PRODUCT) {
+            return stripe.paidTwice() == 0;
+        }
+        database.openRefunds().forEach(unpaid::remove);
+        long people = database.neededAPerson();
+        report.put(design, Row.LOST, unpaid.size());
+        report.put(design, Row.NEEDED_A_PERSON, (double) people);
+        return stripe.paidTwice() == 0 && unpaid.isEmpty() && people == 0;
+    }
+
+    /** Of the instance that has the most. The histogram follows a full garbage collection, and its last line has the total bytes. */
+    private double liveHeapMebibytes() throws IOException, InterruptedException {
+        String jcmd = "" + Path.of(System.getProperty("java.home"), "bin", "jcmd");
+        long most = 0;
+        for (Instance instance : instances) {
+            String pid = "" + instance.process().orElseThrow().pid();
+            Process histogram = new ProcessBuilder(jcmd, pid, "GC.class_histogram")
+                    .redirectErrorStream(true)
+                    .start();
+            String text = new String(histogram.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+            if (histogram.waitFor() != 0) {
+                throw new IOException(jcmd + " could not measure the heap: " + text);
+            }
+            most = Math.max(most, Long.parseLong(text.substring(text.lastIndexOf(' ') + 1)));
+        }
+        return most / (1024.0 * 1024);
+    }
+
+    private void register(String scope, List<Refund> refunds) throws SQLException {
+        List<String> payments = refunds.stream().map(Refund::payment).toList();
+        payments.forEach(stripe::capture);
+        for (int from = 0; from < payments.size(); from += PAYMENTS_AN_INSERT) {
+            List<String> some = payments.subList(from, Math.min(payments.size(), from + PAYMENTS_AN_INSERT));
+            database.addPayments(design, scope, Database.AT_STRIPE, some);
+        }
+    }
+
+    private static Refund refund(String group, int number, long amountMinor) {
+        return new Refund(group + "-" + number, "pi_" + group + number, amountMinor);
+    }
+
+    /** The instances take turns, as behind a load balancer. */
+    private String nextUrl() {
+        return instances.get(requests.getAndIncrement() % instances.size()).url();
+    }
+}
