@@ -242,6 +242,9 @@ public final class FencedCalls {
                 || refund.history().database().restarted()) {
             return StopReason.DATABASE_UNCHECKED;
         }
+        if (refund.history().database().mayLostKeyHaveExpired(refund.row, contract, refund.now())) {
+            return StopReason.LOST_COMMITS;
+        }
         StopReason inDoubt = doubt == null ? null : doubt.stopsSend(contract, refund.now());
         if (inDoubt == null && refund.row.getCancelRequested()) {
             return doubt == null ? StopReason.CANCEL_REQUESTED : StopReason.LOST_COMMITS;

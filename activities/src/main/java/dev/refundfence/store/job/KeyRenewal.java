@@ -14,7 +14,8 @@ import dev.refundfence.store.payment.Outflows;
  * <p>For example, Adyen receives a refund of 45.00, and then refuses it by webhook because the balance is too low. After the top-up, the
  * same key would only get Adyen's first reply again, and Stripe likewise repeats a refusal for a day. Such a key is used up: nothing was
  * paid under it, and nothing can be. So the claim for the next send, which only an operator can have requested, takes the
- * {@linkplain ProviderKey#next next key}.
+ * {@linkplain ProviderKey#next next key}. After lost commits that key may have been used already: see
+ * {@link LostCommits#mayLostKeyHaveExpired}.
  */
 final class KeyRenewal {
 
@@ -33,7 +34,7 @@ final class KeyRenewal {
 
     private static boolean isUsedUp(LockedRefund refund) {
         RefundHistory history = refund.history();
-        return history.hasFailedForNow(refund.row)
+        return history.hasFailedForNow()
                 || (history.facts(refund.row).everySendWasDeclined()
                         && history.ofPresentKey().stream()
                                 .anyMatch(reply -> reply.outcome() instanceof ProviderOutcome.Declined declined

@@ -3,6 +3,7 @@ package dev.refundfence.store.job;
 import static dev.refundfence.schema.Tables.DATABASE_IDENTITY;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
+import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.rules.Doubt;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.Witnesses;
@@ -73,6 +74,29 @@ public record LostCommits(
                         && job.getCreatedAt().isBefore(doubtUntil)
                 ? new Doubt(lostFrom, lostUntil, job.getCreatedAt().isBefore(oldBefore) && !job.getCancelRequested())
                 : null;
+    }
+
+    /**
+     * Whether the provider may have forgotten a key under which a lost send has paid this refund, and no read of the payment would show that.
+     *
+     * <p>For example, Adyen refuses 45.00 for a low balance on day 0, and pays it on day 1 under the {@linkplain KeyRenewal next key}. A
+     * restore loses that send. A send of the same key on day 9 would be the first in our records, but Adyen would pay again. Any number of
+     * renewals may be lost, so no key of the refund counts as younger than its first send or the loss, even after operators have ended the
+     * {@link #doubt}.
+     */
+    public boolean mayLostKeyHaveExpired(RefundJobsRecord job, ProviderContract contract, Instant now) {
+        Instant firstSentAt = job.getFirstSentAt();
+        boolean wasInDoubt = job.getClearedEpoch() > 0 || doubt(job, now) != null;
+        if (contract.showsOutflows() || !wasInDoubt || firstSentAt == null || lostUntil == null) {
+            return false;
+        }
+        Instant expiry = firstSentAt.plus(contract.resendWindow());
+        if (lostFrom != null && firstSentAt.isBefore(lostFrom.plus(contract.resendWindow()))) {
+            // The first send still counts, because lostFrom does not cover a loss from before the last period of doubt.
+            return !now.isBefore(expiry) || !now.isBefore(lostFrom.plus(contract.resendWindow()));
+        }
+        // A first send after the lost keys had expired relied on the operators' check, and not on any key.
+        return firstSentAt.isBefore(lostUntil) && !now.isBefore(expiry);
     }
 
     /** Ends the refund's doubt. The row must be locked, and updated afterwards. */

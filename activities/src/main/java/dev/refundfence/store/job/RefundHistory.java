@@ -298,9 +298,8 @@ public record RefundHistory(
     }
 
     /** Whether the provider has proven that its refund under the present key has failed, for a reason that allows another send. */
-    public boolean hasFailedForNow(RefundJobsRecord job) {
-        return !mayHaveLostSend(job)
-                && EvidenceFold.fold(ofPresentKey(), ProviderOutcome.Unknown.NO_WAY, true)
+    public boolean hasFailedForNow() {
+        return EvidenceFold.fold(ofPresentKey(), ProviderOutcome.Unknown.NO_WAY, true)
                         instanceof ProviderOutcome.Failed failed
                 && failed.reviewReason() != null;
     }

@@ -5,6 +5,7 @@ import dev.refundfence.refund.OperatorText;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.RefundFacts;
 import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.job.RefundHistory;
 import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
 import dev.refundfence.store.review.ResolutionAnswer.Refused;
 import java.time.Duration;
@@ -43,9 +44,7 @@ record OpenSends(Situation situation, ProviderContract contract) {
     @Nullable
     Refused beforeResend() {
         Refused refused = inFlight();
-        return refused == null
-                        && !waitsAfterFailure()
-                        && facts().isKeyTooOld(contract, situation.history().now())
+        return refused == null && isKeyTooOld()
                 ? new Refused(
                         Obstacle.KEY_TOO_OLD,
                         "the provider may have forgotten the key: a send now could be a second refund")
@@ -98,10 +97,18 @@ record OpenSends(Situation situation, ProviderContract contract) {
                 : null;
     }
 
-    // RefundPolicy opens such a review only when no send can be carried out any more, and the next send has a new key.
+    private boolean isKeyTooOld() {
+        RefundHistory history = situation.history();
+        // The age of a key whose refund has failed does not matter, because the next send replaces that key.
+        return (!history.hasFailedForNow() && facts().isKeyTooOld(contract, history.now()))
+                || history.database().mayLostKeyHaveExpired(situation.row(), contract, history.now());
+    }
+
+    // RefundPolicy opens such a review only when no recorded send can be carried out any more.
     private boolean waitsAfterFailure() {
         return situation.refund().state() == RefundState.MANUAL_REVIEW
-                && situation.history().hasFailedForNow(situation.row());
+                && facts().doubt() == null
+                && situation.history().hasFailedForNow();
     }
 
     private boolean isEverySendDeclined() {
