@@ -695,8 +695,9 @@ CREATE TABLE database_identity (
     epoch           BIGINT       NOT NULL DEFAULT 0,
     -- Whether commits may have been lost since the last adoption. Nothing is sent meanwhile.
     unadopted       BOOLEAN      NOT NULL DEFAULT FALSE,
-    -- The heartbeat in Temporal when it was last read. If it changes while this database is unadopted, another one is in use.
-    owner_heartbeat VARCHAR(64)  NULL,
+    -- Set while the only reason for that is a gap in the heartbeats, so that an operator may say that nothing was restored.
+    silent_since    DATETIME(6)  NULL,
+    silent_until    DATETIME(6)  NULL,
     -- No lost send began before lost_from (null if no heartbeat has survived), or after lost_until.
     lost_from       DATETIME(6)  NULL,
     lost_until      DATETIME(6)  NULL,
@@ -709,10 +710,12 @@ CREATE TABLE database_identity (
 
 -- One row for each start of the application. Only that process raises its beat, so a lower one proves that commits were lost.
 CREATE TABLE heartbeats (
-    instance CHAR(36)    NOT NULL,
-    beat     BIGINT      NOT NULL,
-    at       DATETIME(6) NOT NULL,
+    instance   CHAR(36)    NOT NULL,
+    beat       BIGINT      NOT NULL,
+    at         DATETIME(6) NOT NULL,
+    -- The last time at which its check could read Temporal's record too; null if never.
+    checked_at DATETIME(6) NULL,
     -- Whether the process is known to have ended, so that none of its commits can be newer than this row.
-    gone     BOOLEAN     NOT NULL DEFAULT FALSE,
+    gone       BOOLEAN     NOT NULL DEFAULT FALSE,
     CONSTRAINT pk_heartbeats PRIMARY KEY (instance)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;

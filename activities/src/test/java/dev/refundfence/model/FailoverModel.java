@@ -12,6 +12,14 @@ record FailoverModel(Set<Rule> rules) implements Model<FailoverModel.State> {
     enum Rule {
         /** A rewound server is noticed, although its name is the same. */
         WITNESS,
+        /** An acceptance is a witness too, although its loss alone pays nothing twice. */
+        WITNESS_ACCEPTANCE,
+        /** After a long gap in the heartbeats, sends wait until an operator says whether the database was restored. */
+        ASK_AFTER_GAP,
+        /** That answer is true. This is an assumption: without it the search shows what a wrong "no" costs. */
+        TRUE_ANSWER,
+        /** The old server's instance answers the new server's challenge before it renews its lease. */
+        ANSWER_CHALLENGE,
         /** An instance stops when it reads a newer epoch. */
         EPOCH,
         /** An instance neither sends nor cancels without a recent read of the epoch. */
@@ -40,7 +48,9 @@ record FailoverModel(Set<Rule> rules) implements Model<FailoverModel.State> {
     /** The stages of the new server, in their order. The last four follow from time alone. */
     enum Stage {
         REPLICA,
-        UNNOTICED,
+        /** No loss is suspected, rightly or not. */
+        TRUSTED,
+        QUESTIONED,
         UNADOPTED,
         ADOPTED,
         LEASES_ENDED,
@@ -57,6 +67,7 @@ record FailoverModel(Set<Rule> rules) implements Model<FailoverModel.State> {
         Stage stage = Stage.REPLICA;
         boolean oldIsAlive = true;
         boolean oldHasLease = true;
+        boolean hasLostCommits;
         /** About the refund on the new server. */
         boolean predates;
 
@@ -74,6 +85,7 @@ record FailoverModel(Set<Rule> rules) implements Model<FailoverModel.State> {
             stage = codec.constant(stage, Stage.values());
             oldIsAlive = codec.flag(oldIsAlive);
             oldHasLease = codec.flag(oldHasLease);
+            hasLostCommits = codec.flag(hasLostCommits);
             predates = codec.flag(predates);
             cleared = codec.flag(cleared);
             notFounds = codec.bits(notFounds, 2);
@@ -140,8 +152,7 @@ record FailoverModel(Set<Rule> rules) implements Model<FailoverModel.State> {
         } else {
             choices.step(() -> "the old server's instance renews its lease", next -> {
                 next.oldHasLease = true;
-                // The new server sees that heartbeat.
-                next.predates = next.row[1] != Row.NONE;
+                next.predates |= rules.contains(Rule.ANSWER_CHALLENGE) && next.row[1] != Row.NONE;
             });
         }
     }
@@ -152,18 +163,29 @@ record FailoverModel(Set<Rule> rules) implements Model<FailoverModel.State> {
         choices.step(() -> "the copy is restored in the old server's place", next -> {
             next.oldIsAlive = false;
             next.oldHasLease = false;
-            notice(next, rules.contains(Rule.WITNESS) ? Stage.UNADOPTED : Stage.UNNOTICED);
+            boolean lacksWitness = next.row[0] != next.row[1]
+                    && rules.contains(next.row[0] == Row.READY ? Rule.WITNESS_ACCEPTANCE : Rule.WITNESS);
+            notice(next, lacksWitness ? Stage.UNADOPTED : Stage.TRUSTED);
+        });
+        choices.step(() -> "everything is off for a night, and starts on the copy and Temporal's backup", next -> {
+            next.oldIsAlive = false;
+            next.oldHasLease = false;
+            notice(next, rules.contains(Rule.ASK_AFTER_GAP) ? Stage.QUESTIONED : Stage.TRUSTED);
         });
     }
 
     private static void notice(State next, Stage stage) {
         next.stage = stage;
+        next.hasLostCommits = next.row[0] != next.row[1];
         next.predates = next.row[1] != Row.NONE;
     }
 
     private void newServer(State state, Choices<State> choices) {
         accept(state, 1, choices);
-        if (state.stage == Stage.UNADOPTED) {
+        if (state.stage == Stage.QUESTIONED && (!state.hasLostCommits || !rules.contains(Rule.TRUE_ANSWER))) {
+            choices.step(() -> "an operator says that nothing was restored", next -> next.stage = Stage.TRUSTED);
+        }
+        if (state.stage == Stage.UNADOPTED || state.stage == Stage.QUESTIONED) {
             choices.step(() -> "an operator adopts the new server", next -> next.stage = Stage.ADOPTED);
         }
         if (state.row[1] == Row.REVIEW && !state.cancelConfirmed) {
@@ -175,9 +197,9 @@ record FailoverModel(Set<Rule> rules) implements Model<FailoverModel.State> {
         if (state.row[1] != Row.READY) {
             return;
         }
-        boolean inDoubt = state.stage != Stage.UNNOTICED
+        boolean inDoubt = state.stage != Stage.TRUSTED
                 && !state.cleared
-                && (state.stage == Stage.UNADOPTED || state.predates || rules.contains(Rule.DOUBT_NEW_REFUNDS));
+                && (!state.stage.isAtLeast(Stage.ADOPTED) || state.predates || rules.contains(Rule.DOUBT_NEW_REFUNDS));
         if (!inDoubt) {
             send(1, choices);
         } else if (state.stage.isAtLeast(Stage.ADOPTED)) {
@@ -256,7 +278,9 @@ record FailoverModel(Set<Rule> rules) implements Model<FailoverModel.State> {
         if (paid > 1) {
             return Violation.MONEY_TWICE;
         }
-        return paid > 0 && state.cancelConfirmed ? Violation.CLOSED_WRONG : Violation.NONE;
+        // A refund that was accepted and has vanished unnoticed has ended as wrongly as a cancelled one that is paid.
+        boolean hasVanished = state.stage == Stage.TRUSTED && state.row[0] == Row.READY && state.row[1] == Row.NONE;
+        return hasVanished || (paid > 0 && state.cancelConfirmed) ? Violation.CLOSED_WRONG : Violation.NONE;
     }
 
     @Override

@@ -50,10 +50,10 @@ class CostTest {
     @BeforeAll
     static void migrate() {
         store = StoreFixture.shared();
-        // Records the server's identity, as every start does; each send then checks it.
-        store.watch().check();
         line = new MysqlLine(store.server.where());
         far = store.over(line);
+        // As every start does. Only a process that has checked keeps witnesses, and looks for them.
+        far.watch().check();
     }
 
     @AfterAll

@@ -215,7 +215,7 @@ public final class Rows {
                 reason));
     }
 
-    /** The heartbeat of the only instance. Each witnessed commit raises it. */
+    /** The heartbeat of the only instance. A commit raises it unless it has another witness. */
     public long heartbeat() {
         return transactions.read(sql -> sql.fetchSingle(HEARTBEATS).get(HEARTBEATS.BEAT));
     }

@@ -46,7 +46,6 @@ import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
 import dev.refundfence.store.job.ForcedDecisions;
 import dev.refundfence.store.operations.DatabaseWatch;
-import dev.refundfence.store.operations.Owner;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.review.Proposal;
@@ -166,7 +165,7 @@ public final class StoreFixture implements AutoCloseable {
     public DatabaseWatch watch() {
         return new DatabaseWatch(
                 transactions,
-                new Owner.InMemory(),
+                new InMemoryRegistry(),
                 new DatabaseWatch.Settings(Duration.ofHours(1), Duration.ofDays(30), Duration.ZERO, false));
     }
 

@@ -73,6 +73,14 @@ abstract class ProviderCommand extends PrintingCommand {
                         + " every bank transfer is recorded.")
         private boolean transfersChecked;
 
+        @Option(
+                names = "--not-restored-since",
+                paramLabel = "TIME",
+                description =
+                        "After everything was off: says that the database was not restored since this time, which a"
+                                + " plain resume names. Resumes all providers. If that is untrue, refunds can be paid twice.")
+        private @Nullable String notRestoredSince;
+
         @Override
         Map<String, Object> change() {
             return Map.of(
@@ -90,6 +98,9 @@ abstract class ProviderCommand extends PrintingCommand {
         JsonNode send(OperatorClient api, String path, Map<String, Object> change) {
             JsonNode seen = api.get(path);
             Map<String, Object> body = new HashMap<>(change);
+            if (notRestoredSince != null) {
+                body.put("not_restored_since", notRestoredSince);
+            }
             if (seen.path("sends_paused").asBoolean()) {
                 body.put("changed_at", seen.path("changed_at").asString());
                 // Not on standard output, which may be read as JSON.

@@ -53,6 +53,7 @@ class AuditLogController {
             "redrive",
             "unwedge",
             "adopt_database",
+            "confirm_not_restored",
             "export",
             "log_in");
 

@@ -92,7 +92,11 @@ class DeskSecurity {
                 .hasAuthority("reviewer");
         paths.requestMatchers(HttpMethod.POST, "/desk/approve", "/desk/many/approve")
                 .hasAuthority("approver");
-        paths.requestMatchers(HttpMethod.POST, "/desk/providers/resume", "/desk/providers/topped-up")
+        paths.requestMatchers(
+                        HttpMethod.POST,
+                        "/desk/providers/resume",
+                        "/desk/providers/not-restored",
+                        "/desk/providers/topped-up")
                 .hasAuthority("approver");
         paths.requestMatchers(HttpMethod.POST, "/desk/providers/pause", "/desk/many/clear/*")
                 .hasAnyAuthority("reviewer", "approver");

@@ -101,6 +101,7 @@ class ProvidersPageController {
                                 BacklogCounts.Sends::provider,
                                 Collectors.collectingAndThen(Collectors.toList(), Plot::new))));
         model.addAttribute("sample", BacklogCounts.SAMPLED_REFUNDS);
+        model.addAttribute("question", service.restoreQuestion());
         return "providers";
     }
 
@@ -134,8 +135,7 @@ class ProvidersPageController {
     String pause(
             @RequestParam String provider, @RequestParam String reason, Reader reader, RedirectAttributes redirect) {
         return change(
-                provider,
-                "providers.now_paused",
+                say("providers.now_paused", Words.provider(provider)),
                 () -> service.pause(provider, reason, reader.name()),
                 reader,
                 redirect);
@@ -150,9 +150,19 @@ class ProvidersPageController {
             Reader reader,
             RedirectAttributes redirect) {
         return change(
-                provider,
-                "providers.now_resumed",
+                say("providers.now_resumed", Words.provider(provider)),
                 () -> service.resume(provider, seen, reason, reader.name()),
+                reader,
+                redirect);
+    }
+
+    /** {@code since}: the time that the question on the page named. */
+    @PostMapping("/desk/providers/not-restored")
+    String notRestored(
+            @RequestParam Instant since, @RequestParam String reason, Reader reader, RedirectAttributes redirect) {
+        return change(
+                say("restore.answered"),
+                () -> service.confirmNotRestored(since, reason, reader.name()),
                 reader,
                 redirect);
     }
@@ -161,19 +171,17 @@ class ProvidersPageController {
     String toppedUp(
             @RequestParam String provider, @RequestParam String reason, Reader reader, RedirectAttributes redirect) {
         return change(
-                provider,
-                "low_balance.sending",
+                say("low_balance.sending", Words.provider(provider)),
                 () -> service.reportTopUp(provider, reason, reader.name()),
                 reader,
                 redirect);
     }
 
-    /** {@code done}: the key of the message that confirms the change. */
-    private static String change(
-            String provider, String done, Runnable command, Reader reader, RedirectAttributes redirect) {
+    /** {@code done}: the message that confirms the change. */
+    private static String change(String done, Runnable command, Reader reader, RedirectAttributes redirect) {
         try {
             command.run();
-            Notice.done(redirect, say(done, Words.provider(provider)));
+            Notice.done(redirect, done);
         } catch (ProblemException refused) {
             Notice.refused(redirect, Told.refusal(refused, reader).after(say("providers.not_changed")));
         }

@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  *     docs/explanation/failover.md).
  * @param transfersChecked Only with {@code new_database}: true says that every bank transfer on the bank's statement is
  *     recorded. Without it the adoption is refused, and names the time from which to check.
+ * @param notRestoredSince Only with a resume: repeat {@code silent_since} of the controls to say that the database was not
+ *     restored since then. That resumes all providers that wait for this answer (see docs/explanation/failover.md).
  * @param changedAt Only with a resume: the time of the pause that it lifts, as the controls show it.
  * @param reason Why, in at most 500 characters.
  */
@@ -23,6 +25,7 @@ public record ControlsBody(
         @Nullable Double callsPerSecond,
         @Nullable Boolean newDatabase,
         @Nullable Boolean transfersChecked,
+        @Nullable String notRestoredSince,
         @Nullable String changedAt,
         @Nullable String reason) {
 
@@ -44,15 +47,28 @@ public record ControlsBody(
         if (hasCheckedTransfers() && !adoptsServer()) {
             throw StrictJson.invalid("transfers_checked goes with \"new_database\": true only");
         }
+        if (notRestoredSince != null && (!isResume() || adoptsServer())) {
+            throw StrictJson.invalid(
+                    "not_restored_since goes with \"sends_paused\": false only, and without new_database");
+        }
         return new Change(sendsPaused, callsPerSecond, seen());
     }
 
     @Nullable
     Instant seen() {
+        return time("changed_at", changedAt);
+    }
+
+    @Nullable
+    Instant answeredQuestion() {
+        return time("not_restored_since", notRestoredSince);
+    }
+
+    private static @Nullable Instant time(String field, @Nullable String text) {
         try {
-            return changedAt == null ? null : Instant.parse(changedAt);
+            return text == null ? null : Instant.parse(text);
         } catch (DateTimeParseException invalid) {
-            throw StrictJson.invalid("changed_at must be a time, as the provider's controls show it");
+            throw StrictJson.invalid(field + " must be a time, as the provider's controls show it");
         }
     }
 

@@ -104,7 +104,7 @@ public enum OperatorProblem implements ProblemCode {
      */
     PAUSE_CHANGED(409, "Pause changed"),
     /**
-     * The database may have lost commits, another copy of it is in use, or bank transfers must be checked. Read
+     * The database may have lost commits or been restored, another copy of it is in use, or bank transfers must be checked. Read
      * {@code detail}. A database that may have lost commits is adopted with {@code new_database} (see
      * docs/explanation/failover.md).
      */

@@ -6,6 +6,7 @@ import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.StrictJson;
 import dev.refundfence.store.operations.DatabaseWatch;
+import dev.refundfence.store.operations.DatabaseWatch.RestoreQuestion;
 import dev.refundfence.store.operations.Owner;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl;
@@ -33,12 +34,12 @@ public final class ProviderService {
     }
 
     public void pause(String provider, String reason, String operator) {
-        change(provider, new ControlsBody(true, null, null, null, null, reason), operator);
+        change(provider, new ControlsBody(true, null, null, null, null, null, reason), operator);
     }
 
     /** Lifts the pause whose {@code changedAt} is {@code seen}. Does not adopt a database. */
     public void resume(String provider, Instant seen, String reason, String operator) {
-        change(provider, new ControlsBody(false, null, null, null, seen.toString(), reason), operator);
+        change(provider, new ControlsBody(false, null, null, null, null, seen.toString(), reason), operator);
     }
 
     /** Records a top-up of the balance at the provider. The refunds that waited for it are sent later, in the background. */
@@ -68,26 +69,64 @@ public final class ProviderService {
         return changed;
     }
 
+    /** The question that sends to all providers wait for; null if there is none. */
+    public @Nullable RestoreQuestion restoreQuestion() {
+        return database.restoreQuestion();
+    }
+
+    /** Answers the {@link #restoreQuestion} that names {@code since} with "no", which resumes every provider that waits for it. */
+    public void confirmNotRestored(Instant since, @Nullable String reason, String operator) {
+        try {
+            if (!database.confirmNotRestored(
+                    since, new ProviderControl.By(operator, ResolutionBody.text("reason", reason)))) {
+                throw database.isUnadopted()
+                        ? databaseWaits()
+                        : new ProblemException(
+                                OperatorProblem.PAUSE_CHANGED,
+                                "not_restored_since: no question about a restore is open; it may be answered already");
+            }
+        } catch (Owner.UnavailableException e) {
+            throw new ProblemException(
+                    OperatorProblem.TEMPORAL_UNAVAILABLE,
+                    "the database is checked against Temporal first; try again: " + e.getMessage());
+        }
+        LOG.warn("an operator has said that the database was not restored since {}", since);
+    }
+
     // Begin-call refuses sends on an unadopted database anyway.
     private void settleServer(ProviderControl before, ControlsBody body, ProviderControl.By by) {
-        if (body.adoptsServer()) {
-            // An adoption lifts pauses too, and cannot be undone.
-            if (before.hasUnseenPause(body.seen())) {
-                throw pauseChanged();
-            }
-            adopt(by, body.hasCheckedTransfers());
-        } else if (database.isUnadopted()) {
-            throw new ProblemException(
-                    OperatorProblem.DATABASE_CHANGED,
-                    "the database may lack what was committed last: resume with new_database (--new-database)"
-                            + " if it is the one to go on with");
+        Instant notRestoredSince = body.answeredQuestion();
+        // Both answers lift pauses too, and cannot be undone.
+        if ((body.adoptsServer() || notRestoredSince != null) && before.hasUnseenPause(body.seen())) {
+            throw pauseChanged();
         }
+        if (body.adoptsServer()) {
+            adopt(by, body.hasCheckedTransfers());
+        } else if (notRestoredSince != null) {
+            confirmNotRestored(notRestoredSince, by.why(), by.who());
+        } else if (database.isUnadopted()) {
+            throw databaseWaits();
+        }
+    }
+
+    private ProblemException databaseWaits() {
+        RestoreQuestion question = database.restoreQuestion();
+        return new ProblemException(
+                OperatorProblem.DATABASE_CHANGED,
+                question == null
+                        ? "the database may lack what was committed last: resume with new_database (--new-database)"
+                                + " if it is the one to go on with"
+                        : "nothing watched the database from " + question.since() + " until " + question.until()
+                                + ", or its clock has stepped. Ask whoever runs it whether it was restored from a backup or"
+                                + " a snapshot. If not, resume with not_restored_since (--not-restored-since "
+                                + question.since() + "). If it was, or nobody knows, resume with new_database"
+                                + " (--new-database)");
     }
 
     private void adopt(ProviderControl.By by, boolean transfersChecked) {
         try {
             switch (database.adopt(by, transfersChecked)) {
-                case UNADOPTED -> LOG.warn("the database is adopted");
+                case UNADOPTED, QUESTIONED -> LOG.warn("the database is adopted");
                 case INTACT ->
                     throw StrictJson.invalid(
                             "new_database: the database is adopted already, or no loss was noticed; resume"

@@ -8,6 +8,7 @@ import dev.refundfence.app.operator.ProviderService;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestReader;
 import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.store.operations.DatabaseWatch.RestoreQuestion;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Instant;
@@ -35,13 +36,17 @@ class ProvidersController {
         this.rateLimits = rateLimits;
     }
 
-    /** {@code account} comes from this instance's configuration; null if the provider is no longer configured. */
+    /**
+     * {@code account} comes from this instance's configuration; null if the provider is no longer configured.
+     * {@code silentSince} is null unless sends wait for an approver to say whether the database was restored since then.
+     */
     record ControlsResponse(
             String provider,
             boolean sendsPaused,
             @Nullable String pauseReason,
             @Nullable Double callsPerSecond,
             @Nullable String account,
+            @Nullable Instant silentSince,
             @Nullable String changedBy,
             @Nullable Instant changedAt) {}
 
@@ -80,12 +85,14 @@ class ProvidersController {
 
     private String toJson(ProviderControl now) {
         ProviderGateway gateway = providers.find(now.provider());
+        RestoreQuestion question = service.restoreQuestion();
         return OperatorJson.write(new ControlsResponse(
                 now.provider(),
                 now.sendsPaused(),
                 now.pauseReason(),
                 rateLimits.of(now),
                 gateway == null ? null : gateway.account(),
+                question == null ? null : question.since(),
                 now.changedBy(),
                 now.changedAt()));
     }

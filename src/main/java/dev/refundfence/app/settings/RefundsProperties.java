@@ -88,11 +88,10 @@ public record RefundsProperties(
      *     sender's other requests before it gets a 429
      * @param checkEvery How often each instance checks that the database has lost nothing and is still its namespace's
      *     (see docs/explanation/failover.md). Give all instances the same value.
-     * @param doubtFor For how long after you adopt a new database a caller may still repeat a request that the failover
+     * @param postFailoverWindow For how long after you adopt a new database a caller may still repeat a request that the failover
      *     has lost.
-     * @param longestSilence If no instance has left a heartbeat for this long, a restored backup is suspected. That
-     *     pauses sends. Raise it for the start after a longer stop in which nothing was restored. With 0s, a restore of
-     *     both the database and Temporal goes unnoticed.
+     * @param maxHeartbeatGap If no instance has left a heartbeat for longer, sends wait until an approver says whether
+     *     the database was restored meanwhile. With 0s, a restore of both the database and Temporal goes unnoticed.
      * @param diskMayLag Set it if the server can come back under its name on a copy of its disk that is a few seconds
      *     old, as with asynchronous disk replication.
      */
@@ -122,12 +121,12 @@ public record RefundsProperties(
             @DefaultValue("30d")
             @DurationMin(hours = 1, message = "must be 1h or more")
             @DurationMax(days = 3650, message = "must be 3650d or less")
-            Duration doubtFor,
+            Duration postFailoverWindow,
 
             @DefaultValue("1h")
             @DurationMin(message = "must not be negative")
             @DurationMax(days = 3650, message = "must be 3650d or less")
-            Duration longestSilence,
+            Duration maxHeartbeatGap,
 
             @DefaultValue("false") boolean diskMayLag) {
 

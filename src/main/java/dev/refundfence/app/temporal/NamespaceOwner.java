@@ -5,8 +5,10 @@ import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
 import dev.refundfence.store.operations.DatabaseWatch;
 import dev.refundfence.store.operations.DatabaseWatch.Finding;
+import dev.refundfence.store.operations.DatabaseWatch.Obstacle;
 import dev.refundfence.store.operations.DatabaseWatch.State;
 import dev.refundfence.store.operations.Owner;
+import io.grpc.Status;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Set;
@@ -25,6 +27,8 @@ final class NamespaceOwner implements AutoCloseable {
     /** The lease of an instance, in intervals between two checks. Three in a row may fail before its sends stop. */
     static final int CHECKS_PER_LEASE = 4;
 
+    private static final Set<Status.Code> DENIALS = Set.of(Status.Code.PERMISSION_DENIED, Status.Code.UNAUTHENTICATED);
+
     private final DatabaseWatch watch;
     private final String namespace;
     private final Set<String> providers;
@@ -37,38 +41,52 @@ final class NamespaceOwner implements AutoCloseable {
     }
 
     /**
-     * Takes the namespace if it is free. A database that may have lost commits is watched for one lease, because only the heartbeats of the
-     * original tell a copy from a failover.
+     * Takes the namespace if it is free, and waits for as long as Temporal is slow or away. A database that may have lost commits is watched
+     * for one lease, because only the heartbeats of the original tell a copy from a failover.
      *
-     * @throws StartRefusedException if another database owns the namespace, or its owner cannot be read
+     * @throws StartRefusedException if another database owns the namespace, Temporal denies access, or the database takes no writes
      */
     void requireOurs(Duration checkEvery) throws InterruptedException {
-        for (int checks = 0; checkAtStart() == State.UNADOPTED && checks < CHECKS_PER_LEASE; checks++) {
+        for (int checks = 0; checkAtStart(checkEvery) == State.UNADOPTED && checks < CHECKS_PER_LEASE; checks++) {
             LOG.info("waiting to see whether instances run on another copy of this database");
             Thread.sleep(checkEvery);
         }
     }
 
-    private State checkAtStart() {
-        for (int tries = 1; ; tries++) {
+    private State checkAtStart(Duration checkEvery) throws InterruptedException {
+        int databaseFailures = 0;
+        while (true) {
             try {
-                return ours(watch.check());
+                return check();
             } catch (DatabaseFailedException | CommitUnknownException e) {
-                if (tries == CHECKS_PER_LEASE) {
+                if (++databaseFailures == CHECKS_PER_LEASE) {
                     throw StartRefusedException.serviceMissing("The database takes no heartbeat: " + e.getMessage(), e);
                 }
             } catch (Owner.UnavailableException e) {
-                // Another instance may have created the record first, or the server may be starting its own workers.
-                if (tries == CHECKS_PER_LEASE) {
+                if (DENIALS.contains(Status.fromThrowable(e).getCode())) {
                     throw StartRefusedException.serviceMissing(
-                            "Cannot read from Temporal which database uses namespace '" + namespace + "': "
-                                    + e.getMessage()
-                                    + "\nAllow this client to create, describe and update that schedule, and check that"
-                                    + " Temporal's own worker service runs.",
+                            "Temporal denies access to the record of which database uses namespace '" + namespace
+                                    + "': " + e.getMessage()
+                                    + "\nAllow this client to start, describe and terminate workflows there.",
                             e);
                 }
+                LOG.warn("waiting for Temporal to say which database uses namespace {}: {}", namespace, e.getMessage());
+                Thread.sleep(checkEvery);
             }
         }
+    }
+
+    private State check() {
+        State state;
+        try {
+            state = ours(watch.check());
+        } catch (Owner.UnavailableException away) {
+            // The database was checked all the same.
+            pauseIfAnOperatorIsNeeded();
+            throw away;
+        }
+        pauseIfAnOperatorIsNeeded();
+        return state;
     }
 
     // At a fixed rate, because all tasks with a fixed delay share one thread.
@@ -90,9 +108,7 @@ final class NamespaceOwner implements AutoCloseable {
     /** False only if another database is known to own the namespace. */
     boolean isStillOurs() {
         try {
-            if (ours(watch.check()) == State.UNADOPTED) {
-                providers.forEach(this::pause);
-            }
+            check();
         } catch (Owner.UnavailableException | DatabaseFailedException | CommitUnknownException e) {
             LOG.warn(
                     "the database could not be checked against Temporal; sends stop if that lasts: {}", e.getMessage());
@@ -114,24 +130,32 @@ final class NamespaceOwner implements AutoCloseable {
         }
     }
 
-    private void pause(String provider) {
-        if (watch.pauseIfUnadopted(provider)) {
-            LOG.error(
-                    "database_changed: the database may have lost commits, so sends to {} are paused; see the runbook,"
-                            + " then ./refunds resume {} --new-database",
-                    provider,
-                    provider);
+    private void pauseIfAnOperatorIsNeeded() {
+        Obstacle obstacle = watch.obstacle();
+        if (obstacle != Obstacle.DATABASE_NOT_ADOPTED && obstacle != Obstacle.RESTORE_QUESTION_OPEN) {
+            return;
+        }
+        for (String provider : providers) {
+            if (watch.pauseIfUnadopted(provider)) {
+                LOG.error(
+                        "database_changed: {}, so sends to {} are paused; ./refunds resume {} says what to do",
+                        obstacle == Obstacle.RESTORE_QUESTION_OPEN
+                                ? "the database may have been restored while nothing watched it"
+                                : "the database may have lost commits",
+                        provider,
+                        provider);
+            }
         }
     }
 
     private State ours(Finding found) {
         String advice = switch (found.state()) {
-            case INTACT, UNADOPTED -> null;
+            case INTACT, QUESTIONED, UNADOPTED -> null;
             case OTHER_TABLES ->
                 "Give this one a namespace of its own and set TEMPORAL_NAMESPACE."
                         + "\nOnly if it replaces the other for good: stop the other's instances, then run"
-                        + "\n  temporal schedule delete --namespace " + namespace + " --schedule-id "
-                        + ScheduleRegistry.ID;
+                        + "\n  temporal workflow delete --namespace " + namespace + " --workflow-id "
+                        + WorkflowRegistry.ID;
             case REPLACED ->
                 "This is an old primary: an operator has adopted the other after a failover. Point REFUNDS_DB_URL at that one."
                         + "\nOnly if the other is gone for good: give this server a new identity (delete auto.cnf in its data"

@@ -150,12 +150,16 @@ class TemporalConfiguration {
     DatabaseWatch databaseWatch(Transactions transactions, WorkflowClient client, RefundsProperties properties) {
         return new DatabaseWatch(
                 transactions,
-                new ScheduleRegistry(
-                        client.getWorkflowServiceStubs(), client.getOptions().getNamespace()),
+                new WorkflowRegistry(
+                        client.getWorkflowServiceStubs(),
+                        client.getOptions().getNamespace(),
+                        WorkflowRegistry.ID,
+                        // Half a lease, so that a frozen Temporal does not make the heartbeats late.
+                        properties.db().checkEvery().multipliedBy(NamespaceOwner.CHECKS_PER_LEASE / 2)),
                 new DatabaseWatch.Settings(
                         properties.db().checkEvery().multipliedBy(NamespaceOwner.CHECKS_PER_LEASE),
-                        properties.db().doubtFor(),
-                        properties.db().longestSilence(),
+                        properties.db().postFailoverWindow(),
+                        properties.db().maxHeartbeatGap(),
                         properties.db().diskMayLag()));
     }
 

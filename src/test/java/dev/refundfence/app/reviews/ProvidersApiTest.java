@@ -43,7 +43,7 @@ class ProvidersApiTest {
     @AfterEach
     void serverIsTheOldOne() {
         fixture.sql
-                .sql("UPDATE database_identity SET unadopted = FALSE, lost_until = NULL")
+                .sql("UPDATE database_identity SET unadopted = FALSE, lost_until = NULL, silent_since = NULL")
                 .update();
     }
 
@@ -147,6 +147,32 @@ class ProvidersApiTest {
         assertThat(put("ann", "{\"sends_paused\":true,\"reason\":\"r\"}").status())
                 .isEqualTo(200);
         assertThat(put("ann", resume(LEDGER, true)).brief()).isEqualTo("400 body_invalid");
+    }
+
+    @Test
+    void an_approver_says_that_nothing_was_restored_by_repeating_the_time_of_the_question(@TempDir Path home)
+            throws IOException {
+        String since = "2026-03-01T22:00:03Z";
+        fixture.bean(DatabaseWatch.class).check();
+        fixture.sql
+                .sql("UPDATE database_identity SET unadopted = TRUE, silent_since = '2026-03-01 22:00:03',"
+                        + " silent_until = '2026-03-02 07:00:00'")
+                .update();
+        assertThat(fixture.as("vera").get(LEDGER).body().path("silent_since").toString())
+                .contains("2026-03-01T22:00:03");
+        assertThat(put("ann", "{\"sends_paused\":false,\"reason\":\"r\"}")
+                        .body()
+                        .path("detail")
+                        .toString())
+                .contains("--not-restored-since " + since);
+        String answer = resume(LEDGER, false).replace("}", ",\"not_restored_since\":\"%s\"}");
+        assertThat(put("rita", answer.formatted(since)).brief()).isEqualTo("403 role_missing");
+        assertThat(put("ann", answer.formatted("2026-03-01T21:00:00Z")).brief()).isEqualTo("409 database_changed");
+
+        assertThat(fixture.command(home, "ann", "resume", "ledger", "--not-restored-since", since, "--reason", "r"))
+                .endsWith("exit 0");
+
+        assertThat(fixture.bean(DatabaseWatch.class).isUnadopted()).isFalse();
     }
 
     @Test

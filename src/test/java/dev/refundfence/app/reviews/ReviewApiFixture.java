@@ -33,6 +33,7 @@ import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.LoginFile;
 import dev.refundfence.services.SchemaAccess;
+import dev.refundfence.store.InMemoryRegistry;
 import dev.refundfence.store.database.DatabaseLogin;
 import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Schema;
@@ -46,7 +47,6 @@ import dev.refundfence.store.job.FencedWrites;
 import dev.refundfence.store.job.ForcedWrites;
 import dev.refundfence.store.job.LowBalances;
 import dev.refundfence.store.operations.DatabaseWatch;
-import dev.refundfence.store.operations.Owner;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.operations.SsoAccounts;
 import dev.refundfence.store.outbox.UndeliveredEvents;
@@ -185,7 +185,7 @@ final class ReviewApiFixture implements AutoCloseable {
                             DatabaseWatch.class,
                             () -> new DatabaseWatch(
                                     transactions,
-                                    new Owner.InMemory(),
+                                    new InMemoryRegistry(),
                                     new DatabaseWatch.Settings(
                                             Duration.ofHours(1), Duration.ZERO, Duration.ZERO, false)));
                     beans.registerBean(

@@ -21,7 +21,10 @@ import dev.refundfence.services.StackPlan;
 import dev.refundfence.services.TemporalCluster;
 import dev.refundfence.services.TemporalServer;
 import dev.refundfence.standin.StandInStripe;
-import io.temporal.client.schedules.ScheduleClient;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.temporal.api.common.v1.WorkflowExecution;
+import io.temporal.api.workflowservice.v1.DeleteWorkflowExecutionRequest;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.io.IOException;
@@ -193,11 +196,28 @@ final class FailoverScene implements AutoCloseable {
                 .setTarget(stack.applicationVariables().get("TEMPORAL_ADDRESS"))
                 .build());
         try {
-            ScheduleClient.newInstance(stubs)
-                    .getHandle(TemporalServer.OWNER_SCHEDULE)
-                    .delete();
+            for (String id : List.of(TemporalServer.OWNER_WORKFLOW, TemporalServer.OWNER_WORKFLOW + "-adoption")) {
+                await("the deletion of " + id, () -> isDeleted(stubs, id));
+            }
         } finally {
             stubs.shutdownNow();
+        }
+    }
+
+    // Temporal deletes in the background.
+    private static boolean isDeleted(WorkflowServiceStubs stubs, String workflowId) {
+        try {
+            var unused = stubs.blockingStub()
+                    .deleteWorkflowExecution(DeleteWorkflowExecutionRequest.newBuilder()
+                            .setNamespace("default")
+                            .setWorkflowExecution(WorkflowExecution.newBuilder().setWorkflowId(workflowId))
+                            .build());
+            return false;
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() != Status.Code.NOT_FOUND) {
+                throw e;
+            }
+            return true;
         }
     }
 

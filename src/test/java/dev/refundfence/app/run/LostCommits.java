@@ -1,11 +1,11 @@
 package dev.refundfence.app.run;
 
 import dev.refundfence.services.SchemaAccess;
+import dev.refundfence.store.InMemoryRegistry;
 import dev.refundfence.store.database.DatabaseLogin;
 import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.operations.DatabaseWatch;
-import dev.refundfence.store.operations.Owner;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl;
 import java.time.Duration;
 import java.util.List;
@@ -45,7 +45,7 @@ record LostCommits(SchemaAccess schema) {
         try (var pool = Databases.pool(new DatabaseLogin(schema.url(), schema.user(), schema.password()), "adopt", 1)) {
             var watch = new DatabaseWatch(
                     new Transactions(pool),
-                    new Owner.InMemory(),
+                    new InMemoryRegistry(),
                     new DatabaseWatch.Settings(Duration.ZERO, Duration.ofDays(30), Duration.ZERO, false));
             watch.check();
             JdbcClient.create(Invariants.asOwner(schema))

@@ -18,7 +18,6 @@ import dev.refundfence.workflow.contract.RefundStarts;
 import io.temporal.api.common.v1.WorkflowExecution;
 import io.temporal.client.WorkflowStub;
 import io.temporal.client.WorkflowTargetOptions;
-import io.temporal.client.schedules.ScheduleClient;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -193,13 +192,14 @@ class RealCasesIT {
 
     @Test
     void application_has_recorded_its_database_in_the_namespace() {
-        assumeFalse(STACK.temporal().isEmbedded(), "needs a real Temporal server");
-        assertThat(ScheduleClient.newInstance(SHOP.temporal.getWorkflowServiceStubs())
-                        .getHandle(TemporalServer.OWNER_SCHEDULE)
+        assertThat(SHOP.temporal
+                        .newUntypedWorkflowStub(TemporalServer.OWNER_WORKFLOW)
                         .describe()
-                        .getSchedule()
-                        .getState()
-                        .getNote())
+                        .getWorkflowExecutionInfo()
+                        .getMemo()
+                        .getFieldsOrThrow("owner")
+                        .getData()
+                        .toStringUtf8())
                 .contains(owner().sql("SELECT CONCAT(DATABASE(), ' (id ', id, ')') FROM database_id")
                         .query(String.class)
                         .single());

@@ -7,7 +7,7 @@ import io.grpc.StatusRuntimeException;
 import io.temporal.api.common.v1.WorkflowExecution;
 import io.temporal.api.history.v1.HistoryEvent;
 import io.temporal.api.history.v1.MarkerRecordedEventAttributes;
-import io.temporal.api.workflowservice.v1.DescribeScheduleRequest;
+import io.temporal.api.workflowservice.v1.DescribeWorkflowExecutionRequest;
 import io.temporal.api.workflowservice.v1.ResetWorkflowExecutionRequest;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowClientOptions;
@@ -175,11 +175,11 @@ final class RefundProbe implements AutoCloseable {
     boolean databaseIsRecorded() {
         try {
             return stubs.blockingStub()
-                    .describeSchedule(DescribeScheduleRequest.newBuilder()
+                    .describeWorkflowExecution(DescribeWorkflowExecutionRequest.newBuilder()
                             .setNamespace(workflows.getOptions().getNamespace())
-                            .setScheduleId(TemporalServer.OWNER_SCHEDULE)
+                            .setExecution(WorkflowExecution.newBuilder().setWorkflowId(TemporalServer.OWNER_WORKFLOW))
                             .build())
-                    .hasSchedule();
+                    .hasWorkflowExecutionInfo();
         } catch (StatusRuntimeException missingOrAway) {
             return false;
         }

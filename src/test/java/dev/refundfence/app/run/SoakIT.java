@@ -1,7 +1,6 @@
 package dev.refundfence.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.refundfence.app.startup.DatabaseStart;
 import dev.refundfence.services.Instance;
@@ -104,27 +103,17 @@ class SoakIT {
 
     @Test
     void database_is_killed_meanwhile() {
-        needsTemporalThatKeepsTheHeartbeat();
         survives(LENGTH, this::killDatabase);
     }
 
     @Test
     void temporal_forgets_everything_and_the_database_is_killed_meanwhile() {
-        needsTemporalThatKeepsTheHeartbeat();
         survives(LENGTH, () -> {
             forgetWorkflows();
             // Both at once look like a restored backup and pause the sends, which LossyFailoverIT tests.
             shop.awaitZero("missing record of the database", () -> watch.databaseIsRecorded() ? 0 : 1);
             killDatabase();
         });
-    }
-
-    /**
-     * Temporal's test server has no schedules, so a restarted instance finds no heartbeat there. Together with a restarted database that
-     * looks like a restored backup, and sends pause (docs/explanation/failover.md).
-     */
-    private void needsTemporalThatKeepsTheHeartbeat() {
-        assumeFalse(stack.temporal().isEmbedded(), "needs a real Temporal server");
     }
 
     private void survives(Duration length, Runnable midway) {

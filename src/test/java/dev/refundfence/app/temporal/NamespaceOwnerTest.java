@@ -2,54 +2,52 @@ package dev.refundfence.app.temporal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import dev.refundfence.services.TemporalServer;
+import dev.refundfence.store.InMemoryRegistry;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.operations.DatabaseWatch;
 import dev.refundfence.store.operations.Owner;
 import dev.refundfence.store.operations.ProviderControls;
-import io.temporal.client.schedules.ScheduleClient;
-import io.temporal.serviceclient.WorkflowServiceStubs;
-import io.temporal.serviceclient.WorkflowServiceStubsOptions;
+import io.grpc.Status;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Queue;
 import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+/** Which instances may start and go on. {@link WorkflowRegistryTest} has a real Temporal. */
 @Tag("service")
 class NamespaceOwnerTest {
-    @AutoClose("shutdownNow")
-    private final WorkflowServiceStubs stubs =
-            WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
-                    .setTarget(TemporalServer.shared().address())
-                    .build());
-
     @AutoClose
     private final StoreFixture production = StoreFixture.shared();
 
-    private final ScheduleRegistry registry = new ScheduleRegistry(stubs, "default");
+    private final InMemoryRegistry record = new InMemoryRegistry();
+    private final Queue<Status> failuresOfReads = new ArrayDeque<>();
 
-    @BeforeAll
-    static void needsSchedules() {
-        assumeFalse(TemporalServer.shared().isEmbedded(), "needs a real Temporal server");
-    }
+    private final Owner.Registry temporal = new Owner.Registry() {
+        @Override
+        public Owner.Entry read() {
+            if (!failuresOfReads.isEmpty()) {
+                throw new Owner.UnavailableException(
+                        "a failure", failuresOfReads.remove().asRuntimeException());
+            }
+            return record.read();
+        }
 
-    @AfterEach
-    void release() {
-        ScheduleClient.newInstance(stubs)
-                .getHandle(TemporalServer.OWNER_SCHEDULE)
-                .delete();
-    }
+        @Override
+        public boolean replace(Owner.Entry read, Owner owner) {
+            return record.replace(read, owner);
+        }
+    };
 
     private NamespaceOwner started(StoreFixture database) throws InterruptedException {
         var times = new DatabaseWatch.Settings(Duration.ofHours(1), Duration.ofDays(30), Duration.ZERO, false);
         var owner = new NamespaceOwner(
-                new DatabaseWatch(new Transactions(database.pool), registry, times), "default", Set.of("ledger"));
+                new DatabaseWatch(new Transactions(database.pool), temporal, times), "default", Set.of("ledger"));
         owner.requireOurs(Duration.ZERO);
         return owner;
     }
@@ -61,7 +59,7 @@ class NamespaceOwnerTest {
             started(production);
             assertThatThrownBy(() -> started(staging)).hasMessageContaining("TEMPORAL_NAMESPACE");
 
-            release();
+            record.empty();
             started(staging);
 
             assertThat(running.isStillOurs()).isFalse();
@@ -80,15 +78,12 @@ class NamespaceOwnerTest {
     }
 
     @Test
-    void instance_that_stalled_after_its_read_cannot_undo_an_adoption() {
-        Owner old = new Owner("tables", "a", 0, "stalled", 1, 0);
-        Owner adopted = new Owner("tables", "b", 1, "adopter", 1, 0);
-        registry.replace(registry.read(), old);
-        Owner.Entry stale = registry.read();
-        registry.replace(registry.read(), adopted);
+    void start_waits_for_a_slow_temporal_and_blames_permissions_only_if_they_are_denied() throws InterruptedException {
+        failuresOfReads.addAll(Collections.nCopies(6, Status.DEADLINE_EXCEEDED));
+        started(production);
+        assertThat(record.read().owner()).isNotNull();
 
-        registry.replace(stale, old);
-
-        assertThat(registry.read().owner()).isEqualTo(adopted);
+        failuresOfReads.add(Status.PERMISSION_DENIED);
+        assertThatThrownBy(() -> started(production)).hasMessageContaining("Allow this client");
     }
 }

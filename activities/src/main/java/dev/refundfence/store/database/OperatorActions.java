@@ -47,6 +47,8 @@ public final class OperatorActions {
         UNWEDGE,
         /** Confirmed that the database is on a new server, or was restored. */
         ADOPT_DATABASE,
+        /** Said that the database was not restored during a gap in its heartbeats. */
+        CONFIRM_NOT_RESTORED,
         /** Downloaded a list. */
         EXPORT,
         /** Logged in at the desk. */
@@ -102,7 +104,6 @@ public final class OperatorActions {
 
     /** Records it in the action's own transaction. Returns 1. */
     public static int record(DSLContext sql, Action action) {
-        Transactions.witness(sql);
         About about = action.about();
         Money amount = about == null ? null : about.amount();
         return sql.insertInto(OPERATOR_ACTIONS)

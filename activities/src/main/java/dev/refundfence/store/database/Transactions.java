@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The store's transactions: adds its pools, retry limits, metric events and pause points to {@link TransactionRunner}. Thread-safe. */
+/** The store's transactions: adds its pools, retry limits, witnesses, metric events and pause points to {@link TransactionRunner}. Thread-safe. */
 public final class Transactions extends TransactionRunner {
 
     private static final Logger LOG = LoggerFactory.getLogger(Transactions.class);
@@ -61,9 +61,20 @@ public final class Transactions extends TransactionRunner {
         return (Transactions) Objects.requireNonNull(sql.data(Transactions.class));
     }
 
-    /** Says that the transaction of {@code sql} may keep money from being sent, so that it must not be lost unnoticed. */
-    public static void witness(DSLContext sql) {
+    /**
+     * Says that the transaction of {@code sql} need not raise the heartbeat: nobody is told of it, and work that is lost with it is simply
+     * done again. Every other commit is covered by {@link Witnesses}.
+     */
+    public static void skipHeartbeat(DSLContext sql) {
         sql.data(Witnesses.class, true);
+    }
+
+    @Override
+    public <T> T writeBookkeeping(Function<DSLContext, T> work) {
+        return write(sql -> {
+            skipHeartbeat(sql);
+            return work.apply(sql);
+        });
     }
 
     /** Reports the event if the transaction of {@code sql} commits. */
@@ -91,8 +102,8 @@ public final class Transactions extends TransactionRunner {
             TransactionResult<T> result = work.apply(sql);
             if (result.commits()) {
                 // Last, so that no other lock is waited for under this one.
-                if (sql.data(Witnesses.class) != null) {
-                    witnesses.beatWith(sql);
+                if (sql.data(Witnesses.class) == null) {
+                    witnesses.raiseHeartbeat(sql);
                 }
                 PausePoint.BEFORE_COMMIT.reach();
             }

@@ -1,19 +1,25 @@
 package dev.refundfence.store.database;
 
-import static dev.refundfence.schema.Tables.DATABASE_IDENTITY;
-import static dev.refundfence.schema.Tables.HEARTBEATS;
+import static dev.refundfence.schema.Tables.REFUND_TRANSITIONS;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jooq.DSLContext;
+import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this process remembers of its own confirmed commits: its heartbeat and its latest sends. A database that lacks one of them has lost
- * commits, whatever its server is called (docs/explanation/failover.md). Thread-safe.
+ * What this process remembers of its own confirmed commits. A database that lacks one of them has lost commits, whatever its server is
+ * called (docs/explanation/failover.md).
+ *
+ * <p>By default a transaction raises this process's heartbeat before it commits. That costs two statements, so the transactions that
+ * every refund needs use a row that they write anyway: {@link #witnessTransition} and {@link #witnessSend}. Thread-safe.
  */
 public final class Witnesses {
 
@@ -27,8 +33,8 @@ public final class Witnesses {
     public static final String SERVER_START = "((UUID_SHORT() >> 24) & 0xFFFFFFFF)";
 
     /**
-     * SQL that is true if the database has every witness; {@code i} is {@code database_identity}. It takes the {@link #values}. An adoption
-     * has dealt with all that an earlier epoch lost.
+     * SQL that is true if the database has the heartbeat and the sends; {@code i} is {@code database_identity}. It takes the
+     * {@link #values}. An adoption has dealt with all that an earlier epoch lost.
      */
     public static final String ARE_PRESENT = """
             (i.epoch > ? OR (i.epoch = ? AND COALESCE((SELECT beat FROM heartbeats WHERE instance = ?), 0) >= ?
@@ -36,12 +42,83 @@ public final class Witnesses {
 
     private final String instance = UUID.randomUUID().toString();
     private final List<String> sends = new ArrayList<>();
+    // With their times, because a restored database gives the same ids to new rows.
+    private final Map<Long, Instant> transitions = new HashMap<>();
     private long epoch;
     private long issued;
     private long beat;
+    private long commits;
     private @Nullable Long leaseEnd;
     private long checkedServerStart = Long.MAX_VALUE;
     private volatile Runnable transferPublisher = () -> {};
+
+    /**
+     * A heartbeat that is about to be written.
+     *
+     * @param transitions the ids and times of the transitions that no earlier heartbeat covers
+     */
+    public record Heartbeat(String instance, long beat, long epoch, Map<Long, Instant> transitions) {
+
+        /** Whether the database has all the {@link #transitions}, or has been adopted without them. */
+        public boolean findsTransitions(DSLContext sql, long databaseEpoch) {
+            return transitions.isEmpty()
+                    || databaseEpoch > epoch
+                    || sql.select(REFUND_TRANSITIONS.ID, REFUND_TRANSITIONS.AT)
+                            .from(REFUND_TRANSITIONS)
+                            .where(REFUND_TRANSITIONS.ID.in(transitions.keySet().stream()
+                                    .map(DSL::inline)
+                                    .toList()))
+                            .fetchMap(REFUND_TRANSITIONS.ID, REFUND_TRANSITIONS.AT)
+                            .equals(transitions);
+        }
+    }
+
+    /** Makes this row of {@code refund_transitions} the witness of the transaction of {@code sql}. The next check looks for it. */
+    public static void witnessTransition(DSLContext sql, long id, Instant at) {
+        Witnesses witnesses = Transactions.of(sql).witnesses();
+        Transactions.skipHeartbeat(sql);
+        Transactions.afterCommit(sql, () -> witnesses.rememberTransition(id, at));
+    }
+
+    /** Makes the begin-call of this send the witness of the transaction of {@code sql}. Each later send looks for it. */
+    public static void witnessSend(DSLContext sql, long inEpoch, UUID claimId) {
+        Witnesses witnesses = Transactions.of(sql).witnesses();
+        Transactions.skipHeartbeat(sql);
+        Transactions.afterCommit(sql, () -> witnesses.rememberSend(inEpoch, claimId));
+    }
+
+    private synchronized void rememberTransition(long id, Instant at) {
+        if (isWatched()) {
+            commits++;
+            transitions.put(id, at);
+        }
+    }
+
+    private synchronized void rememberSend(long inEpoch, UUID claimId) {
+        commits++;
+        advance(inEpoch);
+        if (inEpoch == epoch) {
+            sends.addFirst(claimId.toString());
+            sends.subList(Math.min(SENDS, sends.size()), sends.size()).clear();
+        }
+    }
+
+    private synchronized void rememberBeat(long inEpoch, long confirmed) {
+        advance(inEpoch);
+        if (inEpoch == epoch) {
+            beat = Math.max(beat, confirmed);
+        }
+    }
+
+    // Everything is forgotten, because it may be among the commits that the adoption has given up.
+    private void advance(long seen) {
+        if (seen > epoch) {
+            epoch = seen;
+            sends.clear();
+            transitions.clear();
+            beat = 0;
+        }
+    }
 
     /** This process's row in {@code heartbeats}. */
     public String instance() {
@@ -53,9 +130,9 @@ public final class Witnesses {
         return epoch;
     }
 
-    /** A higher beat than any before, confirmed or not. */
-    public synchronized long nextBeat() {
-        return ++issued;
+    /** How many witnessed commits this process has made, not counting those of its checks. */
+    public synchronized long commits() {
+        return commits;
     }
 
     /** The parameters of {@link #ARE_PRESENT}. */
@@ -66,62 +143,59 @@ public final class Witnesses {
         return values;
     }
 
-    /** Remembers a confirmed begin-call of a send. */
-    public synchronized void sendBegun(long inEpoch, UUID claimId) {
-        advance(inEpoch);
-        if (inEpoch == epoch) {
-            sends.addFirst(claimId.toString());
-            sends.subList(Math.min(SENDS, sends.size()), sends.size()).clear();
-        }
+    /** The heartbeat for a check. Its beat is higher than any before, confirmed or not. */
+    public synchronized Heartbeat nextHeartbeat() {
+        return new Heartbeat(instance, ++issued, epoch, Map.copyOf(transitions));
     }
 
-    /** Remembers a confirmed heartbeat. */
-    public synchronized void beaten(long inEpoch, long confirmed) {
-        advance(inEpoch);
-        if (inEpoch == epoch) {
-            beat = Math.max(beat, confirmed);
-        }
+    /** Remembers the confirmed heartbeat of a check. A database loses its newest commits first, so it replaces its transitions. */
+    public synchronized void confirm(Heartbeat heartbeat, long inEpoch) {
+        heartbeat.transitions().forEach(transitions::remove);
+        rememberBeat(inEpoch, heartbeat.beat());
     }
 
-    /**
-     * Raises this process's heartbeat in the transaction of {@code sql}, so that a loss of that transaction is noticed. A heartbeat that is
-     * behind stays so, because it shows an earlier loss.
-     */
-    void beatWith(DSLContext sql) {
-        long inEpoch;
-        long remembered;
+    private record Stored(long epoch, long beat) {}
+
+    /** Raises the heartbeat in the transaction of {@code sql}. A heartbeat that is behind stays so, because it shows an earlier loss. */
+    void raiseHeartbeat(DSLContext sql) {
+        Stored remembered;
         synchronized (this) {
-            if (issued == 0) {
+            if (!isWatched()) {
                 return;
             }
-            inEpoch = epoch;
-            remembered = beat;
+            remembered = new Stored(epoch, beat);
         }
-        sql.execute(
-                "INSERT INTO heartbeats (instance, beat, at) VALUES (?, 0, '1970-01-01') ON DUPLICATE KEY UPDATE beat = beat",
+        Stored stored = PlainSql.query(
+                sql,
+                "SELECT epoch, (SELECT beat FROM heartbeats WHERE instance = ? FOR UPDATE) FROM database_identity",
+                row -> new Stored(row.getLong(1), row.getLong(2)),
                 instance);
-        var stored = sql.select(HEARTBEATS.BEAT, DATABASE_IDENTITY.EPOCH)
-                .from(HEARTBEATS, DATABASE_IDENTITY)
-                .where(HEARTBEATS.INSTANCE.eq(instance))
-                .fetchOne();
-        if (stored != null && (stored.value2() > inEpoch || stored.value1() >= remembered)) {
-            // Drawn under the row's lock, so that beats rise in the order of their commits.
-            long next = nextBeat();
-            sql.update(HEARTBEATS)
-                    .set(HEARTBEATS.BEAT, next)
-                    .where(HEARTBEATS.INSTANCE.eq(instance))
-                    .execute();
-            Transactions.afterCommit(sql, () -> beaten(stored.value2(), next));
+        if (stored == null || (stored.epoch <= remembered.epoch && stored.beat < remembered.beat)) {
+            return;
         }
+        long next;
+        // Drawn under the row's lock, so that beats rise in the order of their commits.
+        synchronized (this) {
+            next = ++issued;
+        }
+        PlainSql.execute(
+                sql,
+                "INSERT INTO heartbeats (instance, beat, at) VALUES (?, ?, '1970-01-01')"
+                        + " ON DUPLICATE KEY UPDATE beat = GREATEST(beat, ?)",
+                instance,
+                next,
+                next);
+        Transactions.afterCommit(sql, () -> {
+            synchronized (this) {
+                commits++;
+                rememberBeat(stored.epoch, next);
+            }
+        });
     }
 
-    // The beat is forgotten too: it may be among the commits that the adoption has given up.
-    private void advance(long seen) {
-        if (seen > epoch) {
-            epoch = seen;
-            sends.clear();
-            beat = 0;
-        }
+    // A command such as `verify` never checks, so nothing would look for its witnesses.
+    private boolean isWatched() {
+        return issued > 0;
     }
 
     /** Lets this process send and cancel for {@code lease} after {@code startedNanos}, a reading of {@link System#nanoTime}. */

@@ -37,8 +37,8 @@ public final class Cancellations {
             }
             if (!CancelRule.allows(refund)) {
                 CancelAnswer answer = notCancellable(refund);
-                // The first cancel's COMMIT may have gone unconfirmed, and so have no witness.
-                Transactions.witness(sql);
+                // A repeated cancel commits too: the first one's COMMIT may have gone unconfirmed, and so have no
+                // witness.
                 return answer instanceof Cancelled || CancelRule.remember(refund)
                         ? TransactionResult.commit(answer)
                         : TransactionResult.rollBack(answer);

@@ -33,7 +33,6 @@ public final class CancelRule {
         if (refund.state().isClosed() || refund.row.getFirstSentAt() != null || !isDatabaseInDoubt(refund)) {
             return false;
         }
-        Transactions.witness(refund.sql);
         refund.row.setCancelRequested(true);
         refund.update();
         return true;

@@ -28,6 +28,7 @@ import dev.refundfence.sql.DuplicateKeyException;
 import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.database.Witnesses;
 import dev.refundfence.store.evidence.NewObservation;
 import dev.refundfence.store.evidence.ObservationLog;
 import dev.refundfence.store.evidence.OutcomeColumns;
@@ -123,8 +124,9 @@ public final class FencedCalls {
                             : null);
             refund.update();
             if (refusal == null && kind == NextAction.SEND) {
-                long epoch = refund.history().database().epoch();
-                Transactions.afterCommit(sql, () -> transactions.witnesses().sendBegun(epoch, fence.claimId()));
+                Witnesses.witnessSend(sql, refund.history().database().epoch(), fence.claimId());
+            } else {
+                Transactions.skipHeartbeat(sql);
             }
             return TransactionResult.commit(refusal == null ? begun(refund) : refusal);
         });
@@ -299,7 +301,14 @@ public final class FencedCalls {
      */
     public Stored store(CallResult result) {
         try {
-            return transactions.write(sql -> new CallResults(contracts).store(sql, result));
+            return transactions.write(sql -> {
+                Stored stored = new CallResults(contracts).store(sql, result);
+                // Nobody is told of it before the holder's write, which has a witness.
+                if (stored == Stored.IN_TIME) {
+                    Transactions.skipHeartbeat(sql);
+                }
+                return stored;
+            });
         } catch (DuplicateKeyException duplicate) {
             return Stored.SEEN_BEFORE;
         }

@@ -230,6 +230,7 @@ public final class RateLimitedClaims {
 
         /** Null while another instance has the lock. The statement never waits, so its clock is current. */
         private @Nullable Account lock(DSLContext sql) {
+            Transactions.skipHeartbeat(sql);
             Field<BigDecimal> operatorRate = DSL.field(DSL.select(PROVIDER_CONTROLS.CALLS_PER_SECOND)
                     .from(PROVIDER_CONTROLS)
                     .where(PROVIDER_CONTROLS.PROVIDER.eq(provider)));

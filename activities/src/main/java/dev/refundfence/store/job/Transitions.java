@@ -9,6 +9,7 @@ import dev.refundfence.sql.DuplicateKeyException;
 import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.database.PlainSql;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.database.Witnesses;
 import dev.refundfence.store.outbox.RefundEvent;
 import dev.refundfence.store.payment.Balances;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +32,10 @@ public final class Transitions {
 
     private static final int REASON_LENGTH = 500;
     private static final int ACTOR_LENGTH = 128;
+
+    // These save the statements of a heartbeat. The others may stop money, so each send looks for their heartbeat.
+    private static final Set<Cause> USUAL_CAUSES =
+            Set.of(Cause.ACCEPTED, Cause.CLAIMED, Cause.RESCHEDULED, Cause.COMPLETED);
 
     private Transitions() {}
 
@@ -60,10 +66,6 @@ public final class Transitions {
     public static void apply(LockedRefund refund, Cause cause, String actor, String reason) {
         RefundTransitions.Row transition = RefundTransitions.of(refund.state(), cause);
         RefundState to = transition.to();
-        // Whoever hears this may pay in another way.
-        if (to == RefundState.MANUAL_REVIEW || (to.isClosed() && to != RefundState.SUCCEEDED)) {
-            Transactions.witness(refund.sql);
-        }
         if (to != RefundState.RUNNING) {
             refund.endClaim(cause.word());
         }
@@ -125,7 +127,7 @@ public final class Transitions {
             String actor,
             @Nullable String reason) {
         RefundState from = transition.from();
-        PlainSql.execute(
+        long id = PlainSql.insert(
                 sql,
                 "INSERT INTO refund_transitions (job_id, attempt, from_state, to_state, cause, actor, reason,"
                         + " at) VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
@@ -137,6 +139,9 @@ public final class Transitions {
                 Bounded.text(actor, ACTOR_LENGTH),
                 Bounded.orNull(reason, REASON_LENGTH),
                 row.getUpdatedAt());
+        if (USUAL_CAUSES.contains(transition.cause())) {
+            Witnesses.witnessTransition(sql, id, row.getUpdatedAt());
+        }
         if (transition.event() != null) {
             RefundEvent.publish(sql, transition.event(), row, Balances.moved(row));
             if (from != null && from != transition.to()) {

@@ -3,38 +3,43 @@ package dev.refundfence.store.operations;
 import static dev.refundfence.schema.Tables.DATABASE_IDENTITY;
 import static dev.refundfence.schema.Tables.PROVIDER_CONTROLS;
 
-import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.schema.tables.records.DatabaseIdentityRecord;
 import dev.refundfence.sql.CommitUnknownException;
+import dev.refundfence.sql.DatabaseFailedException;
 import dev.refundfence.sql.TransactionResult;
-import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.database.OperatorActions.Action;
+import dev.refundfence.store.database.OperatorActions.Kind;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.database.Witnesses;
+import dev.refundfence.store.database.Witnesses.Heartbeat;
 import dev.refundfence.store.job.Transitions;
+import dev.refundfence.store.operations.Identity.Loss;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.Change;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.stream.Stream;
+import java.util.Objects;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notices that the database may have lost commits, or that another has replaced it, and lets an operator adopt it (docs/explanation/failover.md).
+ * Notices that the database may have lost commits, or that another has replaced it, and lets an operator settle that (docs/explanation/failover.md).
  * Methods throw the store's exceptions, and {@link Owner.UnavailableException}. Thread-safe.
  */
 public final class DatabaseWatch {
 
+    /** Temporal Cloud bills each write, so without commits only one check in this many copies its heartbeat: one a minute. */
+    static final int IDLE_CHECKS = 12;
+
     private static final Logger LOG = LoggerFactory.getLogger(DatabaseWatch.class);
 
-    // One change may have been on its way when the old server died.
-    private static final int CHANGES_OF_A_LIVE_OWNER = 2;
+    // One answer may come from an instance that is just moving to this server.
+    private static final int ANSWERS_OF_A_LIVE_OWNER = 2;
     private static final int REGISTRY_TRIES = 5;
     private static final String NOT_PUBLISHED =
             "the transfer is stored, but Temporal has not counted it, so a failover could lose it unnoticed: repeat the request";
@@ -44,11 +49,15 @@ public final class DatabaseWatch {
     private final Owner.Registry registry;
     private final Settings settings;
 
-    private int ownerChanges;
-    private long transfersSeen;
     private @Nullable RollCall lastRollCall;
-    private volatile State lastState = State.INTACT;
-    private volatile Obstacle whyUnchecked = Obstacle.TEMPORAL_UNREACHABLE;
+    // The registry's record as this process last read or wrote it, and for how many checks it has been the same.
+    private @Nullable Owner lastOwner;
+    private int idleChecks;
+    private long commitsCopied = -1;
+    private int answersFromElsewhere;
+    private long transfersSeen;
+    private volatile boolean databaseAnswers = true;
+    private volatile @Nullable Obstacle obstacleInDatabase;
 
     /** Why an instance may not send. Each holds for all providers. */
     public enum Obstacle {
@@ -68,11 +77,14 @@ public final class DatabaseWatch {
      * What the operator has configured.
      *
      * @param lease how long after the start of a successful check this process may send and cancel; the same on all instances
-     * @param doubtFor how long after an adoption a new refund may be the repeated request for a lost one
-     * @param longestSilence for how long no instance may have left a heartbeat before the database counts as restored; zero if it never does
+     * @param postFailoverWindow how long after an adoption a new refund may be the repeated request for a lost one
+     * @param maxHeartbeatGap the longest time without a heartbeat that raises no {@link RestoreQuestion}; zero if none does
      * @param diskMayLag whether the server may come back under its name on a copy of its disk that is a few seconds old
      */
-    public record Settings(Duration lease, Duration doubtFor, Duration longestSilence, boolean diskMayLag) {}
+    public record Settings(Duration lease, Duration postFailoverWindow, Duration maxHeartbeatGap, boolean diskMayLag) {}
+
+    /** Was the database restored? No witness is missing, but nothing has watched it between these times, given in whole seconds. */
+    public record RestoreQuestion(Instant since, Instant until) {}
 
     /** The database lacks, or may lack, records of bank transfers, which only operators can enter again. */
     public static final class TransfersLostException extends RuntimeException {
@@ -92,6 +104,8 @@ public final class DatabaseWatch {
     /** What a check has found. */
     public enum State {
         INTACT,
+        /** Nothing is sent until an operator answers the {@link RestoreQuestion}, with "no" or with an adoption. */
+        QUESTIONED,
         /** Commits may be lost, and nothing is sent until an operator adopts the database. */
         UNADOPTED,
         /** The namespace belongs to other tables. This process must stop, as with the next two. */
@@ -107,7 +121,7 @@ public final class DatabaseWatch {
 
         /** Whether this process may go on using the database. */
         public boolean isOurs() {
-            return state == State.INTACT || state == State.UNADOPTED;
+            return state == State.INTACT || state == State.QUESTIONED || state == State.UNADOPTED;
         }
     }
 
@@ -118,29 +132,171 @@ public final class DatabaseWatch {
         this.settings = settings;
     }
 
-    /** Compares the database with the registry and with what this process remembers, and leaves a new heartbeat in all three. */
+    /**
+     * Compares the database with what this process remembers and with the registry, leaves a heartbeat, and renews the lease. If the
+     * registry cannot be read, this throws after it has done all that needs only the database.
+     */
     public synchronized Finding check() {
         long started = System.nanoTime();
         witnesses.watchedBy(this::publishTransfers);
-        whyUnchecked = Obstacle.TEMPORAL_UNREACHABLE;
-        Owner.Entry entry = registry.read();
-        whyUnchecked = Obstacle.DATABASE_UNREACHABLE;
-        Finding found = compare(entry.owner());
-        whyUnchecked = Obstacle.TEMPORAL_UNREACHABLE;
-        lastState = found.state();
-        Owner owner = entry.owner();
-        if (found.state() == State.INTACT || owner == null) {
-            registry.replace(entry, found.ours().withTransfers(transfersSeen));
-        } else if (found.isOurs() && owner.transfers() < transfersSeen) {
-            // A transfer was recorded during the pause, or Temporal has lost its count together with the database.
-            registry.replace(entry, owner.withTransfers(transfersSeen));
+        long commits = witnesses.commits();
+        Owner before = lastOwner;
+        Owner.Entry entry;
+        try {
+            entry = registry.read();
+        } catch (Owner.UnavailableException away) {
+            checkDatabase(null);
+            throw away;
         }
+        Finding found = checkDatabase(entry);
+        Owner owner = entry.owner();
+        boolean hasLostRecord = owner == null && before != null;
+        idleChecks = Objects.equals(owner, before) ? idleChecks + 1 : 0;
         if (!found.isOurs()) {
             witnesses.renewLease(started, Duration.ZERO);
-        } else if (found.state() == State.UNADOPTED || showsUs(entry, found.ours())) {
+            return found;
+        }
+        boolean mayRenew = true;
+        if (found.state() == State.UNADOPTED && owner != null) {
+            challenge(entry, owner);
+        } else {
+            Owner ours = found.ours();
+            boolean mustWrite = owner == null || owner.challenged() || owner.epoch() != ours.epoch();
+            boolean hasNewTransfer = owner != null && owner.transfers() < ours.transfers();
+            // A questioned database may be a copy, whose heartbeats would make the original look as if it had lost
+            // commits.
+            boolean isDue = found.state() == State.INTACT && (commits != commitsCopied || idleChecks >= IDLE_CHECKS);
+            boolean written = (mustWrite || hasNewTransfer || isDue) && write(entry, ours);
+            commitsCopied = written ? commits : commitsCopied;
+            // If the record was lost, a database that was adopted meanwhile gets until our next check to restore its
+            // own.
+            mayRenew = (written || !mustWrite) && !hasLostRecord;
+        }
+        if (mayRenew) {
             witnesses.renewLease(started, settings.lease());
         }
         return found;
+    }
+
+    private boolean write(Owner.Entry entry, Owner next) {
+        boolean written = registry.replace(entry, next);
+        if (written) {
+            lastOwner = next;
+            idleChecks = 0;
+        }
+        return written;
+    }
+
+    // While the challenge stands, no instance of another database renews its lease. So the last such lease began before
+    // now.
+    private void challenge(Owner.Entry entry, Owner owner) {
+        Owner challenge = owner.challenge(transfersSeen);
+        if (!challenge.equals(owner) && write(entry, challenge) && !owner.challenged()) {
+            transactions.writeBookkeeping(sql -> {
+                Identity identity = Identity.lock(sql);
+                identity.otherMayCancelFor(settings.lease());
+                return identity.save();
+            });
+        }
+    }
+
+    /** {@code entry} is null while the registry cannot be read. */
+    private Finding checkDatabase(Owner.@Nullable Entry entry) {
+        Heartbeat heartbeat = witnesses.nextHeartbeat();
+        Compared compared;
+        try {
+            // Nothing is concluded before the COMMIT, which fails on a primary that has lost its group.
+            compared = transactions.run(sql -> compare(sql, entry, heartbeat));
+            databaseAnswers = true;
+        } catch (DatabaseFailedException | CommitUnknownException e) {
+            databaseAnswers = false;
+            throw e;
+        }
+        Finding found = compared.finding();
+        RollCall others = compared.others();
+        obstacleInDatabase = switch (found.state()) {
+            case INTACT -> others.isOver() ? null : Obstacle.DATABASE_RESTARTED;
+            case QUESTIONED -> Obstacle.RESTORE_QUESTION_OPEN;
+            case UNADOPTED, OTHER_TABLES, REPLACED, ORIGINAL_IN_USE -> Obstacle.DATABASE_NOT_ADOPTED;
+        };
+        if (!found.isOurs()) {
+            return found;
+        }
+        lastRollCall = others;
+        lastOwner = entry == null ? lastOwner : entry.owner();
+        witnesses.confirm(heartbeat, found.ours().epoch());
+        if (entry != null && others.isOver()) {
+            witnesses.allHaveChecked(others.serverStart());
+        }
+        transfersSeen = found.ours().transfers();
+        answersFromElsewhere =
+                found.state() == State.UNADOPTED ? answersFromElsewhere + (compared.answeredElsewhere() ? 1 : 0) : 0;
+        return answersFromElsewhere < ANSWERS_OF_A_LIVE_OWNER
+                ? found
+                : new Finding(State.ORIGINAL_IN_USE, found.ours(), found.owner());
+    }
+
+    /** {@code answeredElsewhere}: whether a challenge was answered with a heartbeat that this database lacks. */
+    private record Compared(Finding finding, RollCall others, boolean answeredElsewhere) {}
+
+    private TransactionResult<Compared> compare(DSLContext sql, Owner.@Nullable Entry entry, Heartbeat heartbeat) {
+        Transactions.skipHeartbeat(sql);
+        Owner owner = entry == null ? null : entry.owner();
+        RollCall others = RollCall.take(sql, heartbeat.instance(), settings, lastRollCall);
+        Loss unseen = others.unseenLoss(entry != null && owner == null && witnesses.awaitsChecks(others.serverStart()));
+        Instant silentSince = others.silentSince(lastRollCall != null);
+        // The usual check takes no lock that others need: an instance that froze here would end all their leases.
+        Identity identity = unseen == null && silentSince == null ? Identity.readIfSettled(sql) : null;
+        boolean isUsual = identity != null && identity.loss(witnesses, heartbeat, owner) == null;
+        if (identity == null || !isUsual) {
+            identity = Identity.lock(sql);
+        }
+        Owner ours = identity.asOwner(heartbeat, transfersSeen);
+        if (owner != null && !owner.tables().equals(ours.tables())) {
+            return TransactionResult.rollBack(
+                    new Compared(new Finding(State.OTHER_TABLES, ours, owner), others, false));
+        }
+        if (owner != null && identity.isReplacedBy(owner)) {
+            identity.touch();
+            return TransactionResult.commit(new Compared(new Finding(State.REPLACED, ours, owner), others, false));
+        }
+        if (!isUsual) {
+            note(sql, identity, unseen == null ? identity.loss(witnesses, heartbeat, owner) : unseen, silentSince);
+            if (identity.state() == State.UNADOPTED && owner != null && !owner.challenged()) {
+                identity.otherMayCancelFor(settings.lease());
+            }
+            identity.save();
+        }
+        boolean answeredElsewhere = lastOwner != null
+                && lastOwner.challenged()
+                && owner != null
+                && !owner.challenged()
+                && !identity.hasHeartbeat(owner);
+        identity.beat(heartbeat, entry != null);
+        others.close(sql);
+        var found = new Finding(identity.state(), isUsual ? ours : identity.asOwner(heartbeat, transfersSeen), owner);
+        return TransactionResult.commit(new Compared(found, others, answeredElsewhere));
+    }
+
+    private void note(DSLContext sql, Identity identity, @Nullable Loss loss, @Nullable Instant silentSince) {
+        if (silentSince != null) {
+            identity.forgetFutureHeartbeats();
+        }
+        if (identity.state() == State.UNADOPTED) {
+            return;
+        }
+        if (loss != null) {
+            identity.markUnadopted(loss, settings.lease());
+            Transactions.afterCommit(sql, () -> LOG.warn("the database may have lost commits: {}", loss.sign()));
+            return;
+        }
+        if (silentSince != null) {
+            identity.askWhetherRestoredSince(silentSince);
+        }
+        if (identity.moveHere()) {
+            Transactions.afterCommit(
+                    sql, () -> LOG.warn("the database's group has elected server {}", identity.server));
+        }
     }
 
     private void publishTransfers() {
@@ -164,112 +320,15 @@ public final class DatabaseWatch {
     /** Says that this process makes no more commits, so that nobody waits for it after a restart of the server. */
     public synchronized void leave() {
         witnesses.renewLease(System.nanoTime(), Duration.ZERO);
-        transactions.write(sql -> {
+        Heartbeat last = witnesses.nextHeartbeat();
+        transactions.writeBookkeeping(sql -> {
             // A process that has missed a witness must not vouch for the database.
             Identity identity = Identity.readIfSettled(sql);
-            if (identity != null && identity.signOfLoss(witnesses, null) == null) {
-                identity.leave(witnesses.instance());
+            if (identity != null && identity.loss(witnesses, last, null) == null) {
+                identity.leave(last.instance());
             }
             return true;
         });
-    }
-
-    // Instances on a new server learn from the registry for how long ours may still cancel. Another instance's
-    // heartbeat tells them too.
-    private boolean showsUs(Owner.Entry before, Owner ours) {
-        Owner now = registry.read().owner();
-        return now != null
-                && !now.equals(before.owner())
-                && now.tables().equals(ours.tables())
-                && now.epoch() == ours.epoch();
-    }
-
-    /** {@code ownerChanged}: whether somebody has written the registry since this unadopted database was last checked. */
-    private record Compared(
-            Finding finding, boolean ownerChanged, @Nullable String news) {}
-
-    // Nothing is concluded before the COMMIT, which fails on a primary that has lost its group.
-    private Finding compare(@Nullable Owner owner) {
-        long beat = witnesses.nextBeat();
-        Compared compared = transactions.run(sql -> {
-            RollCall others = RollCall.take(sql, witnesses.instance(), settings.lease(), lastRollCall);
-            lastRollCall = others;
-            RollCall.Gap gap = others.gap(settings, owner != null);
-            Compared intact = gap == null ? beatIfIntact(Identity.readIfSettled(sql), owner, beat) : null;
-            TransactionResult<Compared> result =
-                    intact == null ? compare(Identity.lock(sql), owner, beat, gap) : TransactionResult.commit(intact);
-            others.close(sql);
-            if (others.isOver()) {
-                Transactions.afterCommit(sql, () -> witnesses.allHaveChecked(others.serverStart()));
-            }
-            return result;
-        });
-        Finding found = compared.finding();
-        if (!found.isOurs()) {
-            return found;
-        }
-        long transfers = found.ours().transfers();
-        transfersSeen = found.state() == State.INTACT ? transfers : Math.max(transfersSeen, transfers);
-        witnesses.beaten(found.ours().epoch(), beat);
-        if (compared.news() != null) {
-            LOG.warn(compared.news());
-        }
-        ownerChanges = found.state() == State.INTACT ? 0 : ownerChanges + (compared.ownerChanged() ? 1 : 0);
-        return ownerChanges < CHANGES_OF_A_LIVE_OWNER ? found : new Finding(State.ORIGINAL_IN_USE, found.ours(), owner);
-    }
-
-    // The usual check takes no lock that others need: an instance that froze here would end all their leases.
-    private @Nullable Compared beatIfIntact(@Nullable Identity identity, @Nullable Owner owner, long beat) {
-        if (identity == null || identity.signOfLoss(witnesses, owner) != null) {
-            return null;
-        }
-        Owner ours = identity.asOwner(witnesses.instance(), beat);
-        if (owner != null && !owner.tables().equals(ours.tables())) {
-            return null;
-        }
-        identity.beat(ours.instance(), beat);
-        return new Compared(new Finding(State.INTACT, ours, owner), false, null);
-    }
-
-    private TransactionResult<Compared> compare(
-            Identity identity, @Nullable Owner owner, long beat, RollCall.@Nullable Gap gap) {
-        var row = identity.row;
-        Owner ours = identity.asOwner(witnesses.instance(), beat);
-        if (owner != null && !owner.tables().equals(ours.tables())) {
-            return TransactionResult.rollBack(new Compared(new Finding(State.OTHER_TABLES, ours, owner), false, null));
-        }
-        if (owner != null
-                && owner.epoch() > ours.epoch()
-                && identity.isAtHome()
-                && !owner.server().equals(ours.server())) {
-            identity.touch();
-            return TransactionResult.commit(new Compared(new Finding(State.REPLACED, ours, owner), false, null));
-        }
-        String sign = gap == null ? identity.signOfLoss(witnesses, owner) : gap.sign();
-        String loss = row.getUnadopted() ? null : sign;
-        String heartbeat = owner == null ? ours.heartbeat() : owner.heartbeat();
-        boolean registryChanged = row.getUnadopted() && owner != null && !heartbeat.equals(row.getOwnerHeartbeat());
-        boolean ownerChanged = registryChanged && owner != null && !identity.hasHeartbeat(owner);
-        String news = null;
-        if (loss != null) {
-            news = "the database may have lost commits: " + loss;
-            identity.markUnadopted(
-                    settings.lease(),
-                    Stream.concat(gap == null ? Stream.empty() : gap.instances().stream(), Stream.of(ours.instance()))
-                            .toList());
-        } else if (registryChanged) {
-            identity.otherMayCancelFor(settings.lease());
-        } else if (!row.getUnadopted()) {
-            news = ours.server().equals(row.getServer())
-                    ? null
-                    : "the database's group has elected server " + ours.server();
-            identity.moveHere();
-        }
-        row.setOwnerHeartbeat(heartbeat);
-        identity.save();
-        identity.beat(ours.instance(), beat);
-        State state = row.getUnadopted() ? State.UNADOPTED : State.INTACT;
-        return TransactionResult.commit(new Compared(new Finding(state, ours, owner), ownerChanged, news));
     }
 
     /**
@@ -277,10 +336,12 @@ public final class DatabaseWatch {
      * grants nothing: each send is guarded again in its own transaction.
      */
     public @Nullable Obstacle obstacle() {
-        if (lastState != State.INTACT) {
-            return Obstacle.DATABASE_NOT_ADOPTED;
+        boolean holdsLease = witnesses.holdsLease();
+        if (!holdsLease && !databaseAnswers) {
+            return Obstacle.DATABASE_UNREACHABLE;
         }
-        return witnesses.holdsLease() ? null : whyUnchecked;
+        Obstacle found = obstacleInDatabase;
+        return found != null || holdsLease ? found : Obstacle.TEMPORAL_UNREACHABLE;
     }
 
     /** Whether a recent check lets this process send and cancel. */
@@ -288,9 +349,17 @@ public final class DatabaseWatch {
         return witnesses.holdsLease();
     }
 
-    /** Whether a check has found that commits may be lost, and no operator has adopted the database since. */
+    /** Whether sends wait for an operator, who must adopt the database or answer the {@link #restoreQuestion}. */
     public boolean isUnadopted() {
         return transactions.read(sql -> sql.fetchExists(DATABASE_IDENTITY, DATABASE_IDENTITY.UNADOPTED.isTrue()));
+    }
+
+    /** The question that sends wait for; null if there is none. */
+    public @Nullable RestoreQuestion restoreQuestion() {
+        return transactions
+                .read(sql -> sql.fetchOptional(DATABASE_IDENTITY, DATABASE_IDENTITY.SILENT_SINCE.isNotNull()))
+                .map(row -> new RestoreQuestion(row.getSilentSince(), row.getSilentUntil()))
+                .orElse(null);
     }
 
     /**
@@ -307,46 +376,70 @@ public final class DatabaseWatch {
     }
 
     /**
-     * Makes an unadopted database the owner in a new epoch, puts its refunds in doubt, and lifts the pauses that waited for that.
+     * Answers the {@link RestoreQuestion} with "no", and lifts the pauses that waited for that. No refund is in doubt because of it.
+     *
+     * @param since the time that the question names, so that an answer cannot be given in advance
+     * @return false, and nothing is changed, unless a new check finds no witness missing and this very question open
+     */
+    public synchronized boolean confirmNotRestored(Instant since, By by) {
+        boolean confirmed = check().state() == State.QUESTIONED
+                && transactions.run(sql -> {
+                    Identity identity = Identity.lock(sql);
+                    if (!since.equals(identity.row.getSilentSince())) {
+                        return TransactionResult.rollBack(false);
+                    }
+                    String gap = "no heartbeat from " + since + " until " + identity.row.getSilentUntil();
+                    return resume(
+                            sql, identity, new Action(by.who(), Kind.CONFIRM_NOT_RESTORED, null, gap, by.why()), by);
+                });
+        obstacleInDatabase = confirmed ? null : obstacleInDatabase;
+        return confirmed;
+    }
+
+    /**
+     * Makes an unadopted or questioned database the owner in a new epoch, puts its refunds in doubt, and lifts the pauses that waited for that.
      *
      * @param transfersChecked whether the operator says that every bank transfer on the bank's statement is recorded
-     * @return the state before; nothing is adopted unless that is {@link State#UNADOPTED}
+     * @return the state before; nothing is adopted unless that is {@link State#UNADOPTED} or {@link State#QUESTIONED}
      * @throws TransfersLostException while fewer transfers are recorded than there were, and without {@code transfersChecked}
      */
     public synchronized State adopt(By by, boolean transfersChecked) {
         for (int tries = 0; tries < REGISTRY_TRIES; tries++) {
             Owner.Entry entry = registry.read();
-            Finding found = compare(entry.owner());
-            if (found.state() != State.UNADOPTED) {
+            Finding found = checkDatabase(entry);
+            if (found.state() != State.UNADOPTED && found.state() != State.QUESTIONED) {
                 return found.state();
             }
+            Owner owner = Objects.requireNonNullElse(entry.owner(), found.ours());
+            long transfers = Math.max(transfersSeen, owner.transfers());
+            requireTransfers(transfers, transfersChecked);
+            if (found.state() == State.UNADOPTED && entry.owner() != null && !owner.challenged()) {
+                challenge(entry, owner);
+                continue;
+            }
             Owner ours = found.ours();
-            requireTransfers(entry.owner(), ours, transfersChecked);
-            long epoch = Math.max(
-                            witnesses.epoch(),
-                            entry.owner() == null ? 0 : entry.owner().epoch())
-                    + 1;
-            Owner next = new Owner(ours.tables(), ours.server(), epoch, ours.instance(), ours.beat(), ours.transfers());
+            long epoch = Math.max(witnesses.epoch(), owner.epoch()) + 1;
+            Owner next = new Owner(ours.tables(), ours.server(), epoch, ours.instance(), ours.beat(), transfers, false);
             // The registry comes first, so that every lease on another server ends within the time that the database
             // records.
-            registry.replace(entry, next);
-            if (next.equals(registry.read().owner()) && transactions.run(sql -> adopt(sql, next, by))) {
-                lastState = State.INTACT;
-                return State.UNADOPTED;
+            if (write(entry, next) && transactions.run(sql -> adopt(sql, next, by))) {
+                obstacleInDatabase = null;
+                return found.state();
             }
         }
         throw new Owner.UnavailableException("the record of the namespace's database keeps changing", null);
     }
 
-    private void requireTransfers(@Nullable Owner owner, Owner ours, boolean checked) {
-        DatabaseIdentityRecord row = transactions.write(sql -> Identity.lock(sql).row);
-        long missing = Math.max(transfersSeen, owner == null ? 0 : owner.transfers()) - ours.transfers();
+    private void requireTransfers(long known, boolean checked) {
+        DatabaseIdentityRecord row = transactions.read(sql -> sql.fetchSingle(DATABASE_IDENTITY));
+        Instant lostFrom = row.getSilentSince() == null ? row.getLostFrom() : row.getSilentSince();
+        long missing = known - transactions.read(Identity::countTransfers);
         if (missing > 0) {
-            throw new TransfersLostException(missing, row.getLostFrom());
+            throw new TransfersLostException(missing, lostFrom);
         }
         // An equal count proves nothing: Temporal may have gone back too, or a new transfer may have made it up.
         if (!checked) {
-            throw new TransfersLostException(null, row.getLostFrom());
+            throw new TransfersLostException(null, lostFrom);
         }
     }
 
@@ -355,14 +448,13 @@ public final class DatabaseWatch {
         if (!identity.server.equals(next.server()) || identity.row.getEpoch() >= next.epoch()) {
             return TransactionResult.rollBack(false);
         }
-        Instant lostUntil = DatabaseClock.read(sql).plus(settings.lease()).plus(ProviderContract.SLACK);
-        identity.row.setUnadopted(false);
-        identity.row.setEpoch(next.epoch());
-        identity.row.setLostUntil(lostUntil);
-        identity.row.setDoubtUntil(lostUntil.plus(settings.doubtFor()));
-        identity.moveHere();
-        identity.save();
-        OperatorActions.record(sql, new Action(by.who(), OperatorActions.Kind.ADOPT_DATABASE, null, null, by.why()));
+        identity.adopt(next.epoch(), settings);
+        return resume(sql, identity, new Action(by.who(), Kind.ADOPT_DATABASE, null, null, by.why()), by);
+    }
+
+    private static TransactionResult<Boolean> resume(DSLContext sql, Identity identity, Action decision, By by) {
+        identity.settle();
+        OperatorActions.record(sql, decision);
         sql.select(PROVIDER_CONTROLS.PROVIDER, PROVIDER_CONTROLS.CHANGED_AT)
                 .from(PROVIDER_CONTROLS)
                 .where(PROVIDER_CONTROLS.SENDS_PAUSED.isTrue())

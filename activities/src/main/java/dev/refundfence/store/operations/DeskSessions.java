@@ -79,7 +79,7 @@ public final class DeskSessions {
 
     /** Records a use. */
     public void touch(String id) {
-        writes.write(sql -> sql.update(DESK_SESSIONS)
+        writes.writeBookkeeping(sql -> sql.update(DESK_SESSIONS)
                 .set(DESK_SESSIONS.LAST_USED_AT, DatabaseClock.NOW)
                 .where(DESK_SESSIONS.ID.eq(id))
                 .execute());

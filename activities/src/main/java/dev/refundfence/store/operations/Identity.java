@@ -5,15 +5,19 @@ import static dev.refundfence.schema.Tables.DATABASE_IDENTITY;
 import static dev.refundfence.schema.Tables.HEARTBEATS;
 import static dev.refundfence.schema.Tables.OUTFLOWS;
 
+import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.schema.tables.records.DatabaseIdentityRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.ReplicationGroup;
 import dev.refundfence.store.database.Witnesses;
+import dev.refundfence.store.database.Witnesses.Heartbeat;
+import dev.refundfence.store.operations.DatabaseWatch.State;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
+import java.time.temporal.ChronoUnit;
 import java.util.Objects;
+import java.util.Set;
 import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
@@ -66,12 +70,24 @@ final class Identity {
         return "" + sql.fetchValue("SELECT " + Witnesses.SERVER);
     }
 
-    /** This database, with that heartbeat. */
-    Owner asOwner(String instance, long beat) {
-        return new Owner(tables(), server, row.getEpoch(), instance, beat, transfers());
+    /** Why commits may be lost, for people. {@code instances}: whose commits they would be. */
+    record Loss(String sign, Set<String> instances) {}
+
+    /** {@link State#INTACT}, {@link State#QUESTIONED} or {@link State#UNADOPTED}. */
+    State state() {
+        if (!row.getUnadopted()) {
+            return State.INTACT;
+        }
+        return row.getSilentSince() == null ? State.UNADOPTED : State.QUESTIONED;
     }
 
-    private int transfers() {
+    /** This database, with that heartbeat. Unless it is intact, it may lack some of the {@code transfersSeen} earlier. */
+    Owner asOwner(Heartbeat heartbeat, long transfersSeen) {
+        long transfers = Math.max(countTransfers(sql), row.getUnadopted() ? transfersSeen : 0);
+        return new Owner(tables(), server, row.getEpoch(), heartbeat.instance(), heartbeat.beat(), transfers, false);
+    }
+
+    static int countTransfers(DSLContext sql) {
         return sql.fetchCount(
                 OUTFLOWS,
                 OUTFLOWS.REFERENCE.like(Outflow.TRANSFER_PREFIX + "%"),
@@ -87,46 +103,72 @@ final class Identity {
     }
 
     /** Whether this is the recorded server, or one that its group has elected. */
-    boolean isAtHome() {
+    private boolean isAtHome() {
         return server.equals(row.getServer()) || (group != null && group.equals(row.getServerGroup()));
     }
 
-    /** Why commits may have been lost, for people; null if nothing suggests it. */
+    /** Whether this is an old primary, and {@code owner} the server that was adopted in its place. */
+    boolean isReplacedBy(Owner owner) {
+        return owner.epoch() > row.getEpoch() && isAtHome() && !owner.server().equals(server);
+    }
+
+    /** Null unless this is another server, or a witness is missing. {@code owner}: Temporal's record; null if there is none at hand. */
     @Nullable
-    String signOfLoss(Witnesses witnesses, @Nullable Owner owner) {
+    Loss loss(Witnesses witnesses, Heartbeat heartbeat, @Nullable Owner owner) {
+        Set<String> self = Set.of(heartbeat.instance());
         if (!isAtHome()) {
-            return "it is on another server (" + row.getServer() + " then, " + server + " now)";
+            return new Loss("it is on another server (" + row.getServer() + " then, " + server + " now)", self);
         }
-        if (!sql.fetchExists(
-                DATABASE_IDENTITY.as("i"),
-                DSL.condition(Witnesses.ARE_PRESENT, witnesses.values().toArray()))) {
-            return "it lacks a commit that this instance has made";
+        if (!heartbeat.findsTransitions(sql, row.getEpoch())
+                || !sql.fetchExists(
+                        DATABASE_IDENTITY.as("i"),
+                        DSL.condition(Witnesses.ARE_PRESENT, witnesses.values().toArray()))) {
+            return new Loss("it lacks a commit that this instance has made", self);
         }
         boolean lacksOwners = owner != null
                 && (owner.epoch() > row.getEpoch() || (owner.epoch() == row.getEpoch() && !hasHeartbeat(owner)));
-        return lacksOwners ? "it lacks a commit that is recorded in Temporal" : null;
+        return lacksOwners ? new Loss("it lacks a commit that is recorded in Temporal", self) : null;
     }
 
     boolean hasHeartbeat(Owner owner) {
         return sql.fetchExists(HEARTBEATS, HEARTBEATS.INSTANCE.eq(owner.instance()), HEARTBEATS.BEAT.ge(owner.beat()));
     }
 
-    /** Stops all sends. {@code witnesses}: the instances whose commits may be missing. */
-    void markUnadopted(Duration lease, List<String> witnesses) {
+    /** Stops all sends until an adoption. An open question can no longer be answered with "no". */
+    void markUnadopted(Loss loss, Duration lease) {
+        // Whatever was lost came after every check that has survived. But others may have checked since the loss.
+        Instant from = sql.fetchValue(DSL.select(DSL.coalesce(
+                        DSL.min(DSL.when(HEARTBEATS.INSTANCE.in(loss.instances()), HEARTBEATS.CHECKED_AT)),
+                        DSL.max(HEARTBEATS.CHECKED_AT)))
+                .from(HEARTBEATS));
+        recordLossFrom(row.getSilentSince() == null ? from : row.getSilentSince());
+        otherMayCancelFor(lease);
+    }
+
+    private void recordLossFrom(@Nullable Instant from) {
         row.setUnadopted(true);
+        row.setSilentSince(null);
+        row.setSilentUntil(null);
         // Refunds that are in doubt from an earlier loss stay so.
         if (row.getDoubtUntil() == null || row.getDoubtUntil().isBefore(DatabaseClock.read(sql))) {
-            // Whatever was lost came after every heartbeat that has survived. But others may have beaten since the
-            // loss.
-            Instant from = sql.fetchValue(DSL.select(DSL.min(HEARTBEATS.AT))
-                    .from(HEARTBEATS)
-                    .where(HEARTBEATS.INSTANCE.in(witnesses), HEARTBEATS.AT.gt(Instant.EPOCH)));
-            row.setLostFrom(
-                    from == null
-                            ? sql.fetchValue(DSL.select(DSL.max(HEARTBEATS.AT)).from(HEARTBEATS))
-                            : from);
+            row.setLostFrom(from);
         }
-        otherMayCancelFor(lease);
+    }
+
+    /** Stops all sends until an operator answers. The times of an earlier loss stay as they are, so that a "no" leaves no trace in them. */
+    void askWhetherRestoredSince(Instant since) {
+        Instant now = DatabaseClock.read(sql).truncatedTo(ChronoUnit.SECONDS);
+        row.setUnadopted(true);
+        row.setSilentUntil(now);
+        if (row.getSilentSince() == null) {
+            row.setSilentSince(since.isBefore(now) ? since.truncatedTo(ChronoUnit.SECONDS) : now);
+        }
+    }
+
+    /** After the clock has stepped back, heartbeats from the future would raise the question again at each check. */
+    void forgetFutureHeartbeats() {
+        sql.execute("UPDATE heartbeats SET checked_at = LEAST(checked_at, UTC_TIMESTAMP(6)), at = UTC_TIMESTAMP(6)"
+                + " WHERE at > UTC_TIMESTAMP(6)");
     }
 
     /** An instance of the old database may confirm cancels until its lease ends. */
@@ -134,19 +176,45 @@ final class Identity {
         row.setOldBefore(DatabaseClock.read(sql).plus(lease));
     }
 
-    /** Records this server as the one that the tables live on. */
-    void moveHere() {
-        row.setServer(server);
-        row.setServerGroup(group);
+    /** Begins that epoch on this server, with every open refund in doubt. */
+    void adopt(long epoch, DatabaseWatch.Settings settings) {
+        if (state() == State.QUESTIONED) {
+            row.setOldBefore(row.getSilentUntil().plus(settings.lease()));
+            recordLossFrom(row.getSilentSince());
+        }
+        Instant lostUntil = DatabaseClock.read(sql).plus(settings.lease()).plus(ProviderContract.SLACK);
+        row.setEpoch(epoch);
+        row.setLostUntil(lostUntil);
+        row.setDoubtUntil(lostUntil.plus(settings.postFailoverWindow()));
+        moveHere();
     }
 
-    void beat(String instance, long beat) {
+    /** Lets sends go on, and saves the row. */
+    void settle() {
+        row.setUnadopted(false);
+        row.setSilentSince(null);
+        row.setSilentUntil(null);
+        save();
+    }
+
+    /** Records this server as the one that the tables live on. Returns whether that was another. */
+    boolean moveHere() {
+        boolean moves = !server.equals(row.getServer());
+        row.setServer(server);
+        row.setServerGroup(group);
+        return moves;
+    }
+
+    void beat(Heartbeat heartbeat, boolean hasReadTemporal) {
         sql.execute(
-                "INSERT INTO heartbeats (instance, beat, at) VALUES (?, ?, UTC_TIMESTAMP(6))"
-                        + " ON DUPLICATE KEY UPDATE beat = GREATEST(beat, ?), at = UTC_TIMESTAMP(6), gone = FALSE",
-                instance,
-                beat,
-                beat);
+                "INSERT INTO heartbeats (instance, beat, at, checked_at) VALUES (?, ?, UTC_TIMESTAMP(6), IF(?, UTC_TIMESTAMP(6), NULL))"
+                        + " ON DUPLICATE KEY UPDATE beat = GREATEST(beat, ?), at = UTC_TIMESTAMP(6),"
+                        + " checked_at = IF(?, UTC_TIMESTAMP(6), checked_at), gone = FALSE",
+                heartbeat.instance(),
+                heartbeat.beat(),
+                hasReadTemporal,
+                heartbeat.beat(),
+                hasReadTemporal);
     }
 
     void leave(String instance) {
@@ -162,7 +230,7 @@ final class Identity {
                 + " ON DUPLICATE KEY UPDATE beat = beat + 1");
     }
 
-    void save() {
-        sql.update(DATABASE_IDENTITY).set(row).execute();
+    int save() {
+        return sql.update(DATABASE_IDENTITY).set(row).execute();
     }
 }

@@ -111,7 +111,7 @@ public final class OverdueRefunds {
     }
 
     private List<Overdue> mark(Function<DSLContext, List<Long>> page) {
-        return transactions.write(sql -> {
+        return transactions.writeBookkeeping(sql -> {
             List<Long> ids = page.apply(sql);
             // The page is read without locks, which would block claims. Its rows are then locked by primary key,
             // without waiting.

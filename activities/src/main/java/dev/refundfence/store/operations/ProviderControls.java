@@ -166,7 +166,6 @@ public final class ProviderControls {
         if (row.getSendsPaused()) {
             return TransactionResult.rollBack(false);
         }
-        Transactions.witness(sql);
         setPaused(sql, row, true, by);
         save(sql, row);
         return TransactionResult.commit(true);

@@ -4,9 +4,12 @@ import static dev.refundfence.schema.Tables.HEARTBEATS;
 
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Witnesses;
+import dev.refundfence.store.operations.DatabaseWatch.Settings;
+import dev.refundfence.store.operations.Identity.Loss;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jooq.Condition;
@@ -16,99 +19,118 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The other instances that have fallen silent. One that was running when the server stopped may be the only witness of a loss.
+ * What the heartbeats of all instances say. An instance that was running when the server stopped may be the only witness of a loss.
  *
  * @param serverStart {@link Witnesses#SERVER_START}
  * @param firstReached when this process first reached the server after that start, which may have been followed by a long recovery
- * @param isOver whether all have checked this server since it started, or have had a whole lease to do so
- * @param missing those whose last heartbeat is from before that start, with its time
- * @param dead those that fell silent on this running server more than a lease ago
- * @param lastHeard the newest heartbeat of any instance, running or not; null if there has never been one
+ * @param others the last heartbeat of each other instance that is not known to have ended
+ * @param lastBeat the newest heartbeat of any instance, running or not; null if there has never been one
+ * @param lastChecked the newest one whose check has read Temporal; null likewise
  * @param now the database's time
  * @param flushes whether the server flushes each commit to its disk
  */
 record RollCall(
+        Settings settings,
         long serverStart,
         Instant firstReached,
-        boolean isOver,
-        Map<String, Instant> missing,
-        Map<String, Instant> dead,
-        @Nullable Instant lastHeard,
+        Map<String, Instant> others,
+        @Nullable Instant lastBeat,
+        @Nullable Instant lastChecked,
         Instant now,
         boolean flushes) {
 
-    /** Why commits may be lost although no witness is known to be missing. {@code instances}: those whose commits they would be. */
-    record Gap(String sign, Set<String> instances) {}
-
     /** {@code last}: this process's previous one; null if none. */
-    static RollCall take(DSLContext sql, String self, Duration lease, @Nullable RollCall last) {
+    static RollCall take(DSLContext sql, String self, Settings settings, @Nullable RollCall last) {
         Record server = sql.fetchSingle("SELECT " + Witnesses.SERVER_START + ", @@innodb_flush_log_at_trx_commit = 1");
-        Instant started = Instant.ofEpochSecond(server.get(0, Long.class));
-        Instant now = DatabaseClock.read(sql);
-        Instant aLeaseAgo = now.minus(lease);
-        Instant firstReached = last != null && last.serverStart == started.getEpochSecond() ? last.firstReached : now;
-        Map<String, Instant> others = sql.select(HEARTBEATS.INSTANCE, HEARTBEATS.AT)
+        long serverStart = server.get(0, Long.class);
+        var newest = sql.select(DSL.max(HEARTBEATS.AT), DSL.max(HEARTBEATS.CHECKED_AT))
                 .from(HEARTBEATS)
-                .where(HEARTBEATS.GONE.isFalse(), HEARTBEATS.AT.gt(Instant.EPOCH), HEARTBEATS.INSTANCE.ne(self))
-                .fetchMap(HEARTBEATS.INSTANCE, HEARTBEATS.AT);
-        Instant lastHeard = sql.fetchValue(
-                DSL.select(DSL.max(HEARTBEATS.AT)).from(HEARTBEATS).where(HEARTBEATS.AT.gt(Instant.EPOCH)));
-        Map<String, Instant> missing = between(others, Instant.EPOCH, started);
+                .where(HEARTBEATS.AT.gt(Instant.EPOCH))
+                .fetchSingle();
+        Instant now = DatabaseClock.read(sql);
         return new RollCall(
-                started.getEpochSecond(),
-                firstReached,
-                missing.isEmpty() || !firstReached.isAfter(aLeaseAgo),
-                missing,
-                between(others, started, aLeaseAgo),
-                lastHeard,
+                settings,
+                serverStart,
+                last != null && last.serverStart == serverStart ? last.firstReached : now,
+                sql.select(HEARTBEATS.INSTANCE, HEARTBEATS.AT)
+                        .from(HEARTBEATS)
+                        .where(HEARTBEATS.GONE.isFalse(), HEARTBEATS.AT.gt(Instant.EPOCH), HEARTBEATS.INSTANCE.ne(self))
+                        .fetchMap(HEARTBEATS.INSTANCE, HEARTBEATS.AT),
+                newest.value1(),
+                newest.value2(),
                 now,
                 server.get(1, Boolean.class));
     }
 
-    private static Map<String, Instant> between(Map<String, Instant> beats, Instant from, Instant until) {
-        return beats.entrySet().stream()
-                .filter(beat ->
-                        !beat.getValue().isBefore(from) && beat.getValue().isBefore(until))
+    /** Whether all instances have checked this server since it started, or have had a whole lease to do so. */
+    boolean isOver() {
+        return missing().isEmpty() || !firstReached.isAfter(aLeaseAgo());
+    }
+
+    private Map<String, Instant> missing() {
+        return silentSinceBefore(Instant.ofEpochSecond(serverStart));
+    }
+
+    private Map<String, Instant> silentSinceBefore(Instant time) {
+        return others.entrySet().stream()
+                .filter(beat -> beat.getValue().isBefore(time))
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    /**
-     * Null unless commits may be lost together with everything that could tell. A process that has run all the time cannot rule that
-     * out, because it may have been cut off while others went on.
-     *
-     * @param temporalKnows whether Temporal has a heartbeat of this database
-     */
+    private Instant aLeaseAgo() {
+        return now.minus(settings.lease());
+    }
+
+    private boolean hasRestartedSince(@Nullable Instant time) {
+        return time != null && time.getEpochSecond() < serverStart;
+    }
+
+    /** Null unless commits may be lost together with a witness that is known to be gone. */
     @Nullable
-    Gap gap(DatabaseWatch.Settings settings, boolean temporalKnows) {
-        if (isOver && !missing.isEmpty() && (settings.diskMayLag() || !flushes)) {
-            return new Gap(
+    Loss unseenLoss(boolean temporalHasNoRecord) {
+        if (isOver() && !missing().isEmpty() && (settings.diskMayLag() || !flushes)) {
+            return new Loss(
                     "a restart of this server can lose commits, and an instance has not come back to look for its own",
-                    missing.keySet());
+                    missing().keySet());
         }
-        if (lastHeard == null || settings.longestSilence().isZero()) {
-            return null;
-        }
-        if (lastHeard.plus(settings.longestSilence()).isBefore(now)) {
-            return new Gap(
-                    "no instance has left a heartbeat since " + lastHeard
-                            + ", so it may have been restored together with Temporal (refunds.db.longest-silence)",
-                    Set.of());
-        }
-        return !temporalKnows && lastHeard.getEpochSecond() < serverStart
-                ? new Gap("the server has restarted, and Temporal has lost its record of it", Set.of())
+        return temporalHasNoRecord
+                        && hasRestartedSince(lastChecked)
+                        && !settings.maxHeartbeatGap().isZero()
+                ? new Loss("the server has restarted, and Temporal has lost its record of it", Set.of())
                 : null;
     }
 
-    /** Stops waiting for the silent ones. A frozen instance may hold its row's lock, and is left for a later check. */
-    void close(DSLContext sql) {
-        markGone(sql, dead);
-        if (isOver) {
-            markGone(sql, missing);
+    /**
+     * Since when the database may have been restored without any witness to tell; null if it was watched.
+     *
+     * @param hasBeaten whether this process has left a heartbeat before. That does not excuse a gap, because the process may have been cut
+     *     off while others went on.
+     */
+    @Nullable
+    Instant silentSince(boolean hasBeaten) {
+        if (lastBeat == null || settings.maxHeartbeatGap().isZero()) {
+            return null;
         }
+        Instant checked = Objects.requireNonNullElse(lastChecked, lastBeat);
+        // Heartbeats that Temporal has not seen were known only to the instances, and count only while one of them
+        // lives.
+        boolean allHaveEnded = !hasBeaten && lastBeat.isBefore(aLeaseAgo());
+        boolean endedWithoutTemporal =
+                allHaveEnded && checked.plus(settings.lease()).isBefore(lastBeat);
+        // The gap is negative after the clock has stepped back.
+        Duration gap = Duration.between(allHaveEnded ? checked : lastBeat, now).abs();
+        return gap.compareTo(settings.maxHeartbeatGap()) > 0 || (endedWithoutTemporal && hasRestartedSince(lastBeat))
+                ? checked
+                : null;
     }
 
-    private static void markGone(DSLContext sql, Map<String, Instant> lastBeats) {
-        lastBeats.forEach((instance, at) -> {
+    /** Stops waiting for instances that have been silent for a lease. A frozen one may hold its row's lock, and is left for a later check. */
+    void close(DSLContext sql) {
+        Map<String, Instant> silent = silentSinceBefore(aLeaseAgo());
+        if (!isOver()) {
+            silent.keySet().removeAll(missing().keySet());
+        }
+        silent.forEach((instance, at) -> {
             Condition stillSilent = HEARTBEATS.INSTANCE.eq(instance).and(HEARTBEATS.AT.eq(at));
             if (sql.selectFrom(HEARTBEATS)
                             .where(stillSilent)

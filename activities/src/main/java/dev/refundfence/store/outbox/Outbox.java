@@ -57,14 +57,14 @@ public final class Outbox {
     public List<OutgoingEvent> take(Scope scope, int atMost, Duration hold) {
         OutboxPage page;
         do {
-            page = transactions.write(sql -> OutboxPage.take(sql, scope, atMost, hold));
+            page = transactions.writeBookkeeping(sql -> OutboxPage.take(sql, scope, atMost, hold));
         } while (page.taken().isEmpty() && !page.isLast());
         return page.taken();
     }
 
     /** Marks the event as delivered, even if another sender has taken it since. The refund's next event becomes due. */
     public void delivered(String eventId) {
-        transactions.write(sql -> {
+        transactions.writeBookkeeping(sql -> {
             sql.update(OUTBOX_EVENTS)
                     .set(OUTBOX_EVENTS.DELIVERED_AT, DatabaseClock.NOW)
                     .setNull(OUTBOX_EVENTS.DEAD_AT)
@@ -78,7 +78,7 @@ public final class Outbox {
 
     /** Schedules a retry, unless the event has been taken again or delivered since. */
     public void later(Try failed, String error, Duration delay) {
-        transactions.write(sql -> sql.update(OUTBOX_EVENTS)
+        transactions.writeBookkeeping(sql -> sql.update(OUTBOX_EVENTS)
                 .set(OUTBOX_EVENTS.NEXT_TRY_AT, DatabaseClock.in(delay))
                 .set(OUTBOX_EVENTS.LAST_ERROR, error)
                 .where(isNewest(failed))
@@ -90,7 +90,7 @@ public final class Outbox {
      * that one undeliverable event does not block the rest.
      */
     public void dead(Try failed, String error) {
-        transactions.write(sql -> {
+        transactions.writeBookkeeping(sql -> {
             int given = sql.update(OUTBOX_EVENTS)
                     .set(OUTBOX_EVENTS.DEAD_AT, DatabaseClock.NOW)
                     .setNull(OUTBOX_EVENTS.NEXT_TRY_AT)
@@ -106,7 +106,7 @@ public final class Outbox {
         int all = 0;
         int page;
         do {
-            page = transactions.write(sql -> sql.deleteFrom(OUTBOX_EVENTS)
+            page = transactions.writeBookkeeping(sql -> sql.deleteFrom(OUTBOX_EVENTS)
                     .where(OUTBOX_EVENTS.CREATED_AT.lt(DatabaseClock.in(older.negated())))
                     .orderBy(OUTBOX_EVENTS.CREATED_AT)
                     .limit(PRUNE_PAGE)

@@ -17,7 +17,6 @@ import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.PlainSql;
-import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.database.Witnesses;
 import java.util.Collection;
 import java.util.List;
@@ -206,7 +205,6 @@ public final class Balances {
 
     /** After an outflow has changed. Each payment is its scope and id, or empty: an outflow without a payment can stop a send too. */
     static void recountEach(DSLContext sql, Stream<List<String>> payments) {
-        Transactions.witness(sql);
         payments.filter(payment -> !payment.isEmpty())
                 .distinct()
                 .forEach(payment -> recount(sql, payment.getFirst(), payment.getLast()));
@@ -214,7 +212,6 @@ public final class Balances {
 
     /** Stores the time of the caller's first refused request, which changes what is a case. Returns whether this is the first. */
     public static boolean noteRefusal(DSLContext sql, String scope, String paymentId) {
-        Transactions.witness(sql);
         boolean first = sql.update(PAYMENTS)
                         .set(PAYMENTS.FIRST_REFUSED_AT, DatabaseClock.NOW)
                         .where(is(scope, paymentId), PAYMENTS.FIRST_REFUSED_AT.isNull())
@@ -236,7 +233,6 @@ public final class Balances {
      * conditional UPDATE, which waits for the payment's lock.
      */
     public static PaymentBooks recount(DSLContext sql, String scope, String paymentId) {
-        Transactions.witness(sql);
         PaymentsRecord payment = lock(sql, scope, paymentId);
         PaymentBooks books = books(sql, payment);
         set(payment, books.sums());

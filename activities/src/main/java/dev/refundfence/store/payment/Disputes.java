@@ -287,7 +287,6 @@ public final class Disputes {
             Collection<Result<DisputeReportsRecord>> reports,
             boolean mayClear) {
         boolean open = reports.stream().anyMatch(dispute -> standing(dispute) == Status.OPEN);
-        Transactions.witness(sql);
         sql.update(PAYMENTS)
                 .set(PAYMENTS.DISPUTE_OPEN, open)
                 .set(PAYMENTS.DISPUTED, open || (payment.getDisputed() && !mayClear))

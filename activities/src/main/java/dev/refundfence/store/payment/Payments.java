@@ -153,7 +153,6 @@ public final class Payments {
      */
     public Optional<StoredPayment> dispute(Scope scope, String paymentId, boolean disputed) {
         return transactions.write(sql -> {
-            Transactions.witness(sql);
             sql.update(PAYMENTS)
                     .set(PAYMENTS.DISPUTED, disputed)
                     .set(PAYMENTS.DISPUTE_CLEARED_AT, disputed ? PAYMENTS.DISPUTE_CLEARED_AT : DatabaseClock.NOW)

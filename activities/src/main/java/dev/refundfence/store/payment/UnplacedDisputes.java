@@ -27,7 +27,6 @@ public final class UnplacedDisputes {
     public static void keep(Transactions transactions, String provider, String account, Dispute dispute) {
         DisputeReportsRecord report = DisputeReports.renewable(dispute, dispute.reportedAt());
         transactions.write(sql -> {
-            Transactions.witness(sql);
             return sql.insertInto(DISPUTE_REPORTS)
                             .set(report)
                             .set(DISPUTE_REPORTS.PROVIDER, provider)

@@ -237,8 +237,8 @@ public final class Approvals {
             }
             Answer refusal = refusal(refund, digest, decision);
             Answer answer = refusal == null ? apply.apply(refund) : refusal;
-            // As for a repeated cancel.
-            Transactions.witness(sql);
+            // A repeated decision commits too: the first one's COMMIT may have gone unconfirmed, and so have no
+            // witness.
             return answer == Answer.APPLIED || answer == Answer.ALREADY_APPLIED
                     ? TransactionResult.commit(answer)
                     : TransactionResult.rollBack(answer);

@@ -17,9 +17,9 @@ import dev.refundfence.refund.Fence;
 import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.rules.BeginAnswer.Begun;
 import dev.refundfence.rules.BeginAnswer.Refused;
+import dev.refundfence.store.InMemoryRegistry;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.operations.DatabaseWatch;
-import dev.refundfence.store.operations.Owner;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.Resolution;
@@ -47,7 +47,7 @@ class LostCommitsTest {
 
     private final DatabaseWatch watch = new DatabaseWatch(
             store.transactions,
-            new Owner.InMemory(),
+            new InMemoryRegistry(),
             new DatabaseWatch.Settings(Duration.ofMinutes(10), Duration.ofDays(30), Duration.ZERO, false));
 
     private FencedWrites writes = store.writes;

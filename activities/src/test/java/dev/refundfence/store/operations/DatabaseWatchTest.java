@@ -17,6 +17,7 @@ import dev.refundfence.refund.Fence;
 import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.rules.BeginAnswer.Begun;
 import dev.refundfence.rules.BeginAnswer.Refused;
+import dev.refundfence.store.InMemoryRegistry;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.PausePoint;
 import dev.refundfence.store.database.Paused;
@@ -46,7 +47,7 @@ class DatabaseWatchTest {
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();
 
-    private final Owner.Registry registry = new Owner.InMemory();
+    private final InMemoryRegistry registry = new InMemoryRegistry();
     private final DatabaseWatch watch = watch(store.transactions, Duration.ofHours(1));
 
     private DatabaseWatch watch(Transactions process, Duration lease) {
@@ -83,7 +84,6 @@ class DatabaseWatchTest {
             assertThat(watch.check().state()).isEqualTo(INTACT);
         }
         assertThat(cancel()).isInstanceOf(CancelAnswer.Cancelled.class);
-        assertThat(Owner.parse(owner().toString())).isEqualTo(owner());
     }
 
     @ParameterizedTest
@@ -139,7 +139,7 @@ class DatabaseWatchTest {
     @Test
     void old_primary_is_refused_once_another_server_is_adopted() {
         Object lastBeat = store.transactions.read(sql -> sql.fetchValue("SELECT MAX(at) FROM heartbeats"));
-        registry.replace(registry.read(), new Owner(owner().tables(), "the replica", 1, "other", 1, 0));
+        registry.replace(registry.read(), new Owner(owner().tables(), "the replica", 1, "other", 1, 0, false));
 
         assertThat(watch.check().state()).isEqualTo(REPLACED);
         assertThat(send()).isEqualTo(new Refused(StopReason.DATABASE_UNCHECKED));
@@ -171,9 +171,10 @@ class DatabaseWatchTest {
         store.rows.execute(PROMOTE);
         assertThat(watch.check().state()).isEqualTo(UNADOPTED);
 
+        assertThat(owner().challenged()).isTrue();
         originalBeats(1);
         assertThat(watch.check().state())
-                .as("a last heartbeat of a dead server")
+                .as("the answer of an instance that is just moving here")
                 .isEqualTo(UNADOPTED);
         assertThat(watch.check().state()).isEqualTo(UNADOPTED);
         originalBeats(2);
@@ -183,7 +184,7 @@ class DatabaseWatchTest {
     }
 
     private void originalBeats(long beat) {
-        registry.replace(registry.read(), new Owner(owner().tables(), "the old primary", 0, "other", beat, 0));
+        registry.replace(registry.read(), new Owner(owner().tables(), "the old primary", 0, "other", beat, 0, false));
     }
 
     @Test
@@ -194,29 +195,61 @@ class DatabaseWatchTest {
         assertThat(cancel()).isInstanceOf(CancelAnswer.InProgress.class);
     }
 
-    private DatabaseWatch withDeafRegistry(Transactions process) {
-        Owner.Registry deaf = new Owner.Registry() {
-            @Override
-            public Owner.Entry read() {
-                return registry.read();
-            }
+    @Test
+    void heartbeat_that_the_registry_does_not_take_gives_no_lease() {
+        DatabaseWatch unheard = anotherInstance();
+        registry.isReadOnly = true;
 
-            @Override
-            public void replace(Owner.Entry read, Owner owner) {}
-        };
-        return new DatabaseWatch(
-                process,
-                deaf,
-                new DatabaseWatch.Settings(Duration.ofHours(1), Duration.ofDays(30), Duration.ZERO, false));
+        assertThatThrownBy(unheard::check).isInstanceOf(Owner.UnavailableException.class);
+
+        assertThat(unheard.obstacle()).isEqualTo(DatabaseWatch.Obstacle.TEMPORAL_UNREACHABLE);
     }
 
     @Test
-    void heartbeat_that_the_registry_drops_gives_no_lease() {
-        DatabaseWatch unheard = withDeafRegistry(new Transactions(store.pool));
+    void idle_instances_write_to_temporal_once_a_minute_but_at_once_after_a_commit_or_a_challenge() {
+        DatabaseWatch other = anotherInstance();
+        other.check();
+        int before = registry.writes();
+        for (int i = 0; i < DatabaseWatch.IDLE_CHECKS + 2; i++) {
+            watch.check();
+            other.check();
+        }
+        assertThat(registry.writes()).isEqualTo(before + 1);
 
-        assertThat(unheard.check().state()).isEqualTo(INTACT);
+        store.accepted();
+        watch.check();
+        assertThat(registry.writes()).isEqualTo(before + 2);
 
-        assertThat(unheard.holdsLease()).isFalse();
+        registry.replace(registry.read(), owner().challenge(0));
+        other.check();
+        assertThat(owner().challenged()).isFalse();
+    }
+
+    @Test
+    void lost_record_renews_no_lease_before_an_adopted_database_could_restore_its_own() {
+        watch.leave();
+        registry.empty();
+
+        watch.check();
+        assertThat(watch.holdsLease()).isFalse();
+        watch.check();
+        assertThat(watch.holdsLease()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void lost_acceptance_is_noticed_without_temporal(boolean idIsUsedAgain) {
+        registry.isAway = true;
+        store.accepted();
+        store.asOwner(
+                idIsUsedAgain
+                        ? "UPDATE refund_transitions SET at = at + INTERVAL 1 SECOND"
+                        : "DELETE FROM refund_transitions");
+        store.accepted();
+
+        assertThatThrownBy(watch::check).isInstanceOf(Owner.UnavailableException.class);
+
+        assertThat(watch.obstacle()).isEqualTo(DatabaseWatch.Obstacle.DATABASE_NOT_ADOPTED);
     }
 
     @ParameterizedTest
@@ -230,9 +263,10 @@ class DatabaseWatchTest {
                 "failure",
                 "review",
                 "automatic pause",
-                "recount"
+                "recount",
+                "registration"
             })
-    void loss_of_a_commit_that_stops_money_is_noticed_and_no_later_one_hides_it(String commit) {
+    void loss_of_any_unusual_commit_stops_the_next_send_and_no_later_one_hides_it(String commit) {
         String payment = store.payment();
         String scope = StoreFixture.request(payment, 1).key().scope().value();
         RefundKey cancelled = store.rows.key(store.accepted());
@@ -248,6 +282,7 @@ class DatabaseWatchTest {
             case "automatic pause" -> controls.pauseBecause("credentials_refused", "other");
             case "pause" -> controls.change("other", Change.PAUSE, ADA);
             case "dispute" -> new Payments(store.transactions).dispute(new Scope(scope), payment, true);
+            case "registration" -> store.payment();
             default -> store.transactions.write(sql -> Balances.recount(sql, scope, payment));
         }
         store.rows.execute("UPDATE heartbeats SET beat = " + before);
@@ -323,8 +358,8 @@ class DatabaseWatchTest {
 
     @Test
     void loss_begins_before_the_heartbeats_that_others_have_made_since() {
-        store.rows.execute(REWIND + ", at = '2000-01-01'");
-        store.rows.execute("INSERT INTO heartbeats VALUES ('other', 1, UTC_TIMESTAMP(6), FALSE)");
+        store.rows.execute(REWIND + ", checked_at = '2000-01-01'");
+        store.rows.execute("INSERT INTO heartbeats VALUES ('other', 1, UTC_TIMESTAMP(6), UTC_TIMESTAMP(6), FALSE)");
 
         watch.check();
 
@@ -352,8 +387,9 @@ class DatabaseWatchTest {
         store.rows.execute(PROMOTE);
         watch.check();
 
-        assertThatThrownBy(() -> withDeafRegistry(store.transactions).adopt(ADA, true))
-                .isInstanceOf(Owner.UnavailableException.class);
+        registry.isReadOnly = true;
+
+        assertThatThrownBy(() -> watch.adopt(ADA, true)).isInstanceOf(Owner.UnavailableException.class);
 
         assertThat(watch.isUnadopted()).isTrue();
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.sql.CommitUnknownException;
+import dev.refundfence.store.InMemoryRegistry;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.operations.DatabaseWatch;
@@ -30,26 +31,8 @@ class LostTransfersTest {
     private final StoreFixture store = StoreFixture.shared();
 
     private final ReviewFixture review = new ReviewFixture(store);
-    private final Owner.Registry record = new Owner.InMemory();
-    private boolean temporalIsAway;
-
-    private final DatabaseWatch watch = new DatabaseWatch(
-            store.transactions,
-            new Owner.Registry() {
-                @Override
-                public Owner.Entry read() {
-                    return record.read();
-                }
-
-                @Override
-                public void replace(Owner.Entry read, Owner owner) {
-                    if (temporalIsAway) {
-                        throw new Owner.UnavailableException("away", null);
-                    }
-                    record.replace(read, owner);
-                }
-            },
-            SETTINGS);
+    private final InMemoryRegistry record = new InMemoryRegistry();
+    private final DatabaseWatch watch = new DatabaseWatch(store.transactions, record, SETTINGS);
 
     @BeforeEach
     void start() {
@@ -119,10 +102,10 @@ class LostTransfersTest {
     @Test
     void transfer_is_not_confirmed_to_its_operator_until_temporal_has_counted_it() {
         Proposal proposal = transfer(store.payment());
-        temporalIsAway = true;
+        record.isReadOnly = true;
 
         assertThatThrownBy(() -> review.propose(proposal)).isInstanceOf(CommitUnknownException.class);
-        temporalIsAway = false;
+        record.isReadOnly = false;
         review.waiting(proposal);
 
         assertThat(record.read().owner().transfers()).isEqualTo(1);

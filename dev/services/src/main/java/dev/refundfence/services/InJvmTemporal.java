@@ -57,7 +57,8 @@ final class InJvmTemporal implements ServerControl {
     private static void registerSearchAttributes(TestServicesStarter temporal) throws IOException {
         Server hidden = listen(temporal, 0);
         try {
-            new TemporalProbe("127.0.0.1:" + hidden.getPort()).registerSearchAttributes();
+            // Real servers have this one built in.
+            new TemporalProbe("127.0.0.1:" + hidden.getPort()).registerSearchAttributes("TemporalNamespaceDivision");
         } finally {
             hidden.shutdownNow();
         }

@@ -55,7 +55,7 @@ public record StackPlan(
                         StackPort.fromEnvironment(System.getenv()),
                         TemporalPlace.Keeping.FILE_WITH_UI,
                         // It holds no real money, and may be down for days.
-                        Map.of("REFUNDS_DB_LONGEST_SILENCE", "0s"))
+                        Map.of("REFUNDS_DB_MAX_HEARTBEAT_GAP", "0s"))
                 .with(ProductionVariables.forTests(System.getenv()));
     }
 

@@ -86,12 +86,15 @@ final class TemporalProbe {
     }
 
     /** Registers what is missing, one by one: a server refuses the whole list if it knows one of them already. */
-    void registerSearchAttributes() {
+    void registerSearchAttributes(String... moreKeywords) {
         OperatorServiceStubs stubs = OperatorServiceStubs.newServiceStubs(
                 OperatorServiceStubsOptions.newBuilder().setTarget(address).validateAndBuildWithDefaults());
         try {
             for (Map.Entry<String, String> attribute : TemporalServer.SEARCH_ATTRIBUTES.entrySet()) {
                 register(stubs, attribute.getKey(), attribute.getValue());
+            }
+            for (String name : moreKeywords) {
+                register(stubs, name, "Keyword");
             }
         } finally {
             stubs.shutdownNow();

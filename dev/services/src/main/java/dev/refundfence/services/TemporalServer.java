@@ -19,8 +19,8 @@ public final class TemporalServer implements AutoCloseable {
             "RefundAttempt", "Int",
             "RefundAmountMinor", "Int")));
 
-    /** The id of the schedule that records which database uses a namespace. */
-    public static final String OWNER_SCHEDULE = "refund-fence-database";
+    /** The id of the workflow that records which database uses a namespace. */
+    public static final String OWNER_WORKFLOW = "refund-fence-database";
 
     /** The only namespace that a new server has. */
     static final String NAMESPACE = "default";

@@ -30,7 +30,7 @@ public final class SeenNonces {
      */
     public boolean take(String client, String path, String nonce) {
         try {
-            transactions.write(sql -> insert(sql, client, path, nonce));
+            transactions.writeBookkeeping(sql -> insert(sql, client, path, nonce));
             return true;
         } catch (DuplicateKeyException used) {
             return false;
@@ -55,7 +55,7 @@ public final class SeenNonces {
         int total = 0;
         int deleted;
         do {
-            deleted = transactions.write(sql -> sql.execute(DELETE_OLDEST, age.toSeconds(), PAGE));
+            deleted = transactions.writeBookkeeping(sql -> sql.execute(DELETE_OLDEST, age.toSeconds(), PAGE));
             total += deleted;
         } while (deleted == PAGE);
         return total;

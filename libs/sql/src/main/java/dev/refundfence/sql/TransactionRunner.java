@@ -89,6 +89,11 @@ public abstract class TransactionRunner {
         return run(sql -> TransactionResult.commit(work.apply(sql)));
     }
 
+    /** Like {@link #write}, for a commit that nobody is told of, so that a subclass need not notice if a failover loses it. */
+    public <T> T writeBookkeeping(Function<DSLContext, T> work) {
+        return write(work);
+    }
+
     /** Like {@link #run}, and always rolls back, so a read never ends in an unknown COMMIT. */
     public final <T> T read(Function<DSLContext, T> work) {
         return run(sql -> TransactionResult.rollBack(work.apply(sql)));

@@ -1,0 +1,242 @@
+package dev.refundfence.store.operations;
+
+import static dev.refundfence.store.operations.DatabaseWatch.State.INTACT;
+import static dev.refundfence.store.operations.DatabaseWatch.State.QUESTIONED;
+import static dev.refundfence.store.operations.DatabaseWatch.State.UNADOPTED;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.StopReason;
+import dev.refundfence.rules.BeginAnswer;
+import dev.refundfence.store.InMemoryRegistry;
+import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.database.Witnesses;
+import dev.refundfence.store.operations.DatabaseWatch.Obstacle;
+import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** An outage is not a loss. But a backup of both the database and Temporal agrees with itself, so a long gap raises one question. */
+@Tag("service")
+class HeartbeatGapTest {
+    private static final By ANN = new By("ann", "the office was closed");
+    private static final Duration HOUR = Duration.ofHours(1);
+    private static final String SERVER_START = "FROM_UNIXTIME(" + Witnesses.SERVER_START + ")";
+
+    @AutoClose
+    private final StoreFixture store = StoreFixture.shared();
+
+    private final InMemoryRegistry temporal = new InMemoryRegistry();
+    private final DatabaseWatch first = watch(store.transactions, HOUR);
+
+    private DatabaseWatch watch(Transactions process, Duration maxGap) {
+        return new DatabaseWatch(
+                process,
+                temporal,
+                new DatabaseWatch.Settings(Duration.ofMinutes(10), Duration.ofDays(30), maxGap, false));
+    }
+
+    private DatabaseWatch newInstance() {
+        return watch(new Transactions(store.pool), HOUR);
+    }
+
+    private void minutesPass(int minutes) {
+        store.rows.execute(
+                "UPDATE heartbeats SET at = at - INTERVAL %1$d MINUTE, checked_at = checked_at - INTERVAL %1$d MINUTE"
+                        .formatted(minutes));
+    }
+
+    private void twoHoursPassWithoutTemporal() {
+        temporal.isAway = true;
+        for (int i = 0; i < 3; i++) {
+            minutesPass(40);
+            assertThatThrownBy(first::check).isInstanceOf(Owner.UnavailableException.class);
+        }
+        temporal.isAway = false;
+    }
+
+    private Instant nightPasses() {
+        minutesPass(540);
+        assertThat(first.check().state()).isEqualTo(QUESTIONED);
+        return Objects.requireNonNull(first.restoreQuestion()).since();
+    }
+
+    private BeginAnswer send() {
+        return store.begin(store.held(), NextAction.SEND);
+    }
+
+    private String identity() {
+        return store.transactions.read(sql ->
+                sql.fetchSingle("SELECT * FROM database_identity").intoList().toString());
+    }
+
+    @BeforeEach
+    void start() {
+        assertThat(first.check().state()).isEqualTo(INTACT);
+    }
+
+    @Test
+    void two_hours_without_temporal_need_nobody() {
+        twoHoursPassWithoutTemporal();
+
+        assertThat(newInstance().check().state()).isEqualTo(INTACT);
+        assertThat(first.check().state()).isEqualTo(INTACT);
+        assertThat(send()).isInstanceOf(BeginAnswer.Begun.class);
+    }
+
+    @Test
+    void heartbeats_that_temporal_has_not_seen_count_only_while_an_instance_lives() {
+        twoHoursPassWithoutTemporal();
+        minutesPass(15);
+
+        assertThat(newInstance().check().state()).isEqualTo(QUESTIONED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, INTACT", "30, QUESTIONED"})
+    void restart_of_the_server_and_all_instances_raises_the_question_if_temporal_was_away_before(
+            int minutesAway, DatabaseWatch.State found) {
+        store.rows.execute("UPDATE heartbeats SET at = %s - INTERVAL 15 MINUTE, checked_at = at - INTERVAL %d MINUTE"
+                .formatted(SERVER_START, minutesAway));
+
+        assertThat(watch(new Transactions(store.pool), Duration.ofDays(3_650))
+                        .check()
+                        .state())
+                .isEqualTo(found);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "50, PT1H, INTACT",
+        "70, PT1H, QUESTIONED",
+        "-70, PT1H, QUESTIONED",
+        "70, PT2H, INTACT",
+        "70, PT0S, INTACT"
+    })
+    void long_gap_or_step_of_the_clock_raises_the_question_even_after_an_orderly_stop(
+            int minutes, Duration allowed, DatabaseWatch.State found) {
+        first.leave();
+        minutesPass(minutes);
+
+        assertThat(watch(new Transactions(store.pool), allowed).check().state()).isEqualTo(found);
+    }
+
+    @Test
+    void step_back_of_the_clock_is_asked_about_once() {
+        newInstance().check();
+        minutesPass(-120);
+        first.check();
+
+        first.confirmNotRestored(Objects.requireNonNull(first.restoreQuestion()).since(), ANN);
+
+        assertThat(first.check().state()).isEqualTo(INTACT);
+    }
+
+    @Test
+    void no_resumes_all_providers_and_leaves_no_doubt() {
+        String before = identity();
+        Instant since = nightPasses();
+        assertThat(temporal.writes()).as("heartbeats of what may be a copy").isEqualTo(1);
+        first.pauseIfUnadopted("adyen");
+        first.pauseIfUnadopted("stripe");
+        assertThat(first.obstacle()).isEqualTo(Obstacle.RESTORE_QUESTION_OPEN);
+        assertThat(send()).isEqualTo(new BeginAnswer.Refused(StopReason.DATABASE_CHANGED));
+        assertThat(first.confirmNotRestored(since.minusSeconds(1), ANN))
+                .as("the answer to another question")
+                .isFalse();
+
+        assertThat(newInstance().confirmNotRestored(since, ANN)).isTrue();
+
+        assertThat(first.confirmNotRestored(since, ANN)).as("a second answer").isFalse();
+        assertThat(first.obstacle()).isNull();
+        assertThat(identity()).isEqualTo(before);
+        assertThat(send()).isInstanceOf(BeginAnswer.Begun.class);
+        var controls = new ProviderControls(store.transactions);
+        assertThat(controls.of("adyen").sendsPaused()).isFalse();
+        assertThat(controls.of("stripe").sendsPaused()).isFalse();
+    }
+
+    @Test
+    void no_is_refused_once_a_witness_is_missing() {
+        store.rows.execute("UPDATE heartbeats SET beat = beat - 1");
+        minutesPass(540);
+        temporal.isAway = true;
+        DatabaseWatch morning = newInstance();
+        assertThatThrownBy(morning::check).isInstanceOf(Owner.UnavailableException.class);
+        Instant since = Objects.requireNonNull(morning.restoreQuestion()).since();
+        temporal.isAway = false;
+
+        assertThat(morning.confirmNotRestored(since, ANN)).isFalse();
+
+        assertThat(morning.obstacle()).isEqualTo(Obstacle.DATABASE_NOT_ADOPTED);
+        assertThat(morning.restoreQuestion()).isNull();
+    }
+
+    @Test
+    void yes_is_an_adoption_whose_loss_begins_with_the_gap() {
+        Instant since = nightPasses();
+        first.check();
+        assertThatThrownBy(() -> first.adopt(ANN, false))
+                .hasMessageContainingAll("may lack some of the bank transfers", since.toString());
+
+        assertThat(first.adopt(ANN, true)).isEqualTo(QUESTIONED);
+
+        assertThat(send()).isEqualTo(new BeginAnswer.Refused(StopReason.SEND_MAY_BE_LOST));
+        assertThat(store.transactions.<Object>read(sql -> sql.fetchValue(
+                        "SELECT COUNT(*) FROM database_identity WHERE lost_from < UTC_TIMESTAMP() - INTERVAL 8 HOUR"
+                                + " AND old_before > UTC_TIMESTAMP() AND silent_since IS NULL")))
+                .isEqualTo(1L);
+    }
+
+    @Test
+    void old_heartbeats_of_others_mean_nothing_while_one_instance_beats() {
+        store.rows.execute("INSERT INTO heartbeats VALUES ('other', 1, '2000-01-01', '2000-01-01', TRUE)");
+
+        assertThat(first.check().state()).isEqualTo(INTACT);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true, UNADOPTED", "true, false, INTACT", "false, true, INTACT"})
+    void restarted_server_beside_an_empty_temporal_counts_as_a_loss(
+            boolean restarted, boolean emptied, DatabaseWatch.State found) {
+        first.leave();
+        if (restarted) {
+            store.rows.execute("UPDATE heartbeats SET at = " + SERVER_START + " - INTERVAL 5 SECOND, checked_at = at");
+        }
+        if (emptied) {
+            temporal.empty();
+        }
+
+        assertThat(watch(new Transactions(store.pool), Duration.ofDays(3_650))
+                        .check()
+                        .state())
+                .isEqualTo(found);
+    }
+
+    @Test
+    void loss_that_only_temporal_knows_of_begins_before_the_heartbeats_that_were_made_without_it() {
+        store.rows.execute("UPDATE heartbeats SET beat = beat - 1");
+        minutesPass(30);
+        temporal.isAway = true;
+        DatabaseWatch next = newInstance();
+        assertThatThrownBy(next::check).isInstanceOf(Owner.UnavailableException.class);
+        temporal.isAway = false;
+
+        assertThat(next.check().state()).isEqualTo(UNADOPTED);
+
+        assertThat(
+                        store.transactions.<Object>read(
+                                sql -> sql.fetchValue(
+                                        "SELECT COUNT(*) FROM database_identity WHERE lost_from < UTC_TIMESTAMP() - INTERVAL 29 MINUTE")))
+                .isEqualTo(1L);
+    }
+}
