@@ -89,7 +89,7 @@ final class MassReport {
     void add(Design design, Window window) {
         windows.put(design, window);
         put(design, Row.SECONDS, window.seconds());
-        put(design, Row.SHARE, 100.0 * window.calls().size() / limit / window.seconds());
+        put(design, Row.SHARE, 100.0 * callsWithinTheLimit(window) / limit / window.seconds());
         put(design, Row.BUSIEST, (double) mostInAStretch(window.calls()) / limit / STRETCH_SECONDS);
         for (Kind kind : Kind.values()) {
             List<Probe> probes = window.probes().stream()
@@ -100,6 +100,18 @@ final class MassReport {
                     .max(Comparator.comparingDouble(Probe::waited))
                     .ifPresent(slowest -> column(design).put(kind.row, over + kind.row.format(slowest.waited())));
         }
+    }
+
+    /** Each ten seconds count up to the limit, so that an excess in one stretch cannot make up for a standstill in another. */
+    private long callsWithinTheLimit(Window window) {
+        int[] counts = new int[Math.ceilDiv(window.seconds(), STRETCH_SECONDS)];
+        window.calls().forEach(time -> counts[time.intValue() / STRETCH_SECONDS]++);
+        long within = 0;
+        for (int stretch = 0; stretch < counts.length; stretch++) {
+            int seconds = Math.min(STRETCH_SECONDS, window.seconds() - stretch * STRETCH_SECONDS);
+            within += Math.min(counts[stretch], limit * seconds);
+        }
+        return within;
     }
 
     private static int mostInAStretch(List<Double> calls) {

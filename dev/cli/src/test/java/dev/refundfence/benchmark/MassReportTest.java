@@ -27,6 +27,16 @@ class MassReportTest {
     }
 
     @Test
+    void calls_beyond_the_limit_do_not_make_up_for_a_standstill() {
+        // Twice the limit for ten seconds, and then nothing for ten.
+        List<Double> calls = IntStream.range(0, 40).mapToObj(i -> i / 4.0).toList();
+
+        report.add(Design.PRODUCT, new Window(20, calls, List.of()));
+
+        assertThat(report.text()).contains("50.0 %", "2.00 times the limit");
+    }
+
+    @Test
     void slowest_wait_is_only_a_lower_bound_while_any_probe_of_its_kind_is_unfinished() {
         List<Probe> probes = List.of(
                 new Probe(Kind.SAME_CALLER, 1, 12, true),
