@@ -1,132 +1,204 @@
 package dev.refundfence.app.run;
 
+import static dev.refundfence.app.run.FailoverScene.AMOUNT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.orders.OrdersCaller;
+import dev.refundfence.client.Acceptance;
+import dev.refundfence.client.HttpRefundClient;
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.client.RefundClient;
+import dev.refundfence.core.Money;
 import dev.refundfence.services.Instance;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A large backlog meets a small rate limit, and the group's primary is killed on the way. Calls and money are counted at the ledger. */
+/**
+ * A mass refund runs to its end on three instances, a replication group and Temporal's production server. On the way the primary is
+ * killed, an instance is killed, and Temporal is frozen. Calls and money are counted at a Stripe that forgets each key at once.
+ */
 @Tag("service")
 @Tag("long")
 @Tag("cluster")
 class BacklogFailoverIT {
-    private static final int REFUNDS = Integer.getInteger("cluster.backlog", 5_000);
-    private static final int PAYMENTS = 50;
-    private static final int LIMIT = 5;
-    private static final long SECOND = 1_000_000;
+    private static final int REFUNDS = Integer.getInteger("cluster.backlog", 10_000);
+    // In calls a second. A refund takes two.
+    private static final int LIMIT = Integer.getInteger("cluster.limit", 50);
+    private static final int CLIENTS = 8;
+    // Longer than a claim's lease, and than an instance may send without a check.
+    private static final Duration OUTAGE = Duration.ofSeconds(35);
+    private static final long SECOND = Duration.ofSeconds(1).toNanos();
 
-    private final Map<String, Long> calls = new HashMap<>();
+    private final List<String> names =
+            IntStream.range(0, REFUNDS).mapToObj(i -> "r" + i).toList();
+    private final Queue<Long> calls = new ConcurrentLinkedQueue<>();
+    private final AtomicInteger accepted = new AtomicInteger();
+    private final AtomicInteger sends = new AtomicInteger();
+    private final AtomicInteger turn = new AtomicInteger();
     private FailoverScene scene;
-    private LedgerRecord ledger;
+    private long began;
 
     @Test
-    void backlog_is_paid_once_at_the_rate_limit() throws IOException {
+    void backlog_is_paid_once_and_without_a_person_in_spite_of_faults() throws IOException {
         try (MysqlGroup group = MysqlGroup.start();
-                FailoverScene started = new FailoverScene(group.members().getFirst(), MysqlGroup.GRANT);
-                ExecutorService threads = Executors.newFixedThreadPool(12)) {
+                ExecutorService threads = Executors.newFixedThreadPool(CLIENTS);
+                FailoverScene started = new FailoverScene(group.members().getFirst(), MysqlGroup.GRANT)) {
             scene = started;
-            ledger = LedgerRecord.of(Invariants.asOwner(scene.stack.ledgerSchema()));
+            List<Instance> instances = prepare();
             group.awaitWhole(scene);
-            CompletableFuture<Void> asked = askAtOnce(threads);
+            began = System.nanoTime();
+            CompletableFuture<Void> requested = requestAll(instances, threads);
 
-            watchUntil(() -> calls.size() >= REFUNDS / 2);
+            // While requests are coming in, so that an acceptance could be lost.
+            awaitCount(accepted::get, REFUNDS / 2);
+            announce("killing the primary");
             scene.primary().close();
             group.followElection(scene);
-            asked.join();
-            watchUntil(() -> scene.query("SELECT COUNT(*) FROM refund_jobs WHERE state = 'succeeded'")
-                    .equals("" + REFUNDS));
 
-            assertThat(ledger.moved())
-                    .extracting(LedgerRecord.Moved::key)
-                    .hasSize(REFUNDS)
-                    .doesNotHaveDuplicates();
-            List<Long> times = calls.values().stream().sorted().toList();
-            double seconds = (double) (times.getLast() - times.getFirst()) / SECOND;
-            System.out.printf(
-                    "backlog: %d refunds paid once by %d calls in %.0f s, %.1f %% of the limit; most calls in 1 s: %d, in 10 s: %d,"
-                            + " in 60 s: %d%n",
-                    REFUNDS,
-                    times.size(),
-                    seconds,
-                    100 * times.size() / (LIMIT * seconds),
-                    mostWithin(times, 1),
-                    mostWithin(times, 10),
-                    mostWithin(times, 60));
-            System.out.println("calls in each half minute: "
-                    + times.stream()
-                            .collect(Collectors.groupingBy(
-                                    time -> (time - times.getFirst()) / (30 * SECOND),
-                                    TreeMap::new,
-                                    Collectors.counting())));
-            // docs/how-to/operate.md: a call may begin up to five seconds after its claim.
-            assertThat(List.of(1, 10, 60))
-                    .allSatisfy(
-                            window -> assertThat(mostWithin(times, window)).isLessThanOrEqualTo(LIMIT * (window + 6L)));
+            awaitCount(sends::get, REFUNDS * 6 / 10);
+            announce("killing an instance");
+            instances.getLast().kill();
+            instances.getLast().launch();
+
+            awaitCount(sends::get, REFUNDS * 8 / 10);
+            announce("freezing Temporal");
+            freezeTemporal(true);
+            FailoverScene.pause(OUTAGE);
+            freezeTemporal(false);
+
+            requested.join();
+            awaitCount(() -> REFUNDS - count("refund_jobs WHERE state IN ('ready', 'running')"), REFUNDS);
+            judge();
         }
     }
 
-    private CompletableFuture<Void> askAtOnce(ExecutorService threads) {
+    private List<Instance> prepare() {
         List<Instance> instances =
                 List.of(scene.stack.application(), scene.stack.addApplication(), scene.stack.addApplication());
-        var client = scene.stack.client();
-        var caller = new OrdersCaller(scene.stack.applicationUrl(), client.scope(), client.secret());
-        String limit = "{\"calls_per_second\":" + LIMIT + ",\"reason\":\"a test\"}";
-        assertThat(new OperatorProbe(scene.stack)
-                        .put("/providers/ledger", limit)
-                        .status())
-                .isEqualTo(200);
-        instances.forEach(Instance::start);
-        try (Shop shop = Shop.at(scene.stack, client.scope())) {
-            for (int i = 0; i < PAYMENTS; i++) {
-                shop.captureAtLedger("p" + i, REFUNDS, "TWD");
-                String payment = """
-                        {"provider":"ledger","provider_payment_id":"wallet-p%1$d/p%1$d","captured_minor":%2$d,"currency":"TWD"}""";
-                assertThat(caller.put("/v1/payments/p" + i, payment.formatted(i, REFUNDS))
-                                .status())
-                        .isEqualTo(201);
+        instances.stream().skip(1).forEach(Instance::launch);
+        // Written directly, because registering them would take minutes.
+        String row = "('" + scene.stack.client().scope() + "', '#', 'stripe', 'acct_1/test', 'pi_#', 'EUR', "
+                + 3 * AMOUNT + ", NOW(6))";
+        scene.query("INSERT INTO payments (scope, payment_id, provider, provider_account, provider_payment_id,"
+                + " currency, captured_minor, created_at) VALUES "
+                + names.stream().map(name -> row.replace("#", name)).collect(Collectors.joining(", ")));
+        names.forEach(name -> scene.stripe.capture("pi_" + name, 3 * AMOUNT, "eur"));
+        scene.stripe.beforeRefunding(payment -> sends.incrementAndGet());
+        scene.stripe.observe((request, reply) -> {
+            calls.add(System.nanoTime());
+            scene.stripe.forgetKeys();
+        });
+        scene.control("\"calls_per_second\":" + LIMIT);
+        instances.forEach(Instance::awaitReady);
+        return instances;
+    }
+
+    /** The instances take turns, and a request is repeated until one of them accepts it. */
+    private CompletableFuture<Void> requestAll(List<Instance> instances, ExecutorService threads) {
+        var caller = scene.stack.client();
+        List<RefundClient> clients = instances.stream()
+                .<RefundClient>map(instance -> new HttpRefundClient(
+                        URI.create(instance.url()),
+                        caller.scope(),
+                        caller.secret(),
+                        Duration.ofSeconds(10),
+                        HttpClient.newHttpClient()))
+                .toList();
+        Queue<String> left = new ConcurrentLinkedQueue<>(names);
+        Runnable client = () -> {
+            for (String name = left.poll(); name != null; name = left.poll()) {
+                NewRefund refund = new NewRefund(name, name, new Money(AMOUNT, "EUR")).asBulk();
+                scene.await("the acceptance of " + name, () -> {
+                    Acceptance answer =
+                            clients.get(turn.getAndIncrement() % clients.size()).request(refund);
+                    return answer instanceof Acceptance.Accepted || answer instanceof Acceptance.AlreadyAccepted;
+                });
+                accepted.incrementAndGet();
             }
-        }
-        return CompletableFuture.allOf(IntStream.range(0, REFUNDS)
-                .mapToObj(i -> CompletableFuture.runAsync(
-                        () -> {
-                            var door = new OrdersCaller(instances.get(i % 3).url(), client.scope(), client.secret());
-                            scene.await(
-                                    "r" + i,
-                                    () -> door.refund("r" + i, "p" + i % PAYMENTS, 1)
-                                                    .status()
-                                            < 300);
-                        },
-                        threads))
+        };
+        return CompletableFuture.allOf(IntStream.range(0, CLIENTS)
+                .mapToObj(i -> CompletableFuture.runAsync(client, threads))
                 .toArray(CompletableFuture[]::new));
     }
 
-    // The ledger forgets its nonces, so the calls are collected on the way.
-    private void watchUntil(BooleanSupplier done) {
-        for (boolean isDone = false; !isDone; ) {
-            FailoverScene.pause(Duration.ofSeconds(10));
-            int before = calls.size();
-            scene.await("another call", () -> {
-                boolean isOver = done.getAsBoolean();
-                calls.putAll(ledger.recentCalls());
-                return isOver || calls.size() > before;
-            });
-            isDone = done.getAsBoolean();
+    /** Fails if the next twentieth of the refunds takes longer than the scene's patience. */
+    private void awaitCount(IntSupplier count, int wanted) {
+        while (count.getAsInt() < wanted) {
+            int next = Math.min(wanted, count.getAsInt() + Math.ceilDiv(REFUNDS, 20));
+            scene.await("the backlog to move", () -> count.getAsInt() >= next);
+            say("going on");
         }
-        calls.putAll(ledger.recentCalls());
+    }
+
+    private void announce(String fault) {
+        say(fault);
+        assertThat(sends.get())
+                .as("sends before %s; raise cluster.backlog or lower cluster.limit", fault)
+                .isLessThan(REFUNDS);
+    }
+
+    private void say(String text) {
+        System.out.printf(
+                "backlog: %4d s, %d accepted, %d sent: %s%n",
+                (System.nanoTime() - began) / SECOND, accepted.get(), sends.get(), text);
+    }
+
+    private void freezeTemporal(boolean frozen) {
+        scene.temporal.freeze(0, frozen);
+        scene.temporal.freeze(1, frozen);
+    }
+
+    private void judge() {
+        List<Integer> timesPaid = names.stream()
+                .map(name -> scene.stripe.moved("pi_" + name).size())
+                .toList();
+        long twice = timesPaid.stream().filter(times -> times > 1).count();
+        long lost = timesPaid.stream().filter(times -> times == 0).count();
+        long people = count("refund_transitions WHERE to_state = 'manual_review'") + (long) count("cases");
+        List<Long> times = calls.stream().sorted().toList();
+        double seconds = (double) (times.getLast() - times.getFirst()) / SECOND;
+        long longestGap = IntStream.range(1, times.size())
+                .mapToLong(i -> times.get(i) - times.get(i - 1))
+                .max()
+                .orElseThrow();
+        System.out.printf(
+                "backlog: %d refunds; paid twice %d, lost %d, needed a person %d. %d calls in %.0f s, %.1f %% of the limit of %d;"
+                        + " longest gap %d s; most calls in 10 s: %d%n",
+                REFUNDS,
+                twice,
+                lost,
+                people,
+                times.size(),
+                seconds,
+                100 * times.size() / (LIMIT * seconds),
+                LIMIT,
+                longestGap / SECOND,
+                mostWithin(times, 10));
+
+        assertThat(twice).as("paid twice").isZero();
+        assertThat(lost).as("lost").isZero();
+        assertThat(people).as("needed a person").isZero();
+        assertThat(count("refund_jobs WHERE state = 'succeeded'")).isEqualTo(REFUNDS);
+        // docs/how-to/operate.md: a call may begin up to five seconds after its claim.
+        assertThat(List.of(1, 10, 60))
+                .allSatisfy(window -> assertThat(mostWithin(times, window)).isLessThanOrEqualTo(LIMIT * (window + 6L)));
+    }
+
+    private int count(String rows) {
+        return Integer.parseInt(scene.query("SELECT COUNT(*) FROM " + rows));
     }
 
     private static long mostWithin(List<Long> times, int seconds) {

@@ -69,16 +69,6 @@ record LedgerRecord(JdbcClient books) {
                 .single();
     }
 
-    /** When each of our calls of the last minutes arrived, in microseconds, by its nonce. */
-    Map<String, Long> recentCalls() {
-        Map<String, Long> calls = new TreeMap<>();
-        books.sql("SELECT nonce, UNIX_TIMESTAMP(seen_at) * 1000000 FROM request_nonces WHERE client = 'refunds'"
-                        + " AND (path LIKE '%/refunds' OR path LIKE '/ledger/v1/transactions/%')")
-                .query((row, n) -> calls.put(row.getString(1), row.getLong(2)))
-                .list();
-        return calls;
-    }
-
     /** How many of our calls arrived. */
     long calls() {
         return secondsByCalls().entrySet().stream()
