@@ -8,7 +8,7 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>refund-fence-app</artifactId>
-  <description>The application: wiring, sweep, health, command line.</description>
+  <description>The application: wiring, dispatcher, health, command line.</description>
 
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>

@@ -48,10 +48,17 @@ CREATE TABLE refund_jobs (
     not_before         DATETIME(6)  NULL,
     -- Why a ready refund may not be sent yet. It has no due time meanwhile, so nothing polls it.
     hold               VARCHAR(16)  NULL,
-    -- When the sweep last woke its workflow, and from when the sweep may do so again.
-    swept_at           DATETIME(6)  NULL,
-    overdue_from       DATETIME(6) /* [jooq ignore start] */
-        GENERATED ALWAYS AS (GREATEST(next_run_at, COALESCE(swept_at, next_run_at))) VIRTUAL /* [jooq ignore stop] */,
+
+    -- Its place in the dispatcher's queue (Lane, Admissions). No decision about money reads these columns.
+    lane               VARCHAR(8)   NOT NULL DEFAULT 'single',
+    -- When the dispatcher wakes the workflow unless a claim comes first: when an admission runs out, or at once after a change
+    -- that needs no call, such as a cancel.
+    wake_at            DATETIME(6)  NULL,
+    -- How many requests of the provider's rate limit the last admission has reserved.
+    permits            INT          NOT NULL DEFAULT 0,
+    -- When the dispatcher takes the refund next; null if the dispatcher has nothing to do for it.
+    due_at             DATETIME(6) /* [jooq ignore start] */
+        GENERATED ALWAYS AS (COALESCE(wake_at, lease_until, next_run_at)) STORED /* [jooq ignore stop] */,
 
     -- What happened. A resend under the same provider key repeats sent_request byte for byte.
     first_sent_at      DATETIME(6)  NULL,
@@ -96,9 +103,10 @@ CREATE TABLE refund_jobs (
         ((state IN ('succeeded', 'failed', 'returned', 'cancelled')) = (closed_at IS NOT NULL))
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
--- The sweep: refunds whose lease is over, and those that are overdue, however many others wait.
-CREATE INDEX ix_refund_jobs_sweep_lease ON refund_jobs (state, lease_until);
-CREATE INDEX ix_refund_jobs_overdue ON refund_jobs (provider, state, next_action, overdue_from, id);
+-- The refunds of all providers in one state, such as those in review.
+CREATE INDEX ix_refund_jobs_state ON refund_jobs (state, id);
+-- The dispatcher's queues: one for each lane and caller of an account.
+CREATE INDEX ix_refund_jobs_queue ON refund_jobs (provider, provider_account, lane, scope, due_at);
 -- A payment's refunds, and among them the unpaid ones.
 CREATE INDEX ix_refund_jobs_payment ON refund_jobs (scope, payment_id, ended_unpaid, refused);
 -- A caller's own lists.
@@ -262,7 +270,7 @@ CREATE TABLE outflows (
 
 CREATE INDEX ix_outflows_payment ON outflows (scope, payment_id, job_id);
 CREATE INDEX ix_outflows_booked ON outflows (booked_at, job_id);
-CREATE INDEX ix_outflows_due ON outflows (next_look_up_at);
+CREATE INDEX ix_outflows_due ON outflows (provider, provider_account, next_look_up_at);
 -- What was reported before its payment was registered, and by amount what was reported without a payment.
 CREATE INDEX ix_outflows_provider_payment ON outflows (provider_payment_id, scope, amount_minor);
 CREATE INDEX ix_outflows_other_payment ON outflows (other_payment_id);

@@ -20,20 +20,22 @@ public record OrderSteps(OrderVerifier verifier, RefundIntake acceptances, Cance
 
     /** A repeat of what is stored changes nothing, and a user of the namespace can read it anyway, so it needs no signature. */
     AcceptAnswer accept(RefundOrder order) {
-        return accept(order, acceptances::refuseUnlessStored);
+        return accept(order, acceptances.inItsWorkflow(), acceptances::refuseUnlessStored);
     }
 
     /** For callers outside the namespace, who learn nothing without a signature. */
     AcceptAnswer acceptIfSigned(RefundOrder order) {
-        return accept(order, (request, refusal) -> refusal);
+        return accept(order, acceptances, (request, refusal) -> refusal);
     }
 
     private AcceptAnswer accept(
-            RefundOrder order, BiFunction<RefundRequest, AcceptAnswer.Refused, AcceptAnswer> unsigned) {
+            RefundOrder order,
+            RefundIntake intake,
+            BiFunction<RefundRequest, AcceptAnswer.Refused, AcceptAnswer> unsigned) {
         RefundOrder plain =
                 order.encryptedText() == null ? order : verifier.decrypt(order).orElse(order);
         return switch (RefundOrders.parse(plain)) {
-            case RefundOrders.Parsed parsed -> accept(parsed.request(), plain, unsigned);
+            case RefundOrders.Parsed parsed -> accept(parsed.request(), plain, intake, unsigned);
             case RefundOrders.Refused refused -> new AcceptAnswer.Refused(refused.code(), refused.message());
         };
     }
@@ -41,6 +43,7 @@ public record OrderSteps(OrderVerifier verifier, RefundIntake acceptances, Cance
     private AcceptAnswer accept(
             RefundRequest request,
             RefundOrder order,
+            RefundIntake intake,
             BiFunction<RefundRequest, AcceptAnswer.Refused, AcceptAnswer> unsigned) {
         AcceptAnswer.Refused refusal =
                 verifier.refusal(request.key().scope(), order.signature(), signer -> signer.refund(request));
@@ -49,7 +52,7 @@ public record OrderSteps(OrderVerifier verifier, RefundIntake acceptances, Cance
                     RefusalCode.SIGNATURE_INVALID,
                     "encryptedText: it was not made for this order; let RefundClient set it");
         }
-        return refusal == null ? acceptances.accept(request) : unsigned.apply(request, refusal);
+        return refusal == null ? intake.accept(request) : unsigned.apply(request, refusal);
     }
 
     CancelAnswer cancel(RefundOrder stored) {

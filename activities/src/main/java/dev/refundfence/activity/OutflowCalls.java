@@ -3,7 +3,6 @@ package dev.refundfence.activity;
 import static dev.refundfence.provider.ProviderOutcome.Unknown.NO_WAY;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.core.RefundKey;
 import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.Listing;
@@ -27,72 +26,46 @@ import dev.refundfence.store.payment.Payment;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /** Looks outflows up, by any way that the contract has. No lock or database connection is held during a call. Thread-safe. */
 public final class OutflowCalls {
 
-    // Small, so that a new webhook does not wait for a long page.
-    private static final int PAGE = 10;
-
     private final OutflowLookUps lookUps;
     private final EvidenceInbox inbox;
     private final Providers providers;
-    private final Predicate<String> rateLimit;
-    private final Consumer<RefundKey> wake;
 
-    /**
-     * Creates the calls for these providers.
-     *
-     * @param rateLimit takes one call from that provider's rate limit, if one is free
-     * @param wake wakes the workflow of a refund that a look-up has changed
-     */
-    public OutflowCalls(
-            OutflowLookUps lookUps,
-            EvidenceInbox inbox,
-            Providers providers,
-            Predicate<String> rateLimit,
-            Consumer<RefundKey> wake) {
+    public OutflowCalls(OutflowLookUps lookUps, EvidenceInbox inbox, Providers providers) {
         this.lookUps = lookUps;
         this.inbox = inbox;
         this.providers = providers;
-        this.rateLimit = rateLimit;
-        this.wake = wake;
     }
 
-    /** Makes the provider's due look-ups until none is left, its rate limit has no room, it asks us to wait, or it answers none of a page. */
-    public void lookUpDue(String provider) {
-        ProviderGateway gateway = providers.get(provider);
-        if (gateway.contract().terms().readsPayment()) {
-            lookUps.recheckDisputes(
-                    provider,
-                    gateway.account(),
-                    gateway.contract().timeLimits().polling().getLast());
-        }
-        // One outflow that is never answered must not hold up the others.
-        boolean answered;
-        do {
-            answered = false;
-            for (long id : lookUps.due(provider, gateway.account(), PAGE)) {
-                if (!rateLimit.test(provider)) {
-                    return;
-                }
-                Ending ending = lookUps.claim(id, gateway.contract())
-                        .map(claim -> lookUp(gateway, claim))
-                        .orElse(Ending.DONE);
-                if (ending == Ending.TURNED_AWAY) {
-                    return;
-                }
-                answered |= ending == Ending.DONE;
+    /** Makes a read due of each payment that has long been disputed, at the providers whose payments can be read. */
+    public void recheckDisputes() {
+        for (String provider : providers.names()) {
+            ProviderGateway gateway = providers.get(provider);
+            if (gateway.contract().terms().readsPayment()) {
+                lookUps.recheckDisputes(
+                        provider,
+                        gateway.account(),
+                        gateway.contract().timeLimits().polling().getLast());
             }
-        } while (answered);
+        }
     }
 
-    private enum Ending {
+    /** Looks the outflow up, unless that is no longer due. Throws only if the database fails. */
+    public Ending lookUp(String provider, long outflowId) {
+        ProviderGateway gateway = providers.get(provider);
+        return lookUps.claim(outflowId, gateway.contract())
+                .map(claim -> lookUp(gateway, claim))
+                .orElse(Ending.DONE);
+    }
+
+    /** What a look-up means for the provider's other look-ups. */
+    public enum Ending {
+        /** They can go on. */
         DONE,
-        UNANSWERED,
-        /** The provider has refused our credentials or asked us to wait, which holds for the other look-ups too. */
+        /** The provider has refused our credentials or asked us to wait. */
         TURNED_AWAY
     }
 
@@ -138,7 +111,7 @@ public final class OutflowCalls {
         if (shown.isEmpty()) {
             return unshown(claim, result.outcome(), contract);
         }
-        lookUps.writeShown(claim, shown.get(), contract).ifPresent(wake);
+        lookUps.writeShown(claim, shown.get(), contract);
         return Ending.DONE;
     }
 
@@ -154,14 +127,10 @@ public final class OutflowCalls {
 
     private Ending unshown(Claim claim, ProviderOutcome outcome, ProviderContract contract) {
         lookUps.writeUnshown(claim, outcome, contract);
-        return switch (outcome) {
-            case ProviderOutcome.NotSent notSent ->
-                notSent.retryAfter() != null || notSent.reason() == StopReason.CREDENTIALS_REFUSED
-                        ? Ending.TURNED_AWAY
-                        : Ending.UNANSWERED;
-            case ProviderOutcome.Unknown unknown when !unknown.equals(NO_WAY) -> Ending.UNANSWERED;
-            default -> Ending.DONE;
-        };
+        return outcome instanceof ProviderOutcome.NotSent notSent
+                        && (notSent.retryAfter() != null || notSent.reason() == StopReason.CREDENTIALS_REFUSED)
+                ? Ending.TURNED_AWAY
+                : Ending.DONE;
     }
 
     private static ProviderResult find(ProviderGateway gateway, Claim claim) {

@@ -68,7 +68,6 @@ public final class PaymentReader {
             return noAnswer(StopReason.REQUEST_CANNOT_BE_RENDERED);
         }
         inbox.storeListed(query.provider(), query.account(), gateway.contract(), result.refunds());
-        // The refunds that this holds or frees need no waking: the sweep and their next claim find the hold.
         result.disputes()
                 .forEach(dispute -> inbox.storeShown(
                         query.provider(), query.account(), dispute, Duration.ofNanos(System.nanoTime() - began)));

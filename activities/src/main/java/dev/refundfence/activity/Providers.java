@@ -30,12 +30,6 @@ public final class Providers {
         return byName.get(name);
     }
 
-    /** How many permits of that provider's rate limit one call takes; 1 if it is not configured here. */
-    public int permitsPerCall(String name) {
-        ProviderGateway gateway = byName.get(name);
-        return gateway == null ? 1 : gateway.contract().requestsPerSend();
-    }
-
     /** The lease of a claim for that configured provider: long enough for its longest call, and at least {@code shortest}. */
     public Duration lease(String name, Duration shortest) {
         return Collections.max(

@@ -10,11 +10,13 @@ import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.OperatorText;
+import dev.refundfence.refund.Permits;
 import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.store.job.Admissions;
+import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedWrites;
-import dev.refundfence.store.job.RateLimitedClaims;
+import dev.refundfence.store.job.PermitBalances;
 import dev.refundfence.workflow.contract.RefundActivities;
-import dev.refundfence.workflow.contract.RefundActivities.GateActivity;
 import dev.refundfence.workflow.contract.RefundOrder;
 import dev.refundfence.workflow.contract.RefundStarts;
 import io.temporal.activity.Activity;
@@ -27,14 +29,24 @@ public final class RefundActivitiesImpl implements RefundActivities {
 
     private final OrderSteps orders;
     private final ProviderCall call;
-    private final RateLimitedClaims claims;
+    private final Claims claims;
+    private final Admissions admissions;
+    private final PermitBalances balances;
     private final FencedWrites writes;
 
     /** Takes the implementations of the steps. */
-    public RefundActivitiesImpl(OrderSteps orders, RateLimitedClaims claims, ProviderCall call, FencedWrites writes) {
+    public RefundActivitiesImpl(
+            OrderSteps orders,
+            Claims claims,
+            Admissions admissions,
+            PermitBalances balances,
+            ProviderCall call,
+            FencedWrites writes) {
         this.orders = orders;
         this.call = call;
         this.claims = claims;
+        this.admissions = admissions;
+        this.balances = balances;
         this.writes = writes;
     }
 
@@ -59,17 +71,17 @@ public final class RefundActivitiesImpl implements RefundActivities {
 
     @Override
     public ClaimAnswer claim(RefundKey key, UUID claimId) {
-        return Steps.run("claim", () -> claims.claim(key, claimId));
+        return Steps.run("claim", () -> claims.claim(key, claimId, admissions));
     }
 
     @Override
-    public CallReport send(Fence fence) {
-        return Steps.run("send", () -> call(fence, NextAction.SEND));
+    public CallReport send(Fence fence, Permits permits) {
+        return Steps.run("send", () -> balances.spend(permits, () -> call(fence, NextAction.SEND)));
     }
 
     @Override
-    public CallReport reconcile(Fence fence) {
-        return Steps.run("reconcile", () -> call(fence, NextAction.RECONCILE));
+    public CallReport reconcile(Fence fence, Permits permits) {
+        return Steps.run("reconcile", () -> balances.spend(permits, () -> call(fence, NextAction.RECONCILE)));
     }
 
     @Override
@@ -90,11 +102,6 @@ public final class RefundActivitiesImpl implements RefundActivities {
     @Override
     public WriteAnswer manualReview(Fence fence) {
         return Steps.run("manualReview", () -> write(fence));
-    }
-
-    /** The activity of that provider's gate. */
-    public static GateActivity gate(RateLimitedClaims claims, String provider) {
-        return (key, claimId) -> Steps.run("claim", () -> claims.claimAtGate(provider, key, claimId));
     }
 
     @SuppressWarnings("try") // The resource only restores the log's context.

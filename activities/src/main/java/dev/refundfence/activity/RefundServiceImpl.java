@@ -1,15 +1,11 @@
 package dev.refundfence.activity;
 
-import dev.refundfence.core.RefundKey;
-import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.workflow.ClientResults;
 import dev.refundfence.workflow.contract.AwaitWorkflow;
 import dev.refundfence.workflow.contract.AwaitWorkflow.AwaitOrder;
 import dev.refundfence.workflow.contract.PaymentOrder;
 import dev.refundfence.workflow.contract.PaymentWorkflow.RegisterResult;
 import dev.refundfence.workflow.contract.RefundOrder;
-import dev.refundfence.workflow.contract.RefundOrders;
 import dev.refundfence.workflow.contract.RefundService;
 import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
 import dev.refundfence.workflow.contract.RefundWorkflow.CancelResult;
@@ -21,8 +17,6 @@ import io.nexusrpc.handler.ServiceImpl;
 import io.temporal.client.WorkflowOptions;
 import io.temporal.nexus.Nexus;
 import io.temporal.nexus.WorkflowRunOperation;
-import java.util.Objects;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -33,15 +27,11 @@ public final class RefundServiceImpl {
     private final OrderSteps orders;
     private final PaymentActivityImpl payments;
     private final StatusActivityImpl statuses;
-    private final Consumer<RefundKey> wake;
 
-    /** {@code wake} starts or wakes the workflow of a stored refund, in the background. */
-    public RefundServiceImpl(
-            OrderSteps orders, PaymentActivityImpl payments, StatusActivityImpl statuses, Consumer<RefundKey> wake) {
+    public RefundServiceImpl(OrderSteps orders, PaymentActivityImpl payments, StatusActivityImpl statuses) {
         this.orders = orders;
         this.payments = payments;
         this.statuses = statuses;
-        this.wake = wake;
     }
 
     /** See {@link RefundService}. */
@@ -53,13 +43,7 @@ public final class RefundServiceImpl {
     /** See {@link RefundService}. */
     @OperationImpl
     public OperationHandler<RefundOrder, AcceptResult> request() {
-        return sync(order -> {
-            AcceptAnswer answer = orders.acceptIfSigned(order);
-            if (answer instanceof AcceptAnswer.Accepted) {
-                wake.accept(keyOf(order));
-            }
-            return ClientResults.toClient(answer);
-        });
+        return sync(order -> ClientResults.toClient(orders.acceptIfSigned(order)));
     }
 
     /** See {@link RefundService}. */
@@ -71,13 +55,7 @@ public final class RefundServiceImpl {
     /** See {@link RefundService}. */
     @OperationImpl
     public OperationHandler<RefundOrder, CancelResult> cancel() {
-        return sync(order -> {
-            CancelAnswer answer = orders.cancel(order);
-            if (answer instanceof CancelAnswer.Cancelled) {
-                wake.accept(keyOf(order));
-            }
-            return ClientResults.toClient(answer);
-        });
+        return sync(order -> ClientResults.toClient(orders.cancel(order)));
     }
 
     /** See {@link RefundService}. */
@@ -91,10 +69,6 @@ public final class RefundServiceImpl {
                         WorkflowOptions.newBuilder()
                                 .setWorkflowId("await/" + details.getRequestId())
                                 .build())::await);
-    }
-
-    private static RefundKey keyOf(RefundOrder valid) {
-        return Objects.requireNonNull(RefundOrders.storedKey(RefundOrder.stored(valid.scope(), valid.operationKey())));
     }
 
     private static <T, R> OperationHandler<T, R> sync(Function<T, @Nullable R> operation) {

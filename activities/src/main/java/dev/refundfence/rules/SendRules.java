@@ -25,6 +25,10 @@ public final class SendRules {
     /** After this wait for its refund, a customer may have been paid by hand. */
     public static final Duration LONG_WAIT = Duration.ofMinutes(10);
 
+    // As counted at Stripe, and at the ledger.
+    private static final int REQUESTS_AFTER_EARLIER_REFUNDS = 5;
+    private static final int REQUESTS_AFTER_A_LONG_WAIT = 3;
+
     private SendRules() {}
 
     /**
@@ -101,6 +105,19 @@ public final class SendRules {
      */
     public static boolean needsRead(ProviderContract contract, boolean mayBePaidUnseen) {
         return contract.terms().readsPayment() || (mayBePaidUnseen && contract.showsOutflows());
+    }
+
+    /**
+     * How many requests a send is expected to make, with the read of its payment. Only the rate limit uses this, and it charges the
+     * difference when the requests are made.
+     *
+     * @param waited since the refund was accepted
+     */
+    public static int expectedRequests(ProviderContract contract, boolean hasEarlierRefunds, Duration waited) {
+        if (contract.terms().readsPayment()) {
+            return hasEarlierRefunds ? REQUESTS_AFTER_EARLIER_REFUNDS : contract.requestsPerSend();
+        }
+        return needsRead(contract, waited.compareTo(LONG_WAIT) > 0) ? REQUESTS_AFTER_A_LONG_WAIT : 1;
     }
 
     /** Why a send that needs a read of its payment may not begin; null if it may. */
@@ -191,7 +208,7 @@ public final class SendRules {
         return refund.lacksApproval() || disputed;
     }
 
-    /** The hold of a refund whose send is stopped by something that will pass and will wake it; else null. */
+    /** The hold of a refund whose send is stopped by something that will pass; else null. */
     public static @Nullable Hold hold(Refund refund, Payment payment) {
         Refused refusal = refusalByBooks(refund, payment);
         StopReason reason = refusal == null ? null : refusal.reason();

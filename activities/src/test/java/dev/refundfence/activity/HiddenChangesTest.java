@@ -55,7 +55,8 @@ class HiddenChangesTest extends ReadablePayment {
         List<OutflowLookUps.Claim> slow = new ArrayList<>();
         duringSend = () -> {
             books.tell(provider.event(provider.refunds.getFirst(), DashboardProvider.Form.FULL));
-            long due = books.lookUps.due(StoreFixture.LEDGER, provider.name, 1).getFirst();
+            long due =
+                    store.rows.dueOutflows(StoreFixture.LEDGER, provider.name).getFirst();
             slow.add(books.lookUps.claim(due, provider.contract()).orElseThrow());
         };
         assertThat(turn(books.accept(3_000))).isEqualTo("succeeded");

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The key's age is checked at begin-call, because backoff, the gate and pauses can delay a resend after it was decided. This
+ * The key's age is checked at begin-call, because backoff, the queue and pauses can delay a resend after it was decided. This
  * provider ignores keys, so a second send would pay again.
  */
 @Tag("service")

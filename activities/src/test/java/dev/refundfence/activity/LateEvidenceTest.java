@@ -157,13 +157,9 @@ class LateEvidenceTest {
                 .isNotNull();
         store.rows.execute("UPDATE outflows SET next_look_up_at = IF(job_id = " + job + ", UTC_TIMESTAMP(6), NULL)");
         provider.answersNext(order -> reply(answer));
-        new OutflowCalls(
-                        new OutflowLookUps(store.transactions, Duration.ofHours(1)),
-                        new EvidenceInbox(store.transactions),
-                        provider.alone(),
-                        any -> true,
-                        refund -> {})
-                .lookUpDue(StoreFixture.LEDGER);
+        var lookUps = new OutflowLookUps(store.transactions, Duration.ofHours(1));
+        var calls = new OutflowCalls(lookUps, new EvidenceInbox(store.transactions), provider.alone());
+        WithoutTemporal.lookUpDue(calls, store.transactions, StoreFixture.LEDGER, StoreFixture.ACCOUNT);
         return store.rows.job(job).getState();
     }
 

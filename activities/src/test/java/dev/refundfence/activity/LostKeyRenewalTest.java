@@ -311,7 +311,7 @@ class LostKeyRenewalTest {
         var writes = new FencedWrites(store.transactions, "worker", any -> contract());
         for (int round = 0; round < MOST_CLAIMS_IN_A_ROW && state().equals("ready"); round++) {
             store.rows.isDue(job);
-            ClaimAnswer claim = claims.claim(store.rows.key(job), UUID.randomUUID(), provider -> true);
+            ClaimAnswer claim = claims.claim(store.rows.key(job), UUID.randomUUID());
             call.make(claim.fence(), claim.refund().nextAction());
             writes.write(claim.fence());
         }
@@ -320,7 +320,7 @@ class LostKeyRenewalTest {
     private void lookUpListedRefunds() {
         var lookUps = new OutflowLookUps(store.transactions, Duration.ofHours(1));
         var providers = new Providers(Map.of(LEDGER, account.gateway()));
-        new OutflowCalls(lookUps, inbox, providers, any -> true, woken -> {}).lookUpDue(LEDGER);
+        WithoutTemporal.lookUpDue(new OutflowCalls(lookUps, inbox, providers), store.transactions, LEDGER, account.gateway().account());
     }
 
     /** {@code number}: counted from 1 among all of the fake's events. */

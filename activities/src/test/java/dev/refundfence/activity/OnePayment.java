@@ -31,7 +31,6 @@ import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
 import dev.refundfence.store.review.Resolutions;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -40,13 +39,11 @@ import java.util.UUID;
 final class OnePayment {
     static final long CAPTURED = 10_000;
 
-    final List<RefundKey> woken = new ArrayList<>();
     final Transactions transactions;
     final EvidenceInbox inbox;
     final OutflowLookUps lookUps;
     final OutflowCalls outflowCalls;
     final Resolutions resolutions;
-    boolean rateLimitHasRoom = true;
 
     private final StoreFixture store;
     private final String name;
@@ -66,7 +63,7 @@ final class OnePayment {
         call = new ProviderCall(calls, providers, new ProviderControls(transactions), inbox, () -> 0);
         writes = new FencedWrites(transactions, "worker-1", any -> provider.contract());
         lookUps = new OutflowLookUps(transactions, Duration.ofHours(1));
-        outflowCalls = new OutflowCalls(lookUps, inbox, providers, any -> rateLimitHasRoom, woken::add);
+        outflowCalls = new OutflowCalls(lookUps, inbox, providers);
         var reader = new PaymentReader(providers, inbox);
         resolutions =
                 new Resolutions(transactions, any -> provider.contract(), reader::readBeforePaying, StoreFixture.STAFF);
@@ -132,10 +129,10 @@ final class OnePayment {
     /** Skips the refund's wait, then claims, calls and writes once. Returns the answer to the claim. */
     ClaimAnswer.Result turn(long job) {
         RefundKey key = store.rows.key(job);
-        ClaimAnswer answer = claims.claim(key, UUID.randomUUID(), any -> true);
+        ClaimAnswer answer = claims.claim(key, UUID.randomUUID());
         if (answer.result() == ClaimAnswer.Result.NOT_DUE) {
             store.rows.isDue(job);
-            answer = claims.claim(key, UUID.randomUUID(), any -> true);
+            answer = claims.claim(key, UUID.randomUUID());
         }
         if (answer.fence() != null) {
             call.make(answer.fence(), answer.refund().nextAction());
@@ -151,9 +148,14 @@ final class OnePayment {
                 LEDGER,
                 name));
         if (planned > 0) {
-            outflowCalls.lookUpDue(LEDGER);
+            lookUpDue();
         }
         return planned > 0;
+    }
+
+    /** Makes only the look-ups that are due. */
+    void lookUpDue() {
+        WithoutTemporal.lookUpDue(outflowCalls, transactions, LEDGER, name);
     }
 
     /** Two operators decide. */

@@ -17,6 +17,7 @@ import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.Together;
 import dev.refundfence.store.inbox.OutflowLookUps;
+import dev.refundfence.store.job.Lane;
 import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ReviewFixture;
@@ -101,7 +102,7 @@ class OutflowLookUpTest {
 
         assertThat(asked).containsExactly(way);
         assertThat(store.rows.job(job).getState()).isEqualTo("returned");
-        assertThat(books.woken).containsExactly(store.rows.key(job));
+        assertThat(store.rows.dueLane(job)).isEqualTo(Lane.NO_CALL);
         assertThat(books.balance().refundableMinor()).isEqualTo(10_000);
         assertThat(books.lookUp()).isFalse();
     }
@@ -218,7 +219,7 @@ class OutflowLookUpTest {
         books.tell(provider.event(refund, Form.THIN));
 
         books.lookUps.writeShown(slow, success, provider.contract());
-        books.outflowCalls.lookUpDue(StoreFixture.LEDGER);
+        books.lookUpDue();
 
         assertThat(books.entries()).containsExactly("reversed 0");
     }
@@ -252,7 +253,7 @@ class OutflowLookUpTest {
         Refund newest = byHand(3_000);
         scripted = new ProviderResult(new ProviderOutcome.NotSent("rate_limited", Duration.ofMinutes(50)), null);
 
-        books.outflowCalls.lookUpDue(StoreFixture.LEDGER);
+        books.lookUpDue();
         books.tell(provider.event(newest, Form.THIN));
 
         assertThat(asked).hasSize(1);

@@ -20,7 +20,8 @@ import dev.refundfence.store.Reports;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.Together;
 import dev.refundfence.store.inbox.EvidenceInbox.EvidenceSource;
-import dev.refundfence.store.operations.OverdueRefunds;
+import dev.refundfence.store.inbox.OrphanMatcher;
+import dev.refundfence.store.job.Lane;
 import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
@@ -126,13 +127,9 @@ class OutsideRefundsTest {
     }
 
     @Test
-    void a_thin_event_is_looked_up_for_its_payment_within_the_rate_limit() {
+    void a_thin_event_is_looked_up_for_its_payment() {
         books.register().tell(provider.event(provider.make(null, 3_000), Form.THIN));
-        books.rateLimitHasRoom = false;
-        books.lookUp();
-        assertThat(asked).isEmpty();
 
-        books.rateLimitHasRoom = true;
         books.lookUp();
 
         assertThat(books.entries()).containsExactly("confirmed 3000");
@@ -148,7 +145,7 @@ class OutsideRefundsTest {
         books.lookUp();
 
         assertThat(books.entries()).isEmpty();
-        assertThat(books.woken).containsExactly(store.rows.key(job));
+        assertThat(store.rows.dueLane(job)).isEqualTo(Lane.NO_CALL);
         assertThat(store.rows.observations(job)).containsExactly("event null succeeded", "lookup null succeeded");
         books.turn(job);
         assertThat(books.balance().refundableMinor()).isEqualTo(7_000);
@@ -288,7 +285,7 @@ class OutsideRefundsTest {
         books.lookUp();
         assertThat(store.acceptances.accept(request)).isInstanceOf(AcceptAnswer.Refused.class);
 
-        new OverdueRefunds(store.transactions, StoreFixture::account).matchOrphans(100);
+        new OrphanMatcher(store.transactions).matchNext(100);
         books.lookUp();
 
         assertThat(books.cases()).containsExactly("succeeded_after_failed");

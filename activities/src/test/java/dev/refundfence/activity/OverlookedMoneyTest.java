@@ -11,7 +11,6 @@ import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.rules.Outflow;
-import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
@@ -98,7 +97,7 @@ class OverlookedMoneyTest extends ReadablePayment {
             unanswered = refund.id;
         }
 
-        books.outflowCalls.lookUpDue(StoreFixture.LEDGER);
+        books.lookUpDue();
 
         assertThat(books.entries()).filteredOn("confirmed 100"::equals).hasSize(24);
     }

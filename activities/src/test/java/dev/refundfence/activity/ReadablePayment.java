@@ -160,7 +160,7 @@ abstract class ReadablePayment {
                 + provider.name + "'");
         store.rows.execute(
                 "UPDATE outflows SET not_before = not_before" + passed + " WHERE payment_id = '" + provider.name + "'");
-        books.outflowCalls.lookUpDue(StoreFixture.LEDGER);
+        books.lookUpDue();
         return reads;
     }
 

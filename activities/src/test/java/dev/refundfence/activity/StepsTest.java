@@ -8,6 +8,7 @@ import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.refund.CallReport;
 import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.Permits;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.store.LossyDataSource;
 import dev.refundfence.store.StoreFixture;
@@ -20,7 +21,6 @@ import io.temporal.failure.ActivityFailure;
 import io.temporal.failure.ApplicationFailure;
 import io.temporal.testing.TestActivityEnvironment;
 import io.temporal.testing.TestEnvironmentOptions;
-import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The steps as Temporal's worker runs them. */
 @Tag("service")
 class StepsTest {
+    private static final Permits ONE_REQUEST = new Permits(StoreFixture.LEDGER, 1);
     private static final FakeProvider PROVIDER = new FakeProvider();
     private static StoreFixture store;
     private static LossyDataSource line;
@@ -85,9 +86,8 @@ class StepsTest {
     void write_follows_the_stored_evidence_and_not_its_own_name() {
         assertThat(steps.complete(store.sending()).refund().state()).isEqualTo(RefundState.READY);
         assertThat(steps.fail(store.sending()).refund().state()).isEqualTo(RefundState.READY);
-        Fence paid =
-                steps.claim(store.rows.key(store.accepted()), UUID.randomUUID()).fence();
-        steps.send(paid);
+        Fence paid = store.held();
+        steps.send(paid, ONE_REQUEST);
         assertThat(steps.manualReview(paid).refund().state()).isEqualTo(RefundState.SUCCEEDED);
     }
 
@@ -98,9 +98,9 @@ class StepsTest {
         PROVIDER.answersNext(order -> new ProviderResult(
                 OutcomeColumns.outcome(heard, "pr-" + fence.jobId(), "words", null, false),
                 new Reply("200", null, "{}")));
-        assertThat(steps.send(fence).verdict()).isEqualTo(verdict);
-        assertThat(steps.send(fence).verdict()).isEqualTo(verdict);
+        assertThat(steps.send(fence, ONE_REQUEST).verdict()).isEqualTo(verdict);
+        assertThat(steps.send(fence, ONE_REQUEST).verdict()).isEqualTo(verdict);
         store.takenOver(fence);
-        assertThat(steps.send(fence).verdict()).isEqualTo(CallReport.Verdict.SUPERSEDED);
+        assertThat(steps.send(fence, ONE_REQUEST).verdict()).isEqualTo(CallReport.Verdict.SUPERSEDED);
     }
 }

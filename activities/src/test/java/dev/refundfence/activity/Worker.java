@@ -15,7 +15,7 @@ import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
-import dev.refundfence.store.job.RateLimitedClaims;
+import dev.refundfence.store.job.PermitBalances;
 import dev.refundfence.store.operations.ProviderControls;
 import java.time.Duration;
 import java.util.Map;
@@ -38,7 +38,7 @@ final class Worker {
         FencedCalls calls =
                 new FencedCalls(transactions, StoreFixture::contract, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
         claims = new Claims(transactions, new Claims.Holder("worker-1", Duration.ofSeconds(30)), StoreFixture::account);
-        RateLimitedClaims rateLimited = new RateLimitedClaims(transactions, claims, Map.of(StoreFixture.LEDGER, 50.0));
+        PermitBalances balances = new PermitBalances();
         call = new ProviderCall(
                 calls,
                 provider.alone(),
@@ -50,12 +50,17 @@ final class Worker {
                 new RefundIntake(transactions, StoreFixture::contract),
                 new Cancellations(transactions));
         activities = new RefundActivitiesImpl(
-                orders, rateLimited, call, new FencedWrites(transactions, "worker-1", StoreFixture::contract));
+                orders,
+                claims,
+                StoreFixture.admissions(transactions, balances),
+                balances,
+                call,
+                new FencedWrites(transactions, "worker-1", StoreFixture::contract));
     }
 
     /** Claims without a rate limit. */
     ClaimAnswer claim(RefundKey key, UUID claimId) {
-        return claims.claim(key, claimId, provider -> true);
+        return claims.claim(key, claimId);
     }
 
     /** Advances this worker's clock. */

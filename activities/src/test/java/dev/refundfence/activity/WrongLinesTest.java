@@ -89,7 +89,7 @@ class WrongLinesTest extends ReadablePayment {
                 List.of(new SettlementLine(
                         1, null, id, THIRTY, SettlementLine.Status.SUCCEEDED, List.of(late), "", false, null)));
         files.markStored(file.id());
-        files.compare(file, woken -> {});
+        files.compare(file);
 
         assertThat(waitedFor(late)).containsExactly("unexplained");
     }

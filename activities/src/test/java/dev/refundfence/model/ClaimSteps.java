@@ -20,7 +20,7 @@ final class ClaimSteps {
     }
 
     private void offerNew(World world, int i, Choices<World> choices) {
-        if (world.run == SweepSteps.Run.AWAKE && world.job.isClaimable() && hasClaimsLeft(world)) {
+        if (world.run == DispatcherSteps.Run.AWAKE && world.job.isClaimable() && hasClaimsLeft(world)) {
             offerClaim(kindOfNext(world), world, i, choices);
         }
     }
@@ -73,7 +73,7 @@ final class ClaimSteps {
         }
     }
 
-    /** The limit on claims keeps the search finite. Pauses and the gate only delay a claim, so they are not modelled. */
+    /** The limit on claims keeps the search finite. Pauses and the queue only delay a claim, so they are not modelled. */
     private boolean hasClaimsLeft(World world) {
         return world.job.attempt < setting.claims();
     }

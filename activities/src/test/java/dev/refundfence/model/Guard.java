@@ -119,20 +119,15 @@ enum Guard {
             one(REPLAYS).withClaims(2),
             "Relevant evidence moves a refund from review to `ready`, in the transaction that stores it.",
             "A proof of success stays unread while the refund waits in review."),
-    OVERDUE_IS_SWEPT(
+    DUE_REFUND_IS_DISPATCHED(
             Violation.STUCK,
             one(REPLAYS, Fault.LOST_WAKE_UP).withClaims(1),
-            "The sweep finds open refunds that are due or whose lease is over.",
+            "The dispatcher starts or wakes the run of each open refund that is due or whose lease is over.",
             "A refund without a run waits for ever."),
-    STEPS_HAVE_A_TIME_LIMIT(
-            Violation.STUCK,
-            one(REPLAYS, Fault.STUCK_WORKER).withClaims(1),
-            "Every local activity has a start-to-close limit.",
-            "A step hangs while no claim is held, so there is no lease by which the sweep could notice."),
     STUCK_RUN_IS_REPLACED(
             Violation.STUCK,
             one(REPLAYS, Fault.STUCK_WORKER).withClaims(1),
-            "If a lease is still expired after the sweep's signal, the sweep terminates the run and starts another.",
+            "If an admission runs out without a claim, the dispatcher terminates the run and starts another.",
             "A hung worker keeps its workflow task open and receives no signal."),
     LOCK_THEN_READ(
             Violation.OVER_UNREAD,

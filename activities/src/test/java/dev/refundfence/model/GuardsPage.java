@@ -28,7 +28,7 @@ final class GuardsPage {
                     %s
 
                 The model in `activities/src/test/java/dev/refundfence/model` is the protocol of [fencing.md](../explanation/fencing.md) as a finite
-                state machine: two workers, the database, a provider, time, the sweep and an operator. A breadth-first search with every pair of
+                state machine: two workers, the database, a provider, time, the dispatcher and an operator. A breadth-first search with every pair of
                 the faults below finds no violation. The search is then repeated with one guard removed at a time. Each counterexample here is the
                 shortest one that the search finds under the named contract and faults; every line is one step.
 
@@ -56,7 +56,7 @@ final class GuardsPage {
                   A backoff or a polling interval may end at any time.
                 - A Retry-After runs from the write that reads it, at most until the refund closes or an operator orders a call.
                 - A worker that hangs without a claim is assumed to be stopped by its step's time limit.
-                - The rate limit has its own simulation, `RateLimitModelTest`.
+                - The queue and the rate limit only delay a claim. `AdmissionsTest` covers them.
                 - Progress is checked in a simple form: from the visited states, some path without further faults must lead to a closed refund
                   or to review, with no unread evidence.
 

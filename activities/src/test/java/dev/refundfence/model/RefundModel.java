@@ -12,7 +12,7 @@ final class RefundModel implements Model<World> {
     private final CrashSteps copies;
     private final EnvironmentSteps environment;
     private final ManualSteps manual;
-    private final SweepSteps sweep;
+    private final DispatcherSteps dispatcher;
 
     RefundModel(Setting setting) {
         contract = setting.contract();
@@ -22,7 +22,7 @@ final class RefundModel implements Model<World> {
         copies = new CrashSteps(setting);
         environment = new EnvironmentSteps(setting);
         manual = new ManualSteps(setting);
-        sweep = new SweepSteps(setting);
+        dispatcher = new DispatcherSteps(setting);
     }
 
     @Override
@@ -52,7 +52,7 @@ final class RefundModel implements Model<World> {
         if (session == World.OUTSIDE) {
             environment.offer(world, choices);
             manual.offer(world, choices);
-            sweep.offer(world, choices);
+            dispatcher.offer(world, choices);
         } else if (world.run.takesSteps()) {
             writes.offer(world, session, choices);
             calls.offer(world, session, choices);

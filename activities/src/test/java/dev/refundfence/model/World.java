@@ -22,7 +22,7 @@ final class World {
     final Provider provider = new Provider();
     final Operator operator = new Operator();
     int copies;
-    SweepSteps.Run run = SweepSteps.Run.AWAKE;
+    DispatcherSteps.Run run = DispatcherSteps.Run.AWAKE;
     Violation violation = Violation.NONE;
     Trace trace = Trace.NONE;
 
@@ -80,7 +80,7 @@ final class World {
         provider.code(codec);
         operator.code(codec);
         copies = codec.bits(copies, 2);
-        run = codec.constant(run, SweepSteps.Run.ALL);
+        run = codec.constant(run, DispatcherSteps.Run.ALL);
         violation = codec.constant(violation, Violation.ALL);
     }
 

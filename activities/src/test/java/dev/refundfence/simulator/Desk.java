@@ -251,7 +251,7 @@ final class Desk {
                 FIRST);
         files.add(stored.id(), 0, lines);
         files.markStored(stored.id());
-        files.compare(files.find(stored.id()), key -> {});
+        files.compare(files.find(stored.id()));
     }
 
     private SettlementLine line(int number, Line line, SettlementLine.Status status) {

@@ -25,6 +25,8 @@ import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.PaymentRequest;
 import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.simulator.Truth.Asker;
 import dev.refundfence.simulator.Truth.Heard;
@@ -51,6 +53,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -80,9 +83,9 @@ class Product {
 
     private static final String EVENTS = "SELECT id, type, payload FROM outbox_events WHERE id > ? ORDER BY id";
     private static final String PLAN = """
-            SELECT id, operation_key, COALESCE(lease_until, next_run_at), FALSE FROM refund_jobs
-            WHERE next_run_at IS NOT NULL OR lease_until IS NOT NULL
-            UNION ALL SELECT id, NULL, next_look_up_at, hint IS NOT NULL AND NOT overdue FROM outflows
+            SELECT id, operation_key, COALESCE(lease_until, next_run_at), FALSE, IF(due_at IS NULL, state, NULL)
+            FROM refund_jobs WHERE NOT refused
+            UNION ALL SELECT id, NULL, next_look_up_at, hint IS NOT NULL AND NOT overdue, NULL FROM outflows
             WHERE next_look_up_at IS NOT NULL""";
 
     enum Acceptance {
@@ -103,7 +106,7 @@ class Product {
     /**
      * The work that waits.
      *
-     * @param timers the refunds for which Temporal would have a timer, oldest first
+     * @param timers the refunds that have a time for their next claim, oldest first
      * @param hasHint whether a hint is left that is no case yet
      */
     record Plan(List<Due> timers, boolean lookUpIsDue, boolean hasHint) {}
@@ -121,6 +124,7 @@ class Product {
     private final FencedWrites writes;
     private final OutflowCalls outside;
     private final PaymentReader reader;
+    private final Map<Long, RefundStatus> seenByWorkflows = new HashMap<>();
     private List<Record> planned = List.of();
     private long plannedAsOf = -1;
     private long eventsAsOf = -1;
@@ -142,7 +146,7 @@ class Product {
         FencedCalls calls = new FencedCalls(transactions, any -> story.contract(), any -> Stage.ACCOUNT, BEGIN_WITHIN);
         call = new ProviderCall(calls, providers, new ProviderControls(transactions), inbox, () -> 0);
         writes = new FencedWrites(transactions, "worker", any -> story.contract());
-        outside = new OutflowCalls(new OutflowLookUps(transactions, LEASE), inbox, providers, any -> true, key -> {});
+        outside = new OutflowCalls(new OutflowLookUps(transactions, LEASE), inbox, providers);
     }
 
     // A proxy, so that a new kind of call crosses the same network.
@@ -268,7 +272,10 @@ class Product {
         boolean hasHint = false;
         if (plannedAsOf != stage.transactions()) {
             plannedAsOf = stage.transactions();
-            planned = stage.observe(PLAN).stream()
+            List<Record> rows = stage.observe(PLAN);
+            rows.forEach(row -> requireThatItsWorkflowKnows(row.get(0, Long.class), row.get(4, String.class)));
+            planned = rows.stream()
+                    .filter(row -> row.get(2) != null)
                     .sorted(Comparator.comparing(row -> row.get(0, Long.class)))
                     .toList();
         }
@@ -285,17 +292,34 @@ class Product {
         return new Plan(timers, lookUpIsDue, hasHint);
     }
 
+    /** Nobody wakes a workflow by hand, so a refund may leave the dispatcher's queue only in a state that its workflow has seen. */
+    private void requireThatItsWorkflowKnows(long job, String stateIfNotQueued) {
+        RefundStatus seen = seenByWorkflows.get(job);
+        if (stateIfNotQueued != null
+                && (seen == null || seen.dueIn() != null || seen.state() != RefundState.of(stateIfNotQueued))) {
+            throw new IllegalStateException("refund %d is %s and not queued, but its workflow last saw %s"
+                    .formatted(job, stateIfNotQueued, seen));
+        }
+    }
+
+    private void workflowSees(RefundStatus refund) {
+        if (refund != null) {
+            seenByWorkflows.put(refund.jobId(), refund);
+        }
+    }
+
     /** One round of the workflow: claim, call, write. Returns whether the claim was granted. {@code reached} may stall or throw. */
     boolean work(Request request, Consumer<String> reached) {
         tick();
-        ClaimAnswer claim = claims.claim(key(request), UUID.randomUUID(), any -> true);
+        ClaimAnswer claim = claims.claim(key(request), UUID.randomUUID());
+        workflowSees(claim.refund());
         if (claim.fence() == null) {
             return false;
         }
         reached.accept("after_claim");
         call(claim);
         reached.accept("before_write");
-        writes.write(claim.fence());
+        workflowSees(writes.write(claim.fence()).refund());
         return true;
     }
 
@@ -305,7 +329,7 @@ class Product {
 
     /** The background work that follows a hint at once. */
     void lookUpOutflows() {
-        outside.lookUpDue(PROVIDER);
+        WithoutTemporal.lookUpDue(outside, transactions, PROVIDER, Stage.ACCOUNT);
     }
 
     /** How the stored sums and cases differ from those of a recount. */

@@ -27,6 +27,7 @@ import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
 import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.Jobs;
+import dev.refundfence.store.job.LockOuts;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.payment.Registrations;
@@ -64,7 +65,7 @@ final class Till {
     private final OutflowCalls outflows;
     private final Resolutions resolutions;
 
-    /** What the workflow's timer would be after a claim that was refused for a pause. */
+    /** Until when the dispatcher would leave a refund in its queue, because the account is locked out. */
     private final Map<String, Instant> asleepUntil = new HashMap<>();
 
     Till(Stage stage, Account account, boolean onlyRefunder, long captured) {
@@ -79,7 +80,7 @@ final class Till {
         var calls = new FencedCalls(transactions, any -> line.contract(), any -> line.account(), Duration.ofSeconds(5));
         call = new ProviderCall(calls, providers, new ProviderControls(transactions), inbox, () -> 0);
         writes = new FencedWrites(transactions, "worker", any -> line.contract());
-        outflows = new OutflowCalls(new OutflowLookUps(transactions, lease), inbox, providers, any -> true, key -> {});
+        outflows = new OutflowCalls(new OutflowLookUps(transactions, lease), inbox, providers);
         resolutions = new Resolutions(
                 transactions,
                 any -> line.contract(),
@@ -152,7 +153,7 @@ final class Till {
             work(next.get().getOperationKey());
         }
         advanceTo(end);
-        outflows.lookUpDue(account.name);
+        WithoutTemporal.lookUpDue(outflows, transactions, account.name, line.account());
     }
 
     private Instant dueAt(RefundJobsRecord row) {
@@ -171,7 +172,7 @@ final class Till {
 
     ClaimAnswer claim(String name) {
         tick();
-        return claims.claim(key(name), UUID.randomUUID(), any -> true);
+        return claims.claim(key(name), UUID.randomUUID());
     }
 
     /** Begin-call, the call and its result, without the write. */
@@ -182,7 +183,9 @@ final class Till {
     private void work(String name) {
         ClaimAnswer claim = claim(name);
         if (claim.result() == ClaimAnswer.Result.PAUSED) {
-            asleepUntil.put(name, account.now.plus(claim.refund().dueIn()));
+            Duration lockOutLeft = new LockOuts(transactions).left(account.name);
+            assertThat(lockOutLeft).as("only a lock-out pauses a claim here").isPositive();
+            asleepUntil.put(name, account.now.plus(lockOutLeft));
         }
         if (claim.fence() != null) {
             try {

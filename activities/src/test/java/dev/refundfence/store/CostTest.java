@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.refundfence.core.NextAction;
-import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundRequest;
@@ -12,14 +11,14 @@ import dev.refundfence.rules.CallResult;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.Folders;
 import dev.refundfence.sql.SeenNonces;
-import dev.refundfence.store.job.RateLimitedClaims;
+import dev.refundfence.store.job.Admissions;
+import dev.refundfence.store.job.PermitBalances;
 import dev.refundfence.store.job.RefundHistory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -73,7 +72,7 @@ class CostTest {
                         request, sql -> SeenNonces.insert(sql, "shop", "/v1/refunds", "" + UUID.randomUUID()))));
         long job = store.rows.jobId(request.key());
         UUID claimId = UUID.randomUUID();
-        said.addAll(saidBy("claim", () -> far.claims.claim(request.key(), claimId, provider -> true)));
+        said.addAll(saidBy("claim", () -> far.claims.claim(request.key(), claimId)));
         Fence fence = new Fence(job, new Attempt(1), claimId);
         said.addAll(saidBy("begin-call", () -> far.begin(fence, NextAction.SEND)));
         CallResult result = store.callResult(fence, NextAction.SEND, StoreFixture.succeeded(fence));
@@ -108,11 +107,13 @@ class CostTest {
     }
 
     @Test
-    void drawing_from_the_rate_limit_costs_a_claim_six_more() {
-        store.rows.execute("INSERT INTO provider_rate_limits VALUES ('ledger', UTC_TIMESTAMP(6))");
-        RefundKey key = store.rows.key(store.accepted());
-        RateLimitedClaims lanes =
-                new RateLimitedClaims(far.transactions, far.claims, Map.of(StoreFixture.LEDGER, 50.0));
-        assertThat(saidBy("claim", () -> lanes.claim(key, UUID.randomUUID()))).hasSize(6 + 6);
+    void rate_limit_costs_the_claim_of_an_admitted_refund_no_further_statement() {
+        long job = store.accepted();
+        Admissions admissions = StoreFixture.admissions(far.transactions, new PermitBalances());
+        admissions.admitDueWork();
+
+        assertThat(saidBy("claim", () -> far.claims.claim(store.rows.key(job), UUID.randomUUID(), admissions)))
+                .hasSize(6);
+        assertThat(store.rows.job(job).getState()).isEqualTo("running");
     }
 }

@@ -17,9 +17,11 @@ import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.schema.tables.records.RefundTransitionsRecord;
+import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.evidence.Observation;
 import dev.refundfence.store.job.Jobs;
+import dev.refundfence.store.job.Lane;
 import dev.refundfence.store.job.LockedRefund;
 import dev.refundfence.store.job.RefundHistory;
 import java.util.Comparator;
@@ -31,6 +33,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jooq.Field;
 import org.jooq.Table;
 import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
 
 /** Reads rows, and simulates the passing of time by changing them. */
 public final class Rows {
@@ -134,6 +137,23 @@ public final class Rows {
                         .formatted(
                                 heard.kind(), heard.attempt(), heard.outcome().word()))
                 .toList();
+    }
+
+    /** The lane from which the dispatcher would take the refund now; null if the refund is not due. */
+    public @Nullable Lane dueLane(long jobId) {
+        String lane = transactions.read(sql -> sql.fetchValue(
+                REFUND_JOBS.LANE, REFUND_JOBS.ID.eq(jobId).and(REFUND_JOBS.DUE_AT.le(DatabaseClock.NOW))));
+        return lane == null ? null : Lane.of(lane);
+    }
+
+    /** The account's outflows whose look-up is due, the newest first. */
+    public List<Long> dueOutflows(String provider, String account) {
+        return transactions.read(sql -> sql.select(OUTFLOWS.ID)
+                .from(OUTFLOWS)
+                .where(OUTFLOWS.PROVIDER.eq(provider), OUTFLOWS.PROVIDER_ACCOUNT.eq(account))
+                .and(OUTFLOWS.NEXT_LOOK_UP_AT.le(DatabaseClock.NOW))
+                .orderBy(OUTFLOWS.NEXT_LOOK_UP_AT.desc(), OUTFLOWS.ID.desc())
+                .fetch(OUTFLOWS.ID));
     }
 
     public void leaseIsOver(long jobId) {

@@ -16,16 +16,17 @@ import dev.refundfence.store.database.DatabaseChecks;
 import dev.refundfence.store.database.DatabaseLogin;
 import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Transactions;
-import dev.refundfence.store.inbox.OutflowLookUps;
-import dev.refundfence.store.job.RateLimitedClaims;
+import dev.refundfence.store.inbox.OrphanMatcher;
+import dev.refundfence.store.job.Admissions;
+import dev.refundfence.store.job.Holds;
+import dev.refundfence.store.job.LowBalances;
+import dev.refundfence.store.job.PermitBalances;
 import dev.refundfence.store.operations.BacklogCounts;
-import dev.refundfence.store.operations.OverdueRefunds;
 import dev.refundfence.store.outbox.Outbox;
 import dev.refundfence.store.query.RefundQueries;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -103,7 +104,7 @@ class ScaleTest {
 
     /** Without what the database computes. */
     private static Stream<Field<?>> given(Table<?> table) {
-        return table.fieldStream().filter(field -> !field.getName().equals(REFUND_JOBS.OVERDUE_FROM.getName()));
+        return table.fieldStream().filter(field -> !field.getName().equals(REFUND_JOBS.DUE_AT.getName()));
     }
 
     private static String another(Field<?> field) {
@@ -122,9 +123,10 @@ class ScaleTest {
         assertThat(store.rows.job(1_500).getState()).as("there are others").isEqualTo("succeeded");
         line.forget();
         oneRefund();
-        new OverdueRefunds(far.transactions, StoreFixture::account).overdue(50, Duration.ofSeconds(30));
-        new OutflowLookUps(far.transactions, Duration.ofSeconds(30)).due(StoreFixture.LEDGER, StoreFixture.ACCOUNT, 50);
-        new OverdueRefunds(far.transactions, StoreFixture::account).matchOrphans(50);
+        new Holds(far.transactions).liftLeftOver(50);
+        new LowBalances(far.transactions).releaseToppedUp(50);
+        new OrphanMatcher(far.transactions).matchNext(50);
+        new RefundQueries(far.transactions).inReview(0, 50);
         new BacklogCounts(far.transactions).read();
         new Outbox(far.transactions).take(StoreFixture.SHOP, 50, Duration.ofSeconds(30));
         List<String> asked = line.said().stream()
@@ -141,8 +143,9 @@ class ScaleTest {
         far.acceptances.accept(request);
         long job = store.rows.jobId(request.key());
         UUID claimId = UUID.randomUUID();
-        new RateLimitedClaims(far.transactions, far.claims, Map.of(StoreFixture.LEDGER, 50.0))
-                .claim(request.key(), claimId);
+        Admissions admissions = StoreFixture.admissions(far.transactions, new PermitBalances());
+        admissions.admitDueWork();
+        far.claims.claim(request.key(), claimId, admissions);
         Fence fence = new Fence(job, new Attempt(1), claimId);
         far.begin(fence, NextAction.SEND);
         CallResult receipt = store.callResult(fence, NextAction.SEND, StoreFixture.succeeded(fence));

@@ -41,10 +41,12 @@ import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.intake.Cancellations;
 import dev.refundfence.store.intake.RefundIntake;
+import dev.refundfence.store.job.Admissions;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
 import dev.refundfence.store.job.ForcedDecisions;
+import dev.refundfence.store.job.PermitBalances;
 import dev.refundfence.store.operations.DatabaseWatch;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments;
@@ -173,6 +175,12 @@ public final class StoreFixture implements AutoCloseable {
         return new Claims(transactions, new Claims.Holder("worker-1", lease), StoreFixture::account);
     }
 
+    /** For the ledger, with a time-out that no slow machine outlasts. */
+    public static Admissions admissions(Transactions transactions, PermitBalances balances) {
+        var ledger = new Admissions.Account(LEDGER, ACCOUNT, CONTRACT);
+        return new Admissions(transactions, List.of(ledger), balances, Duration.ofHours(1), () -> true);
+    }
+
     /** A new payment of 100.00 EUR. */
     public String payment() {
         return payment(10_000, "EUR");
@@ -212,7 +220,7 @@ public final class StoreFixture implements AutoCloseable {
     }
 
     public ClaimAnswer claim(long jobId, UUID claimId) {
-        return claims.claim(rows.key(jobId), claimId, provider -> true);
+        return claims.claim(rows.key(jobId), claimId);
     }
 
     /** Claims it, for a send unless it was claimed before. */

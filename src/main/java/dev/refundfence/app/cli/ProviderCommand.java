@@ -54,8 +54,8 @@ abstract class ProviderCommand extends PrintingCommand {
     @Command(
             name = "resume",
             mixinStandardHelpOptions = true,
-            description = "Prints the pause of a provider and lifts it. Waiting refunds are woken gradually over the"
-                    + " next minutes.")
+            description =
+                    "Prints the pause of a provider and lifts it. Waiting refunds go out at the provider's rate limit.")
     static final class Resume extends ProviderCommand {
 
         @Option(names = "--reason", required = true, description = "The reason, for the record.")

@@ -49,7 +49,7 @@ class RefundMetrics implements MetricListener {
         startAtZero("refund.takeovers");
         startAtZero("refund.returned");
         startAtZero("refund.key.expired");
-        startAtZero("refund.sweep.started");
+        startAtZero("refund.admissions.expired");
         startAtZero("refund.stale.attempts.blocked", "cause", "write");
         startAtZero("refund.stale.attempts.blocked", "cause", "begin");
         startAtZero("refund.stale.attempts.blocked", "cause", "call_result");
@@ -77,7 +77,7 @@ class RefundMetrics implements MetricListener {
             case MetricEvent.Observed seen ->
                 count("refund.observations", "kind", seen.kind(), "matched", String.valueOf(seen.matched()));
             case MetricEvent.Moved moved -> onMoved(moved);
-            case MetricEvent.Swept swept -> count("refund.sweep.started");
+            case MetricEvent.AdmissionRanOut ranOut -> count("refund.admissions.expired");
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.refundfence.app.operator;
 
-import dev.refundfence.app.temporal.WorkflowWaker;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
@@ -40,12 +39,10 @@ public final class ApprovalService {
 
     private final Approvals approvals;
     private final RefundIntake intake;
-    private final WorkflowWaker waker;
 
-    ApprovalService(Approvals approvals, RefundIntake intake, WorkflowWaker waker) {
+    ApprovalService(Approvals approvals, RefundIntake intake) {
         this.approvals = approvals;
         this.intake = intake;
-        this.waker = waker;
     }
 
     /**
@@ -102,12 +99,8 @@ public final class ApprovalService {
 
     private void conclude(RefundKey key, Approvals.Answer answer, String what) {
         switch (answer) {
-            case APPLIED -> {
-                LOG.info("Refund {} was {}", key, what);
-                waker.wake(key);
-            }
-            // The first request may have ended in an unknown COMMIT, before it woke the workflow.
-            case ALREADY_APPLIED -> waker.wake(key);
+            case APPLIED -> LOG.info("Refund {} was {}", key, what);
+            case ALREADY_APPLIED -> LOG.debug("Refund {} was already {}", key, what);
             case NOT_FOUND -> throw new ProblemException(RequestProblem.NOT_FOUND, "there is no refund " + key);
             case CHANGED ->
                 throw new ProblemException(
@@ -147,7 +140,7 @@ public final class ApprovalService {
             throw StrictJson.invalid("refunds must be a list of 1 to " + MOST_LINES + " objects");
         }
         Function<RefundRequest, @Nullable AcceptAnswer> answer =
-                dryRun ? intake.preview(requests(lines))::next : request -> accept(request, operator);
+                dryRun ? intake.preview(requests(lines))::next : request -> intake.accept(request, operator);
         Set<RefundKey> keys = new HashSet<>();
         List<LineResult> results = new ArrayList<>();
         Map<String, Long> sums = new TreeMap<>();
@@ -159,14 +152,6 @@ public final class ApprovalService {
             }
         }
         return new Requested(dryRun, results, sums);
-    }
-
-    private AcceptAnswer accept(RefundRequest request, String operator) {
-        AcceptAnswer answer = intake.accept(request, operator);
-        if (answer instanceof AcceptAnswer.Accepted) {
-            waker.start(request);
-        }
-        return answer;
     }
 
     private static List<RefundRequest> requests(List<Line> lines) {

@@ -1,7 +1,6 @@
 package dev.refundfence.app.operator;
 
 import dev.refundfence.activity.Providers;
-import dev.refundfence.app.limits.RateLimits;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.StrictJson;
@@ -23,14 +22,11 @@ public final class ProviderService {
     private final Providers providers;
     private final ProviderControls controls;
     private final DatabaseWatch database;
-    private final RateLimits rateLimits;
 
-    public ProviderService(
-            Providers providers, ProviderControls controls, DatabaseWatch database, RateLimits rateLimits) {
+    public ProviderService(Providers providers, ProviderControls controls, DatabaseWatch database) {
         this.providers = providers;
         this.controls = controls;
         this.database = database;
-        this.rateLimits = rateLimits;
     }
 
     public void pause(String provider, String reason, String operator) {
@@ -60,7 +56,6 @@ public final class ProviderService {
         if (changed == null) {
             throw pauseChanged();
         }
-        rateLimits.apply(changed);
         LOG.info(
                 "Controls of {} changed: paused {}, {} calls a second",
                 provider,

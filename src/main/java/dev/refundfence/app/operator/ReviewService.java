@@ -1,6 +1,5 @@
 package dev.refundfence.app.operator;
 
-import dev.refundfence.app.temporal.WorkflowWaker;
 import dev.refundfence.http.ProblemCode;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
@@ -22,18 +21,16 @@ public final class ReviewService {
     private static final Logger LOG = LoggerFactory.getLogger(ReviewService.class);
 
     private final Resolutions resolutions;
-    private final WorkflowWaker waker;
     private final Resolutions.Manner manner;
 
-    public ReviewService(Resolutions resolutions, WorkflowWaker waker, Resolutions.Manner manner) {
+    public ReviewService(Resolutions resolutions, Resolutions.Manner manner) {
         this.resolutions = resolutions;
-        this.waker = waker;
         this.manner = manner;
     }
 
     /** This service, for a request that decides many refunds. */
     public ReviewService forBulk() {
-        return new ReviewService(resolutions, waker, Resolutions.Manner.IN_BULK);
+        return new ReviewService(resolutions, Resolutions.Manner.IN_BULK);
     }
 
     /** {@code status}: {@code applied}, {@code awaiting_approval} or {@code rejected}. */
@@ -62,13 +59,7 @@ public final class ReviewService {
 
     private Outcome outcome(ResolutionAnswer answer) {
         Outcome outcome = switch (answer) {
-            case ResolutionAnswer.Applied applied -> {
-                // Also for a repeat: the first request may have ended in an unknown COMMIT.
-                if (applied.jobId() != null) {
-                    waker.wake(applied.jobId());
-                }
-                yield new Outcome(applied.id(), "applied");
-            }
+            case ResolutionAnswer.Applied applied -> new Outcome(applied.id(), "applied");
             case ResolutionAnswer.AwaitingApproval(long id) -> new Outcome(id, "awaiting_approval");
             case ResolutionAnswer.Rejected(long id) -> new Outcome(id, "rejected");
             case ResolutionAnswer.Refused refused -> throw problem(refused);

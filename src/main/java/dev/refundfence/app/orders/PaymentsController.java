@@ -2,7 +2,6 @@ package dev.refundfence.app.orders;
 
 import static dev.refundfence.http.SignedPaths.CLIENT;
 
-import dev.refundfence.app.temporal.WorkflowWaker;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.Scope;
@@ -49,15 +48,12 @@ class PaymentsController {
     private final Payments payments;
     private final RefundQueries refunds;
     private final Holds holds;
-    private final WorkflowWaker waker;
 
-    PaymentsController(
-            Registrations registrations, Payments payments, RefundQueries refunds, Holds holds, WorkflowWaker waker) {
+    PaymentsController(Registrations registrations, Payments payments, RefundQueries refunds, Holds holds) {
         this.registrations = registrations;
         this.payments = payments;
         this.refunds = refunds;
         this.holds = holds;
-        this.waker = waker;
     }
 
     /**
@@ -136,7 +132,7 @@ class PaymentsController {
                         ? payments.dispute(scope, named(paymentId), body.disputed())
                         : payments.find(scope, named(paymentId)))
                 .orElseThrow(() -> notFound(paymentId));
-        holds.recheck(scope, paymentId).forEach(waker::wake);
+        holds.recheck(scope, paymentId);
         return PaymentAnswer.of(stored);
     }
 

@@ -3,7 +3,6 @@ package dev.refundfence.app.orders;
 import static dev.refundfence.http.SignedPaths.CLIENT;
 import static dev.refundfence.http.SignedPaths.KEY;
 
-import dev.refundfence.app.temporal.WorkflowWaker;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Scope;
@@ -49,8 +48,8 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * The refund API. Requests are idempotent, and a caller sees only its own refunds. A response waits only for MySQL; the workflow is started
- * or woken in the background, or by the sweep if that fails.
+ * The refund API. Requests are idempotent, and a caller sees only its own refunds. A response waits only for MySQL; the dispatcher starts
+ * or wakes the workflow.
  */
 @RestController
 @RequestMapping("/v1/refunds")
@@ -59,13 +58,11 @@ class RefundsController {
     private final RefundIntake intake;
     private final Cancellations cancellations;
     private final RefundQueries refunds;
-    private final WorkflowWaker waker;
 
-    RefundsController(RefundIntake intake, Cancellations cancellations, RefundQueries refunds, WorkflowWaker waker) {
+    RefundsController(RefundIntake intake, Cancellations cancellations, RefundQueries refunds) {
         this.intake = intake;
         this.cancellations = cancellations;
         this.refunds = refunds;
-        this.waker = waker;
     }
 
     /**
@@ -130,10 +127,7 @@ class RefundsController {
             case RefundOrders.Refused wrong -> throw OrderProblem.of(wrong.code(), wrong.message());
         };
         return switch (withNonce == null ? intake.accept(request) : withNonce) {
-            case AcceptAnswer.Accepted accepted -> {
-                waker.start(request);
-                yield RefundAnswer.accepted(request, accepted);
-            }
+            case AcceptAnswer.Accepted accepted -> RefundAnswer.accepted(request, accepted);
             case AcceptAnswer.AlreadyAccepted before -> answer(request.key(), true);
             case AcceptAnswer.Refused refused -> throw OrderProblem.of(refused.code(), refused.message());
             case AcceptAnswer.Conflict conflict ->
@@ -187,10 +181,7 @@ class RefundsController {
     RefundAnswer cancel(@RequestAttribute(CLIENT) String client, @PathVariable String operationKey) {
         RefundKey key = key(client, operationKey);
         return switch (cancellations.cancel(key)) {
-            case CancelAnswer.Cancelled cancelled -> {
-                waker.wake(key);
-                yield answer(key, false);
-            }
+            case CancelAnswer.Cancelled cancelled -> answer(key, false);
             case CancelAnswer.AlreadyBegun begun ->
                 throw new ProblemException(
                         OrderProblem.ALREADY_BEGUN, "it was already sent to its provider and cannot be cancelled");

@@ -5,7 +5,6 @@ import dev.refundfence.activity.OrderVerifier;
 import dev.refundfence.activity.PaymentActivityImpl;
 import dev.refundfence.activity.RefundServiceImpl;
 import dev.refundfence.activity.StatusActivityImpl;
-import dev.refundfence.app.temporal.WorkflowWaker;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.store.query.RefundQueries;
 import java.util.Map;
@@ -35,8 +34,7 @@ class TemporalCallersConfiguration {
     }
 
     @Bean
-    RefundServiceImpl refundService(
-            OrderSteps orders, PaymentActivityImpl payments, StatusActivityImpl statuses, WorkflowWaker waker) {
-        return new RefundServiceImpl(orders, payments, statuses, waker::wake);
+    RefundServiceImpl refundService(OrderSteps orders, PaymentActivityImpl payments, StatusActivityImpl statuses) {
+        return new RefundServiceImpl(orders, payments, statuses);
     }
 }

@@ -9,7 +9,6 @@ import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.app.operator.SingleSignOn;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.settings.RefundsProperties.Operator;
-import dev.refundfence.app.temporal.WorkflowWaker;
 import dev.refundfence.http.Problem;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
@@ -63,8 +62,8 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
     }
 
     @Bean
-    ReviewService reviewService(Resolutions resolutions, WorkflowWaker waker) {
-        return new ReviewService(resolutions, waker, Resolutions.Manner.SINGLY);
+    ReviewService reviewService(Resolutions resolutions) {
+        return new ReviewService(resolutions, Resolutions.Manner.SINGLY);
     }
 
     @Bean

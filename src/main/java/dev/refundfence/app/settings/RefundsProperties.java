@@ -26,8 +26,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param lease How long a claim holds a refund before another worker may take it over. It is longer for a provider
  *     whose time-outs need that: its longest look-up, or its read and its send, plus 5s.
- * @param sweepEvery The pause after each pass of the sweep, which looks for overdue refunds.
- * @param sweepAfter How long a refund may be due before the sweep wakes its workflow.
+ * @param sweepEvery The pause after each pass of the sweep, which lifts left-over holds and matches early evidence.
+ * @param admissionTimeout How long a refund that the dispatcher has admitted waits for its claim. Then it is admitted
+ *     again, and a stuck workflow run is replaced. Keep it above Temporal's workflow task time-out of 10s.
  * @param db the database
  * @param clients the callers that may request refunds, over HTTP or through Temporal, by scope
  * @param signatureWindow How far a signature's time may differ from ours, in either direction.
@@ -48,8 +49,8 @@ public record RefundsProperties(
         @DefaultValue("5s") @DurationMin(nanos = 1, message = LONGER)
         Duration sweepEvery,
 
-        @DefaultValue("30s") @DurationMin(nanos = 1, message = LONGER)
-        Duration sweepAfter,
+        @DefaultValue("15s") @DurationMin(nanos = 1, message = LONGER)
+        Duration admissionTimeout,
 
         @DefaultValue @Valid Db db,
         @DefaultValue Map<String, @Valid Client> clients,

@@ -3,9 +3,7 @@ package dev.refundfence.app.settlement;
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.operator.OperatorProblem;
 import dev.refundfence.app.settings.RefundsProperties;
-import dev.refundfence.app.temporal.WorkflowWaker;
 import dev.refundfence.core.Bounded;
-import dev.refundfence.core.RefundKey;
 import dev.refundfence.csv.CsvFile;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
@@ -30,7 +28,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,12 +61,11 @@ public final class Settlements {
     private final List<SettlementAccount> accounts;
     private final SettlementFiles files;
     private final Statements statements;
-    private final Consumer<RefundKey> wake;
     private final Bulkhead bulkhead;
     private final Semaphore room = new Semaphore(FILES_AT_ONCE);
     private final Set<Long> running = ConcurrentHashMap.newKeySet();
 
-    Settlements(RefundsProperties properties, Transactions transactions, WorkflowWaker waker, Bulkhead bulkhead) {
+    Settlements(RefundsProperties properties, Transactions transactions, Bulkhead bulkhead) {
         List<SettlementAccount> enabled = new ArrayList<>();
         properties
                 .enabledProviders()
@@ -78,7 +74,6 @@ public final class Settlements {
         this.accounts = List.copyOf(enabled);
         this.files = new SettlementFiles(transactions);
         this.statements = new Statements(transactions);
-        this.wake = waker::wake;
         this.bulkhead = bulkhead;
     }
 
@@ -211,7 +206,7 @@ public final class Settlements {
         SettlementFile left = files.leftUncompared();
         if (left != null && running.add(left.id())) {
             try {
-                files.compare(left, wake);
+                files.compare(left);
             } finally {
                 running.remove(left.id());
             }
@@ -249,7 +244,7 @@ public final class Settlements {
             if (file.state().equals(SettlementFile.STORING)) {
                 storeLines(file, upload, account);
             }
-            files.compare(file, wake);
+            files.compare(file);
         } catch (IOException | RuntimeException e) {
             LOG.error("Settlement file {} is not done; bring it again", file.id(), e);
         } finally {

@@ -7,21 +7,21 @@ import dev.refundfence.activity.PaymentActivityImpl;
 import dev.refundfence.activity.ProviderCall;
 import dev.refundfence.activity.Providers;
 import dev.refundfence.activity.RefundActivitiesImpl;
+import dev.refundfence.app.dispatch.Dispatcher;
 import dev.refundfence.app.limits.RateLimits;
 import dev.refundfence.app.settings.RefundsProperties;
-import dev.refundfence.app.sweep.Sweep;
-import dev.refundfence.app.temporal.WorkflowWaker;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.inbox.OutflowLookUps;
 import dev.refundfence.store.intake.Cancellations;
 import dev.refundfence.store.intake.RefundIntake;
+import dev.refundfence.store.job.Admissions;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
-import dev.refundfence.store.job.RateLimitedClaims;
-import dev.refundfence.store.operations.OverdueRefunds;
+import dev.refundfence.store.job.PermitBalances;
+import dev.refundfence.store.operations.DatabaseWatch;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.payment.Registrations;
 import dev.refundfence.workflow.contract.OrderSigner;
@@ -30,20 +30,27 @@ import io.temporal.client.WorkflowClient;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Creates the gateways, the activities and the sweep. */
+/** Creates the gateways, the activities and the dispatcher. */
 @Configuration(proxyBeanMethods = false)
 public class ProcessingConfiguration {
 
     @Bean
-    public Providers providers(RefundsProperties properties) {
+    PermitBalances permitBalances() {
+        return new PermitBalances();
+    }
+
+    @Bean
+    public Providers providers(RefundsProperties properties, PermitBalances balances) {
         Map<String, ProviderGateway> gateways = new HashMap<>();
         properties
                 .enabledProviders()
-                .forEach((name, provider) ->
-                        gateways.put(name, provider.installedType().open(provider.settings())));
+                .forEach((name, provider) -> gateways.put(
+                        name,
+                        provider.installedType().open(provider.settings().chargedBy(() -> balances.charge(name)))));
         return new Providers(gateways);
     }
 
@@ -53,13 +60,26 @@ public class ProcessingConfiguration {
     }
 
     @Bean
-    RateLimitedClaims rateLimitedClaims(
-            Transactions transactions, Claims claims, RateLimits rateLimits, Providers providers) {
-        return new RateLimitedClaims(
-                transactions,
-                claims,
-                rateLimits.configured(),
-                name -> providers.permitsPerCall(name) * rateLimits.factor(name));
+    RateLimits rateLimits(Providers providers) {
+        return new RateLimits(providers.names().stream()
+                .collect(Collectors.toUnmodifiableMap(
+                        name -> name,
+                        name -> providers.get(name).contract().wire().callsPerSecond())));
+    }
+
+    @Bean
+    Admissions admissions(
+            Transactions transactions,
+            Providers providers,
+            PermitBalances balances,
+            DatabaseWatch database,
+            RefundsProperties properties) {
+        List<Admissions.Account> accounts = providers.names().stream()
+                .map(name -> new Admissions.Account(
+                        name, providers.get(name).account(), providers.get(name).contract()))
+                .toList();
+        return new Admissions(
+                transactions, accounts, balances, properties.admissionTimeout(), () -> database.obstacle() == null);
     }
 
     @Bean
@@ -79,8 +99,13 @@ public class ProcessingConfiguration {
 
     @Bean
     RefundActivities refundActivities(
-            OrderSteps orders, RateLimitedClaims rateLimitedClaims, ProviderCall providerCall, FencedWrites writes) {
-        return new RefundActivitiesImpl(orders, rateLimitedClaims, providerCall, writes);
+            OrderSteps orders,
+            Claims claims,
+            Admissions admissions,
+            PermitBalances balances,
+            ProviderCall providerCall,
+            FencedWrites writes) {
+        return new RefundActivitiesImpl(orders, claims, admissions, balances, providerCall, writes);
     }
 
     @Bean
@@ -90,18 +115,13 @@ public class ProcessingConfiguration {
 
     @Bean
     OutflowCalls outflowCalls(
-            Transactions transactions,
-            EvidenceInbox inbox,
-            Providers providers,
-            RateLimitedClaims rateLimit,
-            WorkflowWaker waker,
-            RefundsProperties properties) {
-        OutflowLookUps lookUps = new OutflowLookUps(transactions, properties.lease());
-        return new OutflowCalls(lookUps, inbox, providers, rateLimit::takeCall, waker::wake);
+            Transactions transactions, EvidenceInbox inbox, Providers providers, RefundsProperties properties) {
+        return new OutflowCalls(new OutflowLookUps(transactions, properties.lease()), inbox, providers);
     }
 
     @Bean
-    Sweep sweep(OverdueRefunds overdueRefunds, WorkflowClient client, RefundsProperties properties) {
-        return new Sweep(overdueRefunds, client, properties.sweepAfter(), properties.lease());
+    Dispatcher dispatcher(
+            Admissions admissions, PermitBalances balances, OutflowCalls outflows, WorkflowClient client) {
+        return new Dispatcher(admissions, balances, outflows, client);
     }
 }

@@ -3,6 +3,7 @@ package dev.refundfence.app.startup;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.activity.PaymentReader;
 import dev.refundfence.activity.Providers;
+import dev.refundfence.app.dispatch.Dispatcher;
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.limits.RequestPools;
 import dev.refundfence.app.operator.SingleSignOn;
@@ -17,13 +18,13 @@ import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.intake.Cancellations;
 import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.intake.RefundIntake;
+import dev.refundfence.store.job.Admissions;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
 import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.LowBalances;
 import dev.refundfence.store.operations.DeskSessions;
-import dev.refundfence.store.operations.OverdueRefunds;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.operations.SsoAccounts;
 import dev.refundfence.store.outbox.Outbox;
@@ -114,12 +115,18 @@ class StoreConfiguration {
 
     @Bean
     RefundIntake refundIntake(
-            Transactions transactions, Providers providers, DailyLimits limits, RefundsProperties properties) {
+            Transactions transactions,
+            Providers providers,
+            DailyLimits limits,
+            Admissions admissions,
+            Dispatcher dispatcher,
+            RefundsProperties properties) {
         return new RefundIntake(
-                transactions,
-                contracts(providers),
-                limits,
-                properties.approval().above());
+                        transactions,
+                        contracts(providers),
+                        limits,
+                        properties.approval().above())
+                .startingAtOnce(admissions, dispatcher::startAtOnce);
     }
 
     @Bean
@@ -180,11 +187,6 @@ class StoreConfiguration {
     @Bean
     DeskSessions deskSessions(RequestPools pools) {
         return new DeskSessions(new Transactions(pools.reads()), new Transactions(pools.writes()));
-    }
-
-    @Bean
-    OverdueRefunds overdueRefunds(Transactions transactions, Providers providers) {
-        return new OverdueRefunds(transactions, accounts(providers));
     }
 
     private static Function<String, @Nullable ProviderContract> contracts(Providers providers) {

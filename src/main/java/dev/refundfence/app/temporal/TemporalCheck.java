@@ -50,12 +50,8 @@ public class TemporalCheck {
         this.namespace = namespace;
     }
 
-    /**
-     * Refuses the start, naming the fix, if the server cannot be used.
-     *
-     * @return whether the server supports task queue rate limits; the embedded one does not
-     */
-    boolean refuseIfUnfit() {
+    /** Refuses the start, naming the fix, if the server cannot be used. */
+    void refuseIfUnfit() {
         try {
             describeNamespace(FIRST_TIMEOUT_SECONDS);
         } catch (StatusRuntimeException e) {
@@ -63,10 +59,11 @@ public class TemporalCheck {
         }
         try {
             addMissingSearchAttributes();
-            return true;
         } catch (StatusRuntimeException refused) {
             // ALREADY_EXISTS: another instance added them just now.
-            return refused.getStatus().getCode() == Status.Code.ALREADY_EXISTS || checkBySearching(refused);
+            if (refused.getStatus().getCode() != Status.Code.ALREADY_EXISTS) {
+                checkBySearching(refused);
+            }
         }
     }
 
@@ -132,11 +129,8 @@ public class TemporalCheck {
         }
     }
 
-    /**
-     * Temporal Cloud and the default authorizer deny OperatorService to workers. Returns the same as {@link
-     * #refuseIfUnfit}.
-     */
-    private boolean checkBySearching(StatusRuntimeException refused) {
+    /** Temporal Cloud and the default authorizer deny OperatorService to workers. */
+    private void checkBySearching(StatusRuntimeException refused) {
         String commands;
         try {
             commands = RefundSearchAttributes.ALL.stream()
@@ -147,15 +141,11 @@ public class TemporalCheck {
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
                 // The embedded test server cannot search. The code that starts it adds our attributes.
-                LOG.warn(
-                        "Temporal at {} is embedded: its search attributes are not checked, and it has"
-                                + " no rate limits, so each instance makes as many calls a second as a provider's limit"
-                                + " allows",
-                        address());
-                return false;
+                LOG.info("Temporal at {} is embedded, so its search attributes are not checked", address());
+            } else {
+                LOG.warn("search attributes cannot be checked ({}); no refund runs without {}", cause(e), wanted());
             }
-            LOG.warn("search attributes cannot be checked ({}); no refund runs without {}", cause(e), wanted());
-            return true;
+            return;
         }
         if (!commands.isEmpty()) {
             throw StartRefusedException.serviceMissing(
@@ -164,7 +154,6 @@ public class TemporalCheck {
                             + commands,
                     refused);
         }
-        return true;
     }
 
     /** A query that names an unknown attribute is invalid. */

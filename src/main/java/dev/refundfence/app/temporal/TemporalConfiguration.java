@@ -3,32 +3,27 @@ package dev.refundfence.app.temporal;
 import dev.refundfence.activity.PaymentActivityImpl;
 import dev.refundfence.activity.ProviderCall;
 import dev.refundfence.activity.Providers;
-import dev.refundfence.activity.RefundActivitiesImpl;
 import dev.refundfence.activity.RefundServiceImpl;
 import dev.refundfence.activity.StatusActivityImpl;
+import dev.refundfence.app.dispatch.Dispatcher;
 import dev.refundfence.app.limits.RateLimits;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.settings.StartRefusedException;
 import dev.refundfence.provider.ProviderContract;
-import dev.refundfence.rules.SendRules;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.Claims;
-import dev.refundfence.store.job.RateLimitedClaims;
 import dev.refundfence.store.operations.DatabaseWatch;
 import dev.refundfence.store.operations.ProviderControls;
-import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.workflow.AwaitWorkflowImpl;
 import dev.refundfence.workflow.PaymentWorkflowImpl;
 import dev.refundfence.workflow.RefundWorkflowImpl;
 import dev.refundfence.workflow.StatusWorkflowImpl;
 import dev.refundfence.workflow.contract.RefundActivities;
 import dev.refundfence.workflow.contract.RefundDataConverter;
-import dev.refundfence.workflow.contract.RefundStarts;
 import dev.refundfence.workflow.contract.TaskQueues;
 import io.temporal.authorization.AuthorizationGrpcMetadataProvider;
 import io.temporal.client.WorkflowClient;
 import io.temporal.common.converter.DataConverter;
-import io.temporal.common.interceptors.WorkerInterceptor;
 import io.temporal.envconfig.ClientConfigProfile;
 import io.temporal.serviceclient.GrpcCompression;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
@@ -42,27 +37,22 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.InitializingBean;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.DependsOn;
 import org.springframework.core.NestedExceptionUtils;
 
-/** Configures Temporal: the connection, the data converter, worker sizes, and one gate worker per provider. */
+/** Configures Temporal: the connection, the data converter, and the worker's sizes. */
 @Configuration(proxyBeanMethods = false)
 class TemporalConfiguration {
 
-    // A gate claim is one short transaction, so a few pollers sustain any realistic rate.
-    private static final int GATE_POLLERS = 4;
-    // Kept small, so that a backlog stays in Temporal's order and a stall does not cause a burst.
-    private static final int GATE_SLOTS = 8;
+    // Only the claims that follow a caller's update are ordinary activities.
+    private static final int ACTIVITY_POLLERS = 4;
 
     // With the default of 5, 32 clients at once see seconds of tail latency.
     private static final int WORKFLOW_POLLERS = 24;
@@ -119,33 +109,6 @@ class TemporalConfiguration {
         return RefundDataConverter.create();
     }
 
-    @Bean(destroyMethod = "close")
-    WorkflowWaker workflowWaker(WorkflowClient client, RefundQueries refunds) {
-        return new WorkflowWaker(
-                refund -> RefundStarts.startEagerly(client, refund),
-                refund -> RefundStarts.wake(client, refund),
-                refunds);
-    }
-
-    @Bean
-    RateLimits rateLimits(Providers providers, ProviderControls controls, GateQueues queues) {
-        Map<String, Double> rates = new TreeMap<>();
-        for (String provider : providers.names()) {
-            rates.put(provider, providers.get(provider).contract().wire().callsPerSecond());
-        }
-        return new RateLimits(
-                rates,
-                providers.names().stream()
-                        .filter(name -> isReadWhenOld(providers.get(name).contract()))
-                        .collect(Collectors.toSet()),
-                controls,
-                (provider, rate, why) -> queues.apply(provider, rate / providers.permitsPerCall(provider), why));
-    }
-
-    private static boolean isReadWhenOld(ProviderContract contract) {
-        return SendRules.needsRead(contract, true) && !SendRules.needsRead(contract, false);
-    }
-
     @Bean
     DatabaseWatch databaseWatch(Transactions transactions, WorkflowClient client, RefundsProperties properties) {
         return new DatabaseWatch(
@@ -163,12 +126,17 @@ class TemporalConfiguration {
                         properties.db().diskMayLag()));
     }
 
-    /** Runs after the gates, whose check reports an unreachable server better, and before any polling or serving. */
+    /** Runs before any polling or serving. */
     @Bean
-    @DependsOn("gateWorkers")
     NamespaceOwner namespaceOwner(
-            WorkflowClient client, DatabaseWatch watch, Providers providers, RefundsProperties properties)
+            WorkflowClient client,
+            TemporalCheck check,
+            DatabaseWatch watch,
+            Providers providers,
+            RefundsProperties properties)
             throws InterruptedException {
+        // First, because it explains an unreachable server better.
+        check.refuseIfUnfit();
         var owner = new NamespaceOwner(watch, client.getOptions().getNamespace(), Set.copyOf(providers.names()));
         owner.requireOurs(properties.db().checkEvery());
         return owner;
@@ -200,45 +168,8 @@ class TemporalConfiguration {
     }
 
     @Bean
-    Workers workers(WorkerFactory factory, GateWorkers gates, Claims claims, ProviderCall calls) {
-        return new Workers(factory, gates, claims, calls);
-    }
-
-    @Bean
-    GateWorkers gateWorkers(
-            WorkflowClient client,
-            RateLimits rateLimits,
-            RateLimitedClaims rateLimitedClaims,
-            TemporalCheck check,
-            Providers providers,
-            ObjectProvider<WorkerInterceptor> interceptors) {
-        boolean serverLimitsRates = check.refuseIfUnfit();
-        WorkerFactory factory = WorkerFactory.newInstance(
-                client,
-                WorkerFactoryOptions.newBuilder()
-                        .setWorkerInterceptors(interceptors.orderedStream().toArray(WorkerInterceptor[]::new))
-                        .build());
-        rateLimits.current().forEach((provider, rate) -> {
-            Worker gate = factory.newWorker(
-                    TaskQueues.gate(provider),
-                    gateOptions(rate / providers.permitsPerCall(provider), serverLimitsRates));
-            gate.registerActivitiesImplementations(RefundActivitiesImpl.gate(rateLimitedClaims, provider));
-        });
-        return new GateWorkers(factory, rateLimitedClaims);
-    }
-
-    /** One worker per provider. They have their own factory, so that they can be stopped before the other workers. */
-    record GateWorkers(WorkerFactory factory, RateLimitedClaims rateLimitedClaims) {}
-
-    private static WorkerOptions gateOptions(double callsPerSecond, boolean serverLimitsRates) {
-        WorkerOptions.Builder options = WorkerOptions.newBuilder()
-                // The server enforces this for the whole queue, across all workers.
-                .setMaxTaskQueueActivitiesPerSecond(callsPerSecond)
-                .setMaxConcurrentActivityExecutionSize(GATE_SLOTS)
-                .setMaxConcurrentActivityTaskPollers(GATE_POLLERS);
-        return serverLimitsRates
-                ? options.build()
-                : options.setMaxWorkerActivitiesPerSecond(callsPerSecond).build();
+    Workers workers(WorkerFactory factory, Dispatcher dispatcher, Claims claims, ProviderCall calls) {
+        return new Workers(factory, dispatcher, claims, calls);
     }
 
     /**
@@ -248,11 +179,12 @@ class TemporalConfiguration {
     record Slots(int count) {}
 
     @Bean
-    Slots slots(Providers providers, RateLimits rateLimits) {
+    Slots slots(Providers providers, RateLimits rateLimits, ProviderControls controls) {
         return new Slots(DATABASE_STEPS
-                + rateLimits.current().entrySet().stream()
-                        .mapToInt(
-                                limit -> inFlight(providers.get(limit.getKey()).contract(), limit.getValue()))
+                + providers.names().stream()
+                        .mapToInt(name -> inFlight(
+                                providers.get(name).contract(),
+                                Objects.requireNonNull(rateLimits.of(controls.of(name)))))
                         .sum());
     }
 
@@ -268,7 +200,8 @@ class TemporalConfiguration {
                             or(given.getMaxConcurrentActivityExecutionSize(), DATABASE_STEPS))
                     .setMaxConcurrentWorkflowTaskPollers(
                             or(given.getMaxConcurrentWorkflowTaskPollers(), WORKFLOW_POLLERS))
-                    .setMaxConcurrentActivityTaskPollers(or(given.getMaxConcurrentActivityTaskPollers(), GATE_POLLERS))
+                    .setMaxConcurrentActivityTaskPollers(
+                            or(given.getMaxConcurrentActivityTaskPollers(), ACTIVITY_POLLERS))
                     // The default of one second fails healthy tasks on a cold or busy machine.
                     .setDefaultDeadlockDetectionTimeout(Duration.ofSeconds(10).toMillis())
                     // Workflow tasks only: a database round trip costs more on a virtual thread.
@@ -288,7 +221,7 @@ class TemporalConfiguration {
         return given > 0 ? given : ours;
     }
 
-    /** The number of calls in flight if every call times out, plus the one-second burst that the server allows. */
+    /** The number of calls in flight if every call times out, plus one second's burst. */
     static int inFlight(ProviderContract contract, double callsPerSecond) {
         Duration longest = contract.exchangeTimeout(contract.lookup().maxRequests());
         return (int) Math.ceil(callsPerSecond * (longest.toMillis() / 1000.0 + 1));

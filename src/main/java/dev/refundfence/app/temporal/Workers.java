@@ -1,9 +1,9 @@
 package dev.refundfence.app.temporal;
 
 import dev.refundfence.activity.ProviderCall;
+import dev.refundfence.app.dispatch.Dispatcher;
 import dev.refundfence.sql.DatabaseFailedException;
 import dev.refundfence.store.job.Claims;
-import dev.refundfence.store.job.RateLimitedClaims;
 import io.temporal.worker.WorkerFactory;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -13,9 +13,9 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Starts the workers last and stops them first.
+ * Starts the workers and the dispatcher last and stops them first.
  *
- * <p>On stop, the fast lane and the gates close, so no new claims are made. Claimed refunds are finished, because no
+ * <p>On stop, the dispatcher ends, and no new claims are made. Claimed refunds are finished, because no
  * other worker may take them before their lease expires. Calls in flight end before the connection pool closes, because
  * their replies must be stored as evidence.
  */
@@ -36,15 +36,13 @@ class Workers implements SmartLifecycle {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     private final WorkerFactory factory;
-    private final WorkerFactory gates;
-    private final RateLimitedClaims rateLimitedClaims;
+    private final Dispatcher dispatcher;
     private final Claims claims;
     private final ProviderCall calls;
 
-    Workers(WorkerFactory factory, TemporalConfiguration.GateWorkers gates, Claims claims, ProviderCall calls) {
+    Workers(WorkerFactory factory, Dispatcher dispatcher, Claims claims, ProviderCall calls) {
         this.factory = factory;
-        this.gates = gates.factory();
-        this.rateLimitedClaims = gates.rateLimitedClaims();
+        this.dispatcher = dispatcher;
         this.claims = claims;
         this.calls = calls;
     }
@@ -52,17 +50,14 @@ class Workers implements SmartLifecycle {
     @Override
     public void start() {
         factory.start();
-        gates.start();
+        dispatcher.start();
         LOG.info("workers are polling");
     }
 
     @Override
     public void stop() {
         long started = System.nanoTime();
-        rateLimitedClaims.closeFastLane();
-        // Wait for termination: a claim made after the last check below would be left behind.
-        gates.shutdown();
-        gates.awaitTermination(DRAIN_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
+        stopDispatcher();
         int left = awaitEndOfClaims(started);
         factory.shutdown();
         factory.awaitTermination(STOP_TIMEOUT.toNanos() - (System.nanoTime() - started), TimeUnit.NANOSECONDS);
@@ -79,6 +74,17 @@ class Workers implements SmartLifecycle {
             LOG.warn(
                     "a call was still in flight after {} s; its reply may be lost and will be looked up",
                     STOP_TIMEOUT.toSeconds());
+        }
+    }
+
+    private void stopDispatcher() {
+        dispatcher.stop();
+        try {
+            if (!dispatcher.awaitEnd(WORKFLOW_TASK_TIMEOUT)) {
+                LOG.warn("a start or a look-up of the dispatcher has not ended; its work will be due again");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 

@@ -37,7 +37,7 @@ class TracingConfiguration {
             // No baggage: a stranger's would be copied into the workflow's history.
             "otel.propagators", "tracecontext");
 
-    /** Wrapped, because Temporal's starter would trace the main worker a second time, and not the gates. */
+    /** Wrapped, because Temporal's starter would trace the worker a second time. */
     record Traces(AutoConfiguredOpenTelemetrySdk sdk) implements AutoCloseable {
 
         OpenTelemetry api() {

@@ -3,7 +3,6 @@ package dev.refundfence.app.webhook;
 import dev.refundfence.activity.Providers;
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.settings.RefundsProperties;
-import dev.refundfence.app.temporal.WorkflowWaker;
 import dev.refundfence.http.ProblemCode;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
@@ -46,7 +45,6 @@ class WebhookController {
     private final Map<String, Endpoint> endpoints = new HashMap<>();
     private final Set<String> providerNames;
     private final EvidenceInbox inbox;
-    private final WorkflowWaker waker;
     private final Bulkhead bulkhead;
 
     /** {@code source}: the provider and account that its evidence is stored under. */
@@ -70,12 +68,7 @@ class WebhookController {
         }
     }
 
-    WebhookController(
-            RefundsProperties properties,
-            Providers providers,
-            EvidenceInbox inbox,
-            WorkflowWaker waker,
-            Bulkhead bulkhead) {
+    WebhookController(RefundsProperties properties, Providers providers, EvidenceInbox inbox, Bulkhead bulkhead) {
         properties.enabledProviders().forEach((name, provider) -> {
             ProviderSettings settings = provider.settings();
             if (!settings.webhookSecrets().isEmpty()) {
@@ -87,7 +80,6 @@ class WebhookController {
         });
         this.providerNames = properties.enabledProviders().keySet();
         this.inbox = inbox;
-        this.waker = waker;
         this.bulkhead = bulkhead;
     }
 
@@ -159,11 +151,9 @@ class WebhookController {
             }
             case WebhookMessage.Authentic authentic -> store(endpoint, authentic.event());
             case WebhookMessage.Disputed(Dispute dispute) -> {
-                EvidenceInbox.DisputeAnswer stored = inbox.store(endpoint.source(), dispute);
-                if (stored.applied()) {
+                if (inbox.store(endpoint.source(), dispute)) {
                     LOG.warn("payment_disputed: {} reported {}", provider, dispute);
                 }
-                stored.wake().forEach(waker::wake);
             }
             case WebhookMessage.Hinted hinted -> inbox.store(endpoint.source(), hinted.hint());
             case WebhookMessage.Uncollected uncollected -> inbox.store(endpoint.source(), uncollected);
@@ -196,12 +186,8 @@ class WebhookController {
                         stored.observationId());
             case InboxAnswer.Outside stored ->
                 LOG.info("{} reported a refund made elsewhere: observation {}", provider, stored.observationId());
-            case InboxAnswer.Matched stored -> {
+            case InboxAnswer.Matched stored ->
                 LOG.info("{} sent a webhook about {}", provider, stored.refund().key());
-                if (stored.wake()) {
-                    waker.wake(stored.refund().key());
-                }
-            }
             case InboxAnswer.SeenBefore again -> LOG.info("A webhook from {} was a duplicate", provider);
         }
     }

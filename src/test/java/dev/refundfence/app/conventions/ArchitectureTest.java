@@ -61,8 +61,7 @@ class ArchitectureTest {
             "job.LockedRefund",
             "job.LostCommits",
             "job.RefundHistory",
-            "job.Transitions",
-            "inbox.OrphanMatcher");
+            "job.Transitions");
 
     private static final Pattern WRITES_REFUND_JOBS = Pattern.compile(
             "(update|insertInto|mergeInto|deleteFrom|delete|truncate)\\s*\\(\\s*(Tables\\.)?REFUND_JOBS\\b"

@@ -3,7 +3,6 @@ package dev.refundfence.app.desk;
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.startup.Problems;
-import dev.refundfence.app.temporal.WorkflowWaker;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.provider.Dispute;
@@ -96,7 +95,6 @@ final class DeskFixture {
         beans.registerBean(Payments.class, () -> store.payments);
         beans.registerBean(
                 Approvals.class, () -> new Approvals(transactions, new DailyLimits(Map.of()), StoreFixture.STAFF));
-        beans.registerBean(WorkflowWaker.class, () -> new WorkflowWaker(refund -> {}, refund -> {}, refunds));
         beans.registerBean(SsoAccounts.class, () -> new SsoAccounts(transactions, transactions, ""));
         beans.registerBean(DatabaseWatch.class, () -> store.watch());
         List.of(

@@ -44,7 +44,7 @@ class MetricNamesTest {
 
     private static final List<MetricEvent> EVERYTHING = List.of(
             new MetricEvent.RefundRequested(new AcceptAnswer.Conflict("a", "b")),
-            new MetricEvent.ClaimRequested(new ClaimAnswer(ClaimAnswer.Result.NOT_FOUND, null, null)),
+            new MetricEvent.ClaimRequested(new ClaimAnswer(ClaimAnswer.Result.NOT_FOUND, null, null, null)),
             new MetricEvent.CallRequested(new BeginAnswer.Refused(StopReason.KEY_TOO_OLD)),
             new MetricEvent.Called("ledger", NextAction.SEND, new ProviderOutcome.Unknown("cut")),
             new MetricEvent.WriteRequested(WriteAnswer.SUPERSEDED),
@@ -52,7 +52,7 @@ class MetricNamesTest {
             new MetricEvent.TakenOver(),
             new MetricEvent.Observed("event", true),
             new MetricEvent.Moved(RefundState.SUCCEEDED, null, Duration.ofSeconds(2)),
-            new MetricEvent.Swept());
+            new MetricEvent.AdmissionRanOut());
 
     private static final PrometheusMeterRegistry REGISTRY = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
 

@@ -16,7 +16,6 @@ import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.rules.Decision;
 import dev.refundfence.rules.Decision.Why;
 import dev.refundfence.store.inbox.EvidenceInbox;
-import dev.refundfence.store.operations.OverdueRefunds;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -169,9 +168,14 @@ class RefundMetricsTest {
     }
 
     @Test
-    void refund_that_the_sweep_woke_is_counted() {
-        new OverdueRefunds(scene.transactions, provider -> "default").reportStarted();
+    void admission_is_counted_only_when_it_runs_out_unclaimed() {
+        long job = scene.accepted();
+        assertThat(scene.admissions.admitDueWork()).hasSize(1);
+        assertThat(scene.count("refund.admissions.expired")).isZero();
 
-        assertThat(scene.count("refund.sweep.started")).isEqualTo(1);
+        scene.change(job, "wake_at = UTC_TIMESTAMP(6) - INTERVAL 1 SECOND");
+        scene.admissions.admitDueWork();
+
+        assertThat(scene.count("refund.admissions.expired")).isEqualTo(1);
     }
 }

@@ -1,6 +1,9 @@
 package dev.refundfence.app.metrics;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.refundfence.activity.OutflowCalls;
+import dev.refundfence.activity.Providers;
+import dev.refundfence.app.dispatch.Dispatcher;
 import dev.refundfence.app.startup.SharedTables;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
@@ -20,17 +23,21 @@ import dev.refundfence.rules.CallResult;
 import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
+import dev.refundfence.store.inbox.OutflowLookUps;
 import dev.refundfence.store.intake.RefundIntake;
+import dev.refundfence.store.job.Admissions;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
 import dev.refundfence.store.job.ForcedWrites;
-import dev.refundfence.store.job.RateLimitedClaims;
+import dev.refundfence.store.job.PermitBalances;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.query.RefundQueries;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.temporal.client.WorkflowClient;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
@@ -60,8 +67,14 @@ public final class RefundScene {
             transactions, provider -> LedgerContract.USUAL, provider -> "default", Duration.ofSeconds(30));
     final FencedWrites writes = new FencedWrites(transactions, "worker-1", provider -> LedgerContract.USUAL);
     final ForcedWrites forced = new ForcedWrites(writes);
-    private final RateLimitedClaims lanes = new RateLimitedClaims(
-            transactions, new Claims(transactions, HOLDER, provider -> "default"), Map.of("ledger", 1e6));
+    public final PermitBalances balances = new PermitBalances();
+    public final Admissions admissions = new Admissions(
+            transactions,
+            List.of(new Admissions.Account("ledger", "default", LedgerContract.USUAL)),
+            balances,
+            Duration.ofHours(1),
+            () -> true);
+    private final Claims claims = new Claims(transactions, HOLDER, provider -> "default");
 
     /** Begins with empty tables. */
     public RefundScene() {
@@ -91,11 +104,25 @@ public final class RefundScene {
     }
 
     public RefundKey key(long jobId) {
-        return new RefundQueries(transactions).request(jobId).key();
+        return new RefundKey(
+                SHOP,
+                new OperationKey(sql.sql("SELECT operation_key FROM refund_jobs WHERE id = ?")
+                        .param(jobId)
+                        .query(String.class)
+                        .single()));
+    }
+
+    /** A dispatcher for these tables that is not started. It knows no provider, so it cannot look outflows up. */
+    public Dispatcher dispatcher(WorkflowClient client) {
+        var outflows = new OutflowCalls(
+                new OutflowLookUps(transactions, Duration.ofSeconds(30)),
+                new EvidenceInbox(transactions),
+                new Providers(Map.of()));
+        return new Dispatcher(admissions, balances, outflows, client);
     }
 
     ClaimAnswer claim(long jobId) {
-        return lanes.claim(key(jobId), UUID.randomUUID());
+        return claims.claim(key(jobId), UUID.randomUUID());
     }
 
     Fence claimed(long jobId) {

@@ -4,11 +4,9 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.startup.Problems;
-import dev.refundfence.app.temporal.WorkflowWaker;
 import dev.refundfence.provider.ledger.LedgerContract;
 import dev.refundfence.provider.ledger.LedgerGateway.LedgerPayment;
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.sql.SeenNonces;
@@ -25,12 +23,8 @@ import dev.refundfence.store.payment.Registrations;
 import dev.refundfence.store.query.RefundQueries;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Queue;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -53,8 +47,6 @@ final class IntakeFixture implements AutoCloseable {
     private static final List<String> CLIENTS = List.of(SHOP, OTHER, SLOW);
 
     private static IntakeFixture shared;
-
-    private final BlockingQueue<RefundRequest> started = new LinkedBlockingQueue<>();
 
     /** Every answer that was counted. */
     final Queue<AcceptAnswer> counted = new ConcurrentLinkedQueue<>();
@@ -113,7 +105,6 @@ final class IntakeFixture implements AutoCloseable {
         put(beans, Bulkhead.class, () -> new Bulkhead(Duration.ofSeconds(2)));
         put(beans, Holds.class, () -> new Holds(transactions));
         put(beans, SeenNonces.class, () -> new SeenNonces(transactions));
-        put(beans, WorkflowWaker.class, () -> new WorkflowWaker(started::add, refund -> {}, refunds));
     }
 
     private void hear(MetricEvent news) {
@@ -182,14 +173,6 @@ final class IntakeFixture implements AutoCloseable {
 
     <T> T bean(String name, Class<T> type) {
         return context.getBean(name, type);
-    }
-
-    /** Waits until the start of that refund's workflow was requested. */
-    void awaitStart(String operationKey) throws InterruptedException {
-        RefundRequest told;
-        do {
-            told = Objects.requireNonNull(started.poll(10, TimeUnit.SECONDS), "nobody told the workflow");
-        } while (!told.key().operationKey().value().equals(operationKey));
     }
 
     long count(String query) {

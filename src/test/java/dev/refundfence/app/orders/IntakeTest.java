@@ -284,15 +284,6 @@ class IntakeTest {
     }
 
     @Test
-    void workflow_of_each_new_refund_is_started_in_the_background() throws InterruptedException {
-        shop.pay(pay, 100);
-        shop.refund(name, pay, 60);
-        shop.refund(name, pay, 60);
-
-        fixture.awaitStart(name);
-    }
-
-    @Test
     void client_that_calls_too_often_waits_and_holds_up_nobody_else() {
         OrdersCaller slow = fixture.as(IntakeFixture.SLOW);
         slow.get("/v1/refunds");

@@ -94,13 +94,18 @@ class ProvidersApiTest {
     }
 
     @Test
-    void rate_limit_is_applied_to_the_gate_and_shown() {
+    void rate_limit_is_stored_and_shown() {
         assertThat(put("ann", "{\"calls_per_second\":12.5,\"reason\":\"their limit\"}")
                         .body()
                         .path("calls_per_second")
                         .asDouble())
                 .isEqualTo(12.5);
-        assertThat(fixture.held).containsEntry("ledger", 12.5);
+        assertThat(fixture.as("vera")
+                        .get(LEDGER)
+                        .body()
+                        .path("calls_per_second")
+                        .asDouble())
+                .isEqualTo(12.5);
     }
 
     @ParameterizedTest

@@ -10,7 +10,6 @@ import dev.refundfence.app.operator.ApprovalService;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.settlement.Settlements;
 import dev.refundfence.app.startup.Problems;
-import dev.refundfence.app.temporal.WorkflowWaker;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
@@ -67,7 +66,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -104,8 +102,6 @@ final class ReviewApiFixture implements AutoCloseable {
     private final Transactions transactions;
     private final ConfigurableApplicationContext context;
     final JdbcClient sql;
-    /** The rate limits sent to Temporal, in calls per second by provider. */
-    final Map<String, Double> held = new ConcurrentHashMap<>();
 
     // Not a @Configuration, or the real application's component scan would pick it up.
     @EnableAutoConfiguration(
@@ -131,15 +127,6 @@ final class ReviewApiFixture implements AutoCloseable {
     })
     static class TestApplication {}
 
-    private boolean holds(String provider, double callsPerSecond, String why) {
-        held.put(provider, callsPerSecond);
-        return true;
-    }
-
-    private static void away(RefundRequest refund) {
-        throw new IllegalStateException("Temporal is away");
-    }
-
     ReviewApiFixture() {
         Schema.migrate(
                 new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword()), access.user());
@@ -161,10 +148,6 @@ final class ReviewApiFixture implements AutoCloseable {
                     beans.registerBean(
                             RefundIntake.class, () -> new RefundIntake(transactions, ReviewApiFixture::contract));
                     beans.registerBean(RefundQueries.class, () -> refunds);
-                    // Responses must not depend on Temporal.
-                    beans.registerBean(
-                            WorkflowWaker.class,
-                            () -> new WorkflowWaker(ReviewApiFixture::away, ReviewApiFixture::away, refunds));
                     beans.registerBean(
                             Resolutions.class,
                             () -> new Resolutions(
@@ -188,9 +171,7 @@ final class ReviewApiFixture implements AutoCloseable {
                                     new InMemoryRegistry(),
                                     new DatabaseWatch.Settings(
                                             Duration.ofHours(1), Duration.ZERO, Duration.ZERO, false)));
-                    beans.registerBean(
-                            RateLimits.class,
-                            () -> new RateLimits(Map.of("ledger", 100.0), Set.of(), controls, this::holds));
+                    beans.registerBean(RateLimits.class, () -> new RateLimits(Map.of("ledger", 100.0)));
                     beans.registerBean(Transactions.class, () -> transactions);
                     beans.registerBean(Providers.class, () -> new Providers(Map.of("ledger", LEDGER)));
                 })
@@ -329,8 +310,12 @@ final class ReviewApiFixture implements AutoCloseable {
     /** Claims the refund, begins the call, and moves it to review without a reply. */
     void toReview(long jobId, NextAction call) {
         Duration lease = Duration.ofSeconds(30);
+        OperationKey key = new OperationKey(sql.sql("SELECT operation_key FROM refund_jobs WHERE id = ?")
+                .param(jobId)
+                .query(String.class)
+                .single());
         Fence fence = new Claims(transactions, new Claims.Holder("w", lease), provider -> "default")
-                .claim(new RefundQueries(transactions).request(jobId).key(), UUID.randomUUID(), provider -> true)
+                .claim(new RefundKey(SHOP, key), UUID.randomUUID())
                 .fence();
         new FencedCalls(transactions, ReviewApiFixture::contract, provider -> "default", lease)
                 .begin(fence, call, order -> "request");

@@ -35,8 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("crashes")
 class CrashIT {
 
-    // Low enough that every claim draws from the rate limit and so passes the same pause points.
-    private static final double CALLS_PER_SECOND = 19;
+    // High enough that no refund queues, which would add a claim and its pause points.
+    private static final double CALLS_PER_SECOND = 100;
     private static final Pattern ONLY = Pattern.compile(System.getProperty("crash.only", ""));
 
     @TempDir
@@ -55,7 +55,7 @@ class CrashIT {
                 Progress.to(System.out),
                 StackPlan.passing(folder)
                         .with("REFUNDS_SWEEP_EVERY", "1s")
-                        .with("REFUNDS_SWEEP_AFTER", "2s")
+                        .with("REFUNDS_ADMISSION_TIMEOUT", "5s")
                         .with("REFUNDS_PROVIDERS_LEDGER_CALLS_PER_SECOND", "" + CALLS_PER_SECOND)
                         .with(ProcessLogs.SETTING, "debug")
                         .with(ObservedApplication.PORT, observer.port())

@@ -65,7 +65,9 @@ class DeskScaleIT {
     @Timeout(1_800)
     static void fill() throws Exception {
         // The sweep would start a workflow for each refund in review.
-        StackPlan plan = StackPlan.passing(Folders.temporary("desk-scale")).with("REFUNDS_SWEEP_EVERY", "1h");
+        StackPlan plan = StackPlan.passing(Folders.temporary("desk-scale"))
+                .with("REFUNDS_SWEEP_EVERY", "1h")
+                .with("REFUNDS_ADMISSION_TIMEOUT", "1h");
         stack = Stack.start(Progress.to(System.out), plan, DatabaseStart::migrate);
         administrator = stack.database().connectAsAdministrator();
         administrator.setCatalog(stack.applicationSchema().url().replaceAll(".*/|\\?.*", ""));

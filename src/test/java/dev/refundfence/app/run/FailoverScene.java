@@ -77,7 +77,7 @@ final class FailoverScene implements AutoCloseable {
                         .with("REFUNDS_DB_PASSWORD", schema.password())
                         .with("REFUNDS_PROVIDERS_STRIPE_CONTRACT_MAX_IN_FLIGHT", "20s")
                         .with("REFUNDS_SWEEP_EVERY", "1s")
-                        .with("REFUNDS_SWEEP_AFTER", "3s"),
+                        .with("REFUNDS_ADMISSION_TIMEOUT", "5s"),
                 DatabaseStart::migrate);
         http = new HttpRefundClient(
                 URI.create(stack.applicationUrl()),

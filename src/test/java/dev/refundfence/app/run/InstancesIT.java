@@ -37,8 +37,6 @@ class InstancesIT {
         stack = Stack.start(
                 Progress.to(System.out),
                 StackPlan.passing(folder)
-                        .with("REFUNDS_SWEEP_EVERY", "1s")
-                        .with("REFUNDS_SWEEP_AFTER", "3s")
                         // A ledger that is slow on a busy machine must not cause time-outs.
                         .with("REFUNDS_PROVIDERS_LEDGER_READ_TIMEOUT", "9s"),
                 DatabaseStart::migrate);

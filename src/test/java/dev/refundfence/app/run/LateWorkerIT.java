@@ -83,13 +83,13 @@ class LateWorkerIT {
         isPaidAndBookedOnce(held);
     }
 
-    /** Accepts and claims a new refund. If the application's sweep claims it first, this tries another. */
+    /** Accepts and claims a new refund. If its workflow claims it first, this tries another. */
     private Held claimed() {
         String name = "late-" + UUID.randomUUID().toString().substring(0, 8);
         RefundKey key = new RefundKey(new Scope(StackClient.SCOPE), new OperationKey(name));
         SHOP.capture(name, 2 * AMOUNT.minor(), AMOUNT.currency());
         intake.accept(new RefundRequest(key, name, AMOUNT, RefundRequest.Extras.NONE));
-        Fence fence = claims.claim(key, UUID.randomUUID(), provider -> true).fence();
+        Fence fence = claims.claim(key, UUID.randomUUID()).fence();
         return fence == null ? claimed() : new Held(name, key, fence);
     }
 

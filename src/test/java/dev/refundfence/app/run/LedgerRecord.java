@@ -37,6 +37,14 @@ record LedgerRecord(JdbcClient books) {
                 .list();
     }
 
+    /** For each refund of these debits that moved money, in the order of arrival: its debit. */
+    List<String> debitsInOrderOfRefunds(List<String> debits) {
+        return books.sql("SELECT ref_tx FROM wallet_tx WHERE ref_tx IN (:debits) AND" + MOVED + " ORDER BY created_at")
+                .param("debits", debits)
+                .query(String.class)
+                .list();
+    }
+
     /** The ids of the events that we acknowledged. */
     List<String> acknowledged() {
         return books.sql("SELECT id FROM webhook_events WHERE scope = 'refunds' AND delivered_at IS NOT NULL")

@@ -18,7 +18,6 @@ import io.temporal.api.operatorservice.v1.OperatorServiceGrpc;
 import io.temporal.api.workflowservice.v1.RegisterNamespaceRequest;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowClientOptions;
-import io.temporal.client.WorkflowNotFoundException;
 import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
 import io.temporal.worker.WorkerFactory;
@@ -83,7 +82,7 @@ public class NexusIT {
     }
 
     @Test
-    void it_gets_the_outcome_although_the_refunds_run_is_terminated_meanwhile() throws TimeoutException {
+    void it_gets_the_outcome_of_a_refund_that_had_to_wait() throws TimeoutException {
         assumeFalse(SharedStack.STACK.temporal().isEmbedded(), "needs a server with several namespaces");
         String name = "shop-" + UUID.randomUUID();
         WorkflowClient far = namespaceWithEndpoint(name);
@@ -107,7 +106,6 @@ public class NexusIT {
                             - far.streamHistory(name)
                                     .filter(event -> event.hasNexusOperationStartedEventAttributes())
                                     .count());
-            shop.awaitZero("runs to terminate", () -> terminates("refund/nexus/kept") ? 0 : 1);
             shop.allowSends(true);
 
             assertThat(caller.getResult(2, TimeUnit.MINUTES, String.class))
@@ -119,15 +117,6 @@ public class NexusIT {
         } finally {
             shop.allowSends(true);
             workers.shutdownNow();
-        }
-    }
-
-    private boolean terminates(String workflowId) {
-        try {
-            shop.temporal.newUntypedWorkflowStub(workflowId).terminate("the test says so");
-            return true;
-        } catch (WorkflowNotFoundException notStartedYet) {
-            return false;
         }
     }
 

@@ -60,7 +60,6 @@ class OperateIT {
 
     @Test
     void rate_limit_holds_at_once_for_what_waits() {
-        assumeFalse(stack.temporal().isEmbedded(), "needs a real Temporal server");
         int many = 20;
         shop.capture("pay-slow", many, "TWD");
         assertThat(refunds("rate-limit", "ledger", 2, "--reason", "their new limit"))

@@ -112,7 +112,8 @@ class OptionalProviderDataIT {
         String sale = claimedByAStalledWorker();
 
         SHOP.updates
-                .sql("UPDATE refund_jobs SET lease_until = UTC_TIMESTAMP(6) WHERE scope = ? AND operation_key = ?")
+                .sql("UPDATE refund_jobs SET lease_until = UTC_TIMESTAMP(6), wake_at = NULL"
+                        + " WHERE scope = ? AND operation_key = ?")
                 .params(SCOPE, sale)
                 .update();
 
@@ -162,14 +163,12 @@ class OptionalProviderDataIT {
         return key;
     }
 
-    /** Returns the name of both the payment and its refund. If the application's sweep claims it first, this tries another. */
+    /** Returns the name of both the payment and its refund. If its workflow claims it first, this tries another. */
     private String claimedByAStalledWorker() {
         String sale = subscription();
         var key = new RefundKey(new Scope(SCOPE), new OperationKey(sale));
         intake.accept(new RefundRequest(key, sale, new Money(3_000, "EUR"), RefundRequest.Extras.NONE));
-        return claims.claim(key, UUID.randomUUID(), provider -> true).fence() == null
-                ? claimedByAStalledWorker()
-                : sale;
+        return claims.claim(key, UUID.randomUUID()).fence() == null ? claimedByAStalledWorker() : sale;
     }
 
     private static int deliver(String event) throws InterruptedException {

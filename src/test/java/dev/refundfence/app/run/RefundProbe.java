@@ -109,8 +109,8 @@ final class RefundProbe implements AutoCloseable {
     /** A suspended process may hold the row's lock until the server drops its connection. */
     private void endLease(String operationKey, int tries) {
         try {
-            owner.sql("UPDATE refund_jobs SET lease_until = UTC_TIMESTAMP(6) WHERE scope = ? AND operation_key = ?"
-                            + " AND state = 'running'")
+            owner.sql("UPDATE refund_jobs SET lease_until = UTC_TIMESTAMP(6), wake_at = NULL"
+                            + " WHERE scope = ? AND operation_key = ?" + " AND state = 'running'")
                     .params(scope, operationKey)
                     .update();
         } catch (DataAccessException locked) {

@@ -95,6 +95,8 @@ final class SharedStack {
                                         "others",
                                         "refusals",
                                         "sso-shop",
+                                        "mass-shop",
+                                        "small-shop",
                                         "thief"))
                         .with("REFUNDS_OPERATORS_2_NAME", VIEWER.name())
                         .with("REFUNDS_OPERATORS_2_PASSWORD", "{noop}" + VIEWER.secret())
@@ -115,9 +117,9 @@ final class SharedStack {
                         .with("REFUNDS_CLIENTS_THIEF_LIMITS_TWD", "100")
                         // The default of 3 s is too short for a ledger on a busy machine.
                         .with("REFUNDS_PROVIDERS_LEDGER_READ_TIMEOUT", "7s")
-                        // Recovers a refund that lost its run quickly.
                         .with("REFUNDS_SWEEP_EVERY", "1s")
-                        .with("REFUNDS_SWEEP_AFTER", "2s")
+                        // Recovers a refund that lost its run quickly.
+                        .with("REFUNDS_ADMISSION_TIMEOUT", "5s")
                         .with("REFUNDS_CLIENTS_SHOP_EVENTS_URL", "" + RECEIVER.address())
                         .with("REFUNDS_CLIENTS_SHOP_EVENTS_SECRET", Receiver.SECRET),
                 DatabaseStart::migrate);

@@ -30,7 +30,7 @@ class SoakIT {
     private static final Duration SLOWLY = Duration.ofMillis(700);
     private static final double CALLS_PER_SECOND = 50;
 
-    /** The sum of the lease, the sweep, the longest polling interval after a minute of faults, and a backoff. */
+    /** The sum of the lease, an admission, the longest polling interval after a minute of faults, and a backoff. */
     private static final Duration LONGEST_END = Duration.ofMinutes(3);
 
     private static final Set<String> SLOW =
@@ -54,7 +54,7 @@ class SoakIT {
                 StackPlan.passing(folder)
                         .with("REFUNDS_LEASE", "15s")
                         .with("REFUNDS_SWEEP_EVERY", "1s")
-                        .with("REFUNDS_SWEEP_AFTER", "3s")
+                        .with("REFUNDS_ADMISSION_TIMEOUT", "5s")
                         .with("REFUNDS_PROVIDERS_LEDGER_CALLS_PER_SECOND", "" + CALLS_PER_SECOND)
                         // A payment's refunds wait this long after one has failed with an unanswered send.
                         .with("REFUNDS_PROVIDERS_LEDGER_CONTRACT_MAX_IN_FLIGHT", "45s")

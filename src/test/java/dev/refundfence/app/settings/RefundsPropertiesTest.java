@@ -8,6 +8,7 @@ import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ledger.LedgerContract;
 import dev.refundfence.provider.stripe.StripeContract;
 import dev.refundfence.services.Folders;
+import dev.refundfence.store.job.PermitBalances;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -43,7 +44,7 @@ class RefundsPropertiesTest {
         assertThat(properties.faults()).isEmpty();
         assertThat(properties.lease()).isEqualTo(Duration.ofSeconds(30));
         assertThat(properties.sweepEvery()).isEqualTo(Duration.ofSeconds(5));
-        assertThat(properties.sweepAfter()).isEqualTo(Duration.ofSeconds(30));
+        assertThat(properties.admissionTimeout()).isEqualTo(Duration.ofSeconds(15));
         assertThat(properties
                         .providers()
                         .get("ledger")
@@ -67,7 +68,7 @@ class RefundsPropertiesTest {
                 "refunds.db.url|jdbc:mysql:replication://a/refunds",
                 "refunds.db.migration-password|any",
                 "refunds.sweep-every|0s",
-                "refunds.sweep-after|-1s",
+                "refunds.admission-timeout|-1s",
                 "refunds.providers.ledger.type|square",
                 "refunds.providers.ledger.base-url|ledger:8090",
                 "refunds.providers.ledger.settlement-format|excel",
@@ -191,8 +192,9 @@ class RefundsPropertiesTest {
 
         assertThat(properties.faults()).isEmpty();
         assertThat(properties.toString()).contains("type=stripe").doesNotContain("hidden");
-        ProviderGateway stripe =
-                new ProcessingConfiguration().providers(properties).get("stripe");
+        ProviderGateway stripe = new ProcessingConfiguration()
+                .providers(properties, new PermitBalances())
+                .get("stripe");
         assertThat(stripe.account()).isEqualTo("acct_1A2b3C/test");
         assertThat(stripe.contract()).isEqualTo(StripeContract.USUAL);
     }
@@ -334,7 +336,7 @@ class RefundsPropertiesTest {
         "server.port, a whole number"
     })
     void value_of_the_wrong_type_is_reported_with_the_other_faults_and_not_printed(String key, String fix) {
-        assertThat(faults(Map.of(key, "very soon", "refunds.sweep-after", "later", "refunds.sweep-every", "0s")))
+        assertThat(faults(Map.of(key, "very soon", "refunds.admission-timeout", "later", "refunds.sweep-every", "0s")))
                 .hasSize(3)
                 .anySatisfy(fault -> assertThat(fault)
                         .startsWith(key.replace("[1]", ""))
@@ -373,7 +375,7 @@ class RefundsPropertiesTest {
 
         assertThat(faults(slow)).isEmpty();
         assertThat(new ProcessingConfiguration()
-                        .providers(bind(slow))
+                        .providers(bind(slow), new PermitBalances())
                         .lease("ledger", bind(slow).lease()))
                 .isEqualTo(lease);
     }

@@ -101,9 +101,7 @@ class TemporalCheckTest {
                 .setChannelInitializer(channel -> channel.intercept(new NoOperatorService(refusal)))
                 .build());
 
-        assertThat(new TemporalCheck(stubs, server.namespace()).refuseIfUnfit())
-                .as("holds rates")
-                .isTrue();
+        new TemporalCheck(stubs, server.namespace()).refuseIfUnfit();
         assertThatThrownBy(new TemporalCheck(stubs, newNamespace(stubs))::refuseIfUnfit)
                 .hasMessageContainingAll("--name RefundState --type Keyword", "--name RefundAttempt --type Int");
         assertThatThrownBy(new TemporalCheck(stubs, "misspelt")::refuseIfUnfit)

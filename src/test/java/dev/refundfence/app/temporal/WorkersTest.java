@@ -19,18 +19,17 @@ import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
-import dev.refundfence.store.job.RateLimitedClaims;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.workflow.RefundWorkflowImpl;
 import dev.refundfence.workflow.contract.RefundActivities.CallLimits;
-import dev.refundfence.workflow.contract.RefundActivities.GateActivity;
 import dev.refundfence.workflow.contract.RefundDataConverter;
-import dev.refundfence.workflow.contract.RefundOrder;
+import dev.refundfence.workflow.contract.RefundOrders;
 import dev.refundfence.workflow.contract.RefundStarts;
-import dev.refundfence.workflow.contract.TaskQueues;
+import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
 import io.temporal.api.taskqueue.v1.TaskQueue;
 import io.temporal.api.workflowservice.v1.PollWorkflowTaskQueueRequest;
+import io.temporal.client.UpdateOptions;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowClientOptions;
 import io.temporal.client.WorkflowOptions;
@@ -43,7 +42,6 @@ import io.temporal.worker.WorkerOptions;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -64,7 +62,6 @@ class WorkersTest {
     private final String queue = UUID.randomUUID().toString();
     private final Claims claims =
             new Claims(transactions, new Claims.Holder("last", Duration.ofMinutes(5)), provider -> "default");
-    private final RateLimitedClaims lanes = new RateLimitedClaims(transactions, claims, Map.of("ledger", 1e6));
     // It needs no provider, because a claim whose task was lost is too old to begin its call.
     private final ProviderCall calls = new ProviderCall(
             new FencedCalls(
@@ -75,10 +72,10 @@ class WorkersTest {
             System::nanoTime);
 
     @AutoClose("shutdownNow")
-    private final WorkerFactory previous = refundWorkers();
+    private final WorkerFactory previous = workflowWorkers();
 
     @AutoClose("shutdownNow")
-    private final WorkerFactory gates = WorkerFactory.newInstance(client);
+    private final WorkerFactory claiming = WorkerFactory.newInstance(client);
 
     @BeforeAll
     static void connect() {
@@ -97,8 +94,8 @@ class WorkersTest {
 
     @Test
     void last_instance_ends_a_claim_whose_workflow_task_the_previous_instance_lost() throws Exception {
-        WorkflowStub run = claimAtGateWhilePreviousInstanceStops();
-        Workers last = new Workers(refundWorkers(), new TemporalConfiguration.GateWorkers(gates, lanes), claims, calls);
+        WorkflowStub run = runWhoseClaimOutlivesThePreviousInstance();
+        Workers last = new Workers(workflowWorkers(), scene.dispatcher(client), claims, calls);
         try {
             loseNextWorkflowTask();
             assertThat(claims.held()).isOne();
@@ -112,28 +109,28 @@ class WorkersTest {
         }
     }
 
-    private WorkflowStub claimAtGateWhilePreviousInstanceStops() throws Exception {
-        CompletableFuture<Void> stopped = new CompletableFuture<>();
-        GateActivity gate = (key, claimId) -> {
-            previous.shutdown();
-            previous.awaitTermination(1, TimeUnit.MINUTES);
-            stopped.complete(null);
-            return lanes.claimAtGate("ledger", key, claimId);
-        };
-        gates.newWorker(TaskQueues.gate("ledger")).registerActivitiesImplementations(gate);
-        gates.start();
-        lanes.closeFastLane();
+    // After a caller's update the claim is an ordinary activity, which another instance may run.
+    private WorkflowStub runWhoseClaimOutlivesThePreviousInstance() {
+        RefundRequest refund = new RefundQueries(transactions).request(scene.key(scene.accepted()));
+        assertThat(scene.admissions.admitDueWork()).hasSize(1);
         previous.start();
-
-        RefundRequest refund = new RefundQueries(transactions).request(scene.accepted());
         WorkflowStub run = client.newUntypedWorkflowStub(
                 "RefundWorkflow",
                 WorkflowOptions.newBuilder(RefundStarts.options(refund))
                         .setTaskQueue(queue)
                         .build());
-        run.start(RefundOrder.stored(
-                refund.key().scope().value(), refund.key().operationKey().value()));
-        stopped.get(1, TimeUnit.MINUTES);
+        Object[] order = {RefundOrders.of(refund)};
+        run.executeUpdateWithStart(
+                UpdateOptions.newBuilder(AcceptResult.class)
+                        .setUpdateName("accept")
+                        .build(),
+                order,
+                order);
+        previous.shutdown();
+        previous.awaitTermination(1, TimeUnit.MINUTES);
+
+        claiming.newWorker(queue).registerActivitiesImplementations(activities());
+        claiming.start();
         return run;
     }
 
@@ -147,25 +144,32 @@ class WorkersTest {
         assertThat(task.hasWorkflowExecution()).isTrue();
     }
 
-    private WorkerFactory refundWorkers() {
+    private WorkerFactory workflowWorkers() {
         WorkerFactory factory = WorkerFactory.newInstance(client);
         // Without a sticky queue, so that the test can poll the next task.
         Worker worker = factory.newWorker(
                 queue,
                 WorkerOptions.newBuilder()
+                        .setLocalActivityWorkerOnly(true)
                         .setStickyQueueScheduleToStartTimeout(Duration.ZERO)
                         .setDefaultDeadlockDetectionTimeout(
                                 Duration.ofSeconds(10).toMillis())
                         .build());
         worker.registerWorkflowImplementationTypes(RefundWorkflowImpl.class);
-        worker.registerActivitiesImplementations(new RefundActivitiesImpl(
+        worker.registerActivitiesImplementations(activities());
+        return factory;
+    }
+
+    private RefundActivitiesImpl activities() {
+        return new RefundActivitiesImpl(
                 new OrderSteps(
                         new OrderVerifier(Map.of(), false),
                         new RefundIntake(transactions, provider -> LedgerContract.USUAL),
                         new Cancellations(transactions)),
-                lanes,
+                claims,
+                scene.admissions,
+                scene.balances,
                 calls,
-                new FencedWrites(transactions, "last", provider -> LedgerContract.USUAL)));
-        return factory;
+                new FencedWrites(transactions, "last", provider -> LedgerContract.USUAL));
     }
 }

@@ -8,11 +8,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param refund the current status; null only for {@code NOT_FOUND}
  * @param fence required by begin-call and by the write; null unless {@code CLAIMED}
+ * @param permits what the refund's admission has reserved for the call; never null if {@code CLAIMED}
  */
 public record ClaimAnswer(
         Result result,
         @Nullable RefundStatus refund,
-        @Nullable Fence fence) {
+        @Nullable Fence fence,
+        @Nullable Permits permits) {
 
     /** Whether the refund was claimed, or why not. */
     public enum Result {
@@ -24,10 +26,10 @@ public record ClaimAnswer(
         BUSY,
         /** The next call is not due yet. */
         NOT_DUE,
-        /** Sends to the provider are paused, or this process is configured for another account. */
+        /** Sends to the provider are paused, the account is locked out, or this process is configured for another account. */
         PAUSED,
-        /** A call is due, but the provider's rate limit is reached: wait at its gate. */
-        NEEDS_GATE,
+        /** A call is due, but the dispatcher has not admitted the refund yet. It wakes the workflow when it has. */
+        QUEUED,
         /** The refund may not be sent yet: see {@code Hold}. */
         HELD,
         /** An operator must decide. */

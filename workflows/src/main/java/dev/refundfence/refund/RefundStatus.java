@@ -26,9 +26,9 @@ public record RefundStatus(
         @Nullable String reason,
         @Nullable String providerRefundId) {
 
-    /** A copy that is due after {@code wait}, with that reason. */
-    public RefundStatus delayed(Duration wait, String why) {
+    /** A copy with that reason. */
+    public RefundStatus withReason(String why) {
         return new RefundStatus(
-                jobId, provider, paymentId, amount, state, nextAction, attempt, wait, why, providerRefundId);
+                jobId, provider, paymentId, amount, state, nextAction, attempt, dueIn, why, providerRefundId);
     }
 }

@@ -83,19 +83,26 @@ final class OperatorView {
         }
     }
 
-    /** Returns the timer's summary. */
-    String waiting(RefundStatus status, Duration time) {
+    /** Shows what the refund waits for. */
+    void waiting(RefundStatus status) {
+        Duration due = status.dueIn();
+        if (due == null) {
+            boolean held = status.state() == RefundState.READY;
+            idle(status, held ? "send, when it is no longer held" : "a person's resolution, or new evidence");
+            return;
+        }
         String then = status.state() == RefundState.RUNNING
                 ? "take over from the claim that holds it"
                 : status.nextAction().word()
                         + (status.reason() == null ? "" : " (" + OperatorText.line(status.reason()) + ")");
         Instant at =
-                Instant.ofEpochMilli(Workflow.currentTimeMillis()).plus(time).truncatedTo(ChronoUnit.SECONDS);
-        idle(status, then + ", at " + at + " (in " + OperatorText.time(time) + ") or when woken");
-        return "wait " + OperatorText.time(time) + ", then " + then;
+                Instant.ofEpochMilli(Workflow.currentTimeMillis()).plus(due).truncatedTo(ChronoUnit.SECONDS);
+        String when =
+                due.isZero() ? "when the dispatcher admits it" : "at " + at + " (in " + OperatorText.time(due) + ")";
+        idle(status, then + ", " + when);
     }
 
-    void idle(RefundStatus status, String then) {
+    private void idle(RefundStatus status, String then) {
         update(status, then);
         write();
     }

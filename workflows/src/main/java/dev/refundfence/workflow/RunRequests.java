@@ -23,7 +23,6 @@ final class RunRequests {
     private final @Nullable CompletablePromise<AcceptAnswer> ownAnswer;
 
     private boolean woken;
-    private boolean cancelled;
     private boolean callerWaits;
     // One acceptance may serve several updates, and only the first gets "accepted".
     private boolean acceptedReported;
@@ -96,7 +95,6 @@ final class RunRequests {
         CancelAnswer answer = step("cancel " + RefundOrders.describe(name())).cancel(name().signed(signature));
         if (answer instanceof CancelAnswer.Cancelled done) {
             view.update(done.status(), "claim");
-            cancelled = true;
             woken = true;
         }
         callerWaits = ClientResults.callMayFollow(answer);
@@ -109,10 +107,6 @@ final class RunRequests {
 
     boolean isWoken() {
         return woken;
-    }
-
-    boolean isCancelled() {
-        return cancelled;
     }
 
     /** Waits for all updates to finish. Returns true if no update or signal has reported a change since the last claim. */
@@ -130,7 +124,6 @@ final class RunRequests {
         boolean waits = callerWaits;
         callerWaits = false;
         woken = false;
-        cancelled = false;
         return waits;
     }
 }

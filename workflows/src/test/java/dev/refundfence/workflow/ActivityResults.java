@@ -9,6 +9,7 @@ import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.ClaimAnswer.Result;
 import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.Permits;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.RefusalCode;
@@ -23,6 +24,7 @@ import java.util.function.Function;
 /** Activity results for scripts. */
 final class ActivityResults {
     static final Duration DAY = Duration.ofDays(1);
+    static final Permits PERMITS = new Permits("ledger", 2);
     private static final long JOB = 7;
     private static final Money AMOUNT = new Money(1250, "EUR");
 
@@ -45,11 +47,16 @@ final class ActivityResults {
     }
 
     static Function<UUID, ClaimAnswer> claimed(RefundStatus held) {
-        return id -> new ClaimAnswer(Result.CLAIMED, held, new Fence(JOB, held.attempt(), id));
+        return id -> new ClaimAnswer(Result.CLAIMED, held, new Fence(JOB, held.attempt(), id), PERMITS);
     }
 
     static ClaimAnswer unclaimed(Result why, RefundStatus refund) {
-        return new ClaimAnswer(why, refund, null);
+        return new ClaimAnswer(why, refund, null, null);
+    }
+
+    /** The claim of a new refund that has to wait for its turn. */
+    static ClaimAnswer queued() {
+        return unclaimed(Result.QUEUED, due());
     }
 
     static CallReport report(Verdict verdict) {
@@ -71,40 +78,46 @@ final class ActivityResults {
 
     /** Just accepted. */
     static RefundStatus due() {
-        return status(RefundState.READY, NextAction.SEND, 0, null).delayed(Duration.ZERO, null);
+        return status(RefundState.READY, NextAction.SEND, 0, Duration.ZERO, null);
+    }
+
+    static RefundStatus held() {
+        return status(RefundState.READY, NextAction.SEND, 0, null, "it waits for an approval");
     }
 
     /** Sent once, and to be looked up. */
     static RefundStatus waiting(Duration dueIn) {
-        return status(RefundState.READY, NextAction.RECONCILE, 1, null).delayed(dueIn, null);
+        return status(RefundState.READY, NextAction.RECONCILE, 1, dueIn, null);
     }
 
     static RefundStatus running(NextAction action, long attempt) {
-        return status(RefundState.RUNNING, action, attempt, null).delayed(Duration.ofSeconds(30), null);
+        return status(RefundState.RUNNING, action, attempt, Duration.ofSeconds(30), null);
     }
 
     static RefundStatus succeeded(long attempt) {
-        return status(RefundState.SUCCEEDED, NextAction.RECONCILE, attempt, null);
+        return status(RefundState.SUCCEEDED, NextAction.RECONCILE, attempt, null, null);
     }
 
     static RefundStatus cancelled() {
-        return status(RefundState.CANCELLED, NextAction.SEND, 0, null);
+        return status(RefundState.CANCELLED, NextAction.SEND, 0, null, null);
     }
 
     static RefundStatus returned(long attempt) {
-        return status(RefundState.RETURNED, NextAction.RECONCILE, attempt, "account_closed");
+        return status(RefundState.RETURNED, NextAction.RECONCILE, attempt, null, "account_closed");
     }
 
     static RefundStatus failed(long attempt, String code) {
-        return status(RefundState.FAILED, NextAction.RECONCILE, attempt, code);
+        return status(RefundState.FAILED, NextAction.RECONCILE, attempt, null, code);
     }
 
     static RefundStatus inReview() {
-        return status(RefundState.MANUAL_REVIEW, NextAction.RECONCILE, 1, "outcome_unknown");
+        return status(RefundState.MANUAL_REVIEW, NextAction.RECONCILE, 1, null, "outcome_unknown");
     }
 
-    private static RefundStatus status(RefundState state, NextAction next, long attempt, String reason) {
+    private static RefundStatus status(
+            RefundState state, NextAction next, long attempt, Duration dueIn, String reason) {
         String id = state == RefundState.SUCCEEDED || state == RefundState.RETURNED ? "re_1" : null;
-        return new RefundStatus(JOB, "ledger", "pay-1001", AMOUNT, state, next, new Attempt(attempt), null, reason, id);
+        return new RefundStatus(
+                JOB, "ledger", "pay-1001", AMOUNT, state, next, new Attempt(attempt), dueIn, reason, id);
     }
 }

@@ -63,9 +63,9 @@ class CancelTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"PAUSED", "NEEDS_GATE"})
+    @EnumSource(names = {"PAUSED", "QUEUED"})
     void a_refund_that_waits_is_cancelled_and_its_run_ends_at_once(Result why) {
-        script.on("claim", unclaimed(why, due().delayed(DAY, null))).on("gate", databaseDown(DAY));
+        script.on("claim", unclaimed(why, due()));
         fixture.startEagerly();
         fixture.awaitIdle();
 

@@ -1,57 +1,82 @@
 package dev.refundfence.workflow;
 
-import static dev.refundfence.workflow.ActivityResults.DAY;
-import static dev.refundfence.workflow.ActivityResults.databaseDown;
-import static dev.refundfence.workflow.ActivityResults.inReview;
-import static dev.refundfence.workflow.ActivityResults.unclaimed;
-import static dev.refundfence.workflow.ActivityResults.waiting;
+import static dev.refundfence.workflow.ActivityResults.accepted;
+import static dev.refundfence.workflow.ActivityResults.conflict;
+import static dev.refundfence.workflow.ActivityResults.queued;
 import static dev.refundfence.workflow.WorkflowFixture.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.refund.ClaimAnswer.Result;
-import dev.refundfence.workflow.contract.RefundResult;
-import io.temporal.client.WorkflowStub;
-import java.time.Duration;
+import dev.refundfence.client.Cancellation;
+import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
+import io.temporal.api.history.v1.WorkflowExecutionStartedEventAttributes;
+import java.util.Collections;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
-/** A long history goes on in a new run. */
+/** A long history goes on in a new run, and no wake-up is lost between the two runs. */
 @Tag("service")
 @Timeout(60)
 class ContinueAsNewTest {
+
+    // The server asks for a new run at 4 MiB of history.
+    private static final List<String> OVER_4_MIB = Collections.nCopies(4, "x".repeat(1_100_000));
 
     private final Script script = new Script();
 
     @AutoClose
     private final WorkflowFixture fixture = WorkflowFixture.real(script);
 
-    @ParameterizedTest
-    @EnumSource(names = {"IN_REVIEW", "NEEDS_GATE"})
-    void the_new_run_knows_its_refund_and_waits_on(Result why) {
-        script.on("claim", unclaimed(why, inReview())).on("gate", databaseDown(DAY));
-        WorkflowStub first = fixture.start(fixture.order);
-        fixture.awaitIdle();
+    @Test
+    void a_signal_to_the_old_run_is_followed_by_a_claim_of_the_new_run() {
+        script.on("claim", queued()).block("claim");
+        fixture.request();
+        script.awaitStep("claim");
 
-        // The server asks for a new run at 4 MiB of history.
-        for (int call = 0; call < 4; call++) {
-            fixture.newest().signal("wake", "x".repeat(1_100_000));
-        }
-        until(() -> !fixture.newest().describe().getExecution().equals(first.getExecution()));
-        fixture.awaitIdle();
-        script.stored(waiting(Duration.ZERO));
-        fixture.wake();
+        OVER_4_MIB.forEach(padding -> fixture.newest().signal("wake", padding));
+        script.release("claim");
 
-        assertThat(first.getResult(RefundResult.class).state()).isEqualTo("succeeded");
-        assertThat(script.steps()).containsOnlyOnce("accept");
-        assertThat(fixture.history()
-                        .getEvents()
-                        .getFirst()
-                        .getWorkflowExecutionStartedEventAttributes()
-                        .getMemo()
-                        .getFieldsMap())
-                .containsKeys("refund", "now");
+        assertThat(fixture.result().state()).isEqualTo("succeeded");
+        assertThat(script.steps()).containsExactly("accept", "claim", "claim", "send", "complete");
+        assertThat(newestStart().getContinuedExecutionRunId()).isNotEmpty();
+    }
+
+    @Test
+    void a_cancel_to_the_old_run_is_answered_and_ends_the_new_run() {
+        script.on("claim", queued());
+        startAndFillWithRefusedUpdates();
+
+        assertThat(fixture.cancel()).isEqualTo(Cancellation.CANCELLED);
+
+        assertThat(fixture.result().state()).isEqualTo("cancelled");
+        assertThat(newestStart().getContinuedExecutionRunId()).isNotEmpty();
+    }
+
+    @Test
+    void a_run_that_nobody_wakes_goes_on_in_a_new_run_that_knows_its_refund_and_waits() {
+        script.on("accept", accepted(), conflict()).on("claim", queued(), queued());
+        startAndFillWithRefusedUpdates();
+
+        fixture.refunds.request(fixture.refund(999));
+        until(() -> !newestStart().getContinuedExecutionRunId().isEmpty());
+        fixture.wakeWhenIdle();
+
+        assertThat(fixture.result().state()).isEqualTo("succeeded");
+        assertThat(script.asked("accept")).containsOnlyOnce(fixture.order);
+        assertThat(script.steps()).containsOnlyOnce("send");
+        assertThat(newestStart().getMemo().getFieldsMap()).containsKeys("refund", "now");
+    }
+
+    /** The run learns at its next workflow task that its history is long. */
+    private void startAndFillWithRefusedUpdates() {
+        fixture.start(fixture.order);
+        fixture.awaitIdle();
+        OVER_4_MIB.forEach(malformed -> fixture.newest().update("accept", AcceptResult.class, malformed));
+    }
+
+    private WorkflowExecutionStartedEventAttributes newestStart() {
+        return fixture.history().getEvents().getFirst().getWorkflowExecutionStartedEventAttributes();
     }
 }

@@ -1,9 +1,15 @@
 package dev.refundfence.workflow;
 
+import static dev.refundfence.workflow.ActivityResults.DAY;
+import static dev.refundfence.workflow.ActivityResults.held;
+import static dev.refundfence.workflow.ActivityResults.queued;
 import static dev.refundfence.workflow.ActivityResults.report;
+import static dev.refundfence.workflow.ActivityResults.unclaimed;
+import static dev.refundfence.workflow.ActivityResults.waiting;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.refund.CallReport.Verdict;
+import dev.refundfence.refund.ClaimAnswer.Result;
 import dev.refundfence.workflow.contract.RefundSearchAttributes;
 import dev.refundfence.workflow.contract.RefundView;
 import io.temporal.client.WorkflowStub;
@@ -43,6 +49,22 @@ class OperatorViewTest {
                 .isEqualTo("manual_review, attempt 1; asked: send attempt 1 to ledger, 12.50 EUR; "
                         + "heard: unknown: the connection was cut; decided: as the script says; "
                         + "next: a person's resolution, or new evidence");
+    }
+
+    @Test
+    void the_memo_says_what_the_refund_waits_for() {
+        script.on("claim", unclaimed(Result.HELD, held()), queued(), unclaimed(Result.NOT_DUE, waiting(DAY)));
+        fixture.start(fixture.order);
+        fixture.awaitIdle();
+        assertThat(fixture.memo("now")).endsWith("next: send, when it is no longer held");
+
+        fixture.wakeWhenIdle();
+        fixture.awaitIdle();
+        assertThat(fixture.memo("now")).endsWith("next: send, when the dispatcher admits it");
+
+        fixture.wakeWhenIdle();
+        fixture.awaitIdle();
+        assertThat(fixture.memo("now")).contains("next: reconcile, at ").endsWith("(in 24 h 0 min)");
     }
 
     @Test

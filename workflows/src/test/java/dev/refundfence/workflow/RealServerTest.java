@@ -2,10 +2,8 @@ package dev.refundfence.workflow;
 
 import static dev.refundfence.workflow.ActivityResults.due;
 import static dev.refundfence.workflow.ActivityResults.succeeded;
-import static dev.refundfence.workflow.ActivityResults.unclaimed;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.refund.ClaimAnswer.Result;
 import dev.refundfence.workflow.contract.AwaitWorkflow.AwaitOrder;
 import dev.refundfence.workflow.contract.PaymentOrder;
 import dev.refundfence.workflow.contract.PaymentWorkflow.RegisterResult;
@@ -71,17 +69,6 @@ class RealServerTest {
         assertThat(run.getResult(String.class)).contains("succeeded");
         assertThat(history(run).getEvents()).anyMatch(HistoryEvent::hasTimerFiredEventAttributes);
         Histories.recordIfAsked("await.json", history(run));
-    }
-
-    @Test
-    void claims_wait_at_the_gate_by_their_turn_and_their_caller() {
-        script.on("claim", unclaimed(Result.NEEDS_GATE, due()));
-        fixture.run();
-
-        assertThat(fixture.events(HistoryEvent::hasActivityTaskScheduledEventAttributes))
-                .map(event -> event.getActivityTaskScheduledEventAttributes().getPriority())
-                .map(turn -> turn.getPriorityKey() + " " + turn.getFairnessKey())
-                .containsExactly("3 shop");
     }
 
     private StatusOrder question() {

@@ -2,10 +2,10 @@ package dev.refundfence.workflow;
 
 import static dev.refundfence.workflow.ActivityResults.DAY;
 import static dev.refundfence.workflow.ActivityResults.accepted;
-import static dev.refundfence.workflow.ActivityResults.applied;
 import static dev.refundfence.workflow.ActivityResults.conflict;
 import static dev.refundfence.workflow.ActivityResults.databaseDown;
 import static dev.refundfence.workflow.ActivityResults.due;
+import static dev.refundfence.workflow.ActivityResults.queued;
 import static dev.refundfence.workflow.ActivityResults.refused;
 import static dev.refundfence.workflow.ActivityResults.report;
 import static dev.refundfence.workflow.ActivityResults.running;
@@ -29,11 +29,9 @@ enum RecordedScenario {
     DECLINED("failed"),
     REFUSED("failed"),
     REVIEWED("succeeded"),
-    GATED("succeeded"),
+    QUEUED("succeeded"),
     TAKEN_OVER("succeeded"),
     SUPERSEDED("succeeded"),
-    TOLD("succeeded"),
-
     CANCELLED("cancelled"),
     UPDATED_BETWEEN_STEPS("succeeded");
 
@@ -55,7 +53,9 @@ enum RecordedScenario {
             }
         }
         switch (this) {
-            case REVIEWED, TOLD, TAKEN_OVER -> {
+            case LOST_REPLY, QUEUED, TAKEN_OVER -> fixture.wakeWhenIdle();
+            case REVIEWED -> {
+                fixture.wakeWhenIdle();
                 fixture.awaitIdle();
                 script.stored(waiting(Duration.ZERO));
                 fixture.wake();
@@ -78,22 +78,15 @@ enum RecordedScenario {
     private void write(Script script) {
         switch (this) {
             case PAID_AT_ONCE, REQUESTED -> {}
-            case LOST_REPLY ->
-                script.on("send", report(Verdict.RESCHEDULE))
-                        .on("reschedule", applied(waiting(Duration.ofMillis(100))));
+            case LOST_REPLY -> script.on("send", report(Verdict.RESCHEDULE));
             case DECLINED -> script.on("send", new CallReport(Verdict.FAIL, "declined: no_such_debit"));
             case REFUSED -> script.on("accept", refused(RefusalCode.EXCEEDS_REFUNDABLE));
             case REVIEWED -> script.on("send", databaseDown(DAY)).on("reconcile", report(Verdict.MANUAL_REVIEW));
-            case GATED -> script.on("claim", unclaimed(Result.NEEDS_GATE, due()));
-            case TAKEN_OVER ->
-                script.on(
-                        "claim",
-                        unclaimed(Result.BUSY, running(NextAction.SEND, 1)),
-                        unclaimed(Result.NEEDS_GATE, running(NextAction.SEND, 1)));
+            case QUEUED -> script.on("claim", queued());
+            case TAKEN_OVER -> script.on("claim", unclaimed(Result.BUSY, running(NextAction.SEND, 1)));
             case SUPERSEDED -> script.on("send", report(Verdict.SUPERSEDED)).on("complete", WriteAnswer.SUPERSEDED);
-            case TOLD -> script.on("send", report(Verdict.RESCHEDULE)).on("reschedule", applied(waiting(DAY)));
             case CANCELLED ->
-                script.on("claim", unclaimed(Result.PAUSED, due().delayed(DAY, "paused: credentials_refused")));
+                script.on("claim", unclaimed(Result.PAUSED, due().withReason("paused: credentials_refused")));
             case UPDATED_BETWEEN_STEPS ->
                 script.block("claim")
                         .on("accept", accepted(), conflict())

@@ -1,19 +1,20 @@
 package dev.refundfence.workflow;
 
 import static dev.refundfence.workflow.ActivityResults.DAY;
+import static dev.refundfence.workflow.ActivityResults.PERMITS;
 import static dev.refundfence.workflow.ActivityResults.applied;
 import static dev.refundfence.workflow.ActivityResults.cancelled;
 import static dev.refundfence.workflow.ActivityResults.claimed;
 import static dev.refundfence.workflow.ActivityResults.databaseDown;
-import static dev.refundfence.workflow.ActivityResults.due;
+import static dev.refundfence.workflow.ActivityResults.held;
 import static dev.refundfence.workflow.ActivityResults.inReview;
+import static dev.refundfence.workflow.ActivityResults.queued;
 import static dev.refundfence.workflow.ActivityResults.report;
 import static dev.refundfence.workflow.ActivityResults.returned;
 import static dev.refundfence.workflow.ActivityResults.running;
 import static dev.refundfence.workflow.ActivityResults.succeeded;
 import static dev.refundfence.workflow.ActivityResults.unclaimed;
 import static dev.refundfence.workflow.ActivityResults.waiting;
-import static dev.refundfence.workflow.WorkflowFixture.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.NextAction;
@@ -50,7 +51,7 @@ class RefundWorkflowTest {
         succeedsAfter("claim", "send", "complete");
 
         Fence fence = new Fence(7, new Attempt(1), (UUID) script.asked("claim").getFirst());
-        assertThat(script.asked("send")).containsExactly(fence);
+        assertThat(script.asked("send")).containsExactly(List.of(fence, PERMITS));
         assertThat(script.asked("complete")).containsExactly(fence);
     }
 
@@ -59,11 +60,14 @@ class RefundWorkflowTest {
         script.on("send", report(Verdict.RESCHEDULE))
                 .on("reconcile", report(Verdict.RESCHEDULE))
                 .on("reschedule", applied(waiting(DAY)), applied(waiting(DAY)));
+        fixture.start(fixture.order);
 
-        succeedsAfter(
+        fixture.wakeWhenIdle();
+        fixture.wakeWhenIdle();
+
+        hasSucceededAfter(
                 "claim", "send", "reschedule", "claim", "reconcile", "reschedule", "claim", "reconcile", "complete");
         assertThat(script.asked("claim")).doesNotHaveDuplicates();
-        assertThat(timers()).hasSize(2);
     }
 
     @Test
@@ -81,33 +85,41 @@ class RefundWorkflowTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SPENT", "BUSY", "NOT_DUE", "PAUSED"})
-    void a_refused_claim_waits_until_the_refund_is_due_and_asks_with_a_new_id(Result why) {
-        script.on("claim", unclaimed(why, waiting(DAY.plusNanos(1000))));
+    @EnumSource(names = {"SPENT", "BUSY", "NOT_DUE", "PAUSED", "QUEUED"})
+    void a_refused_claim_is_repeated_only_after_a_wake_up_and_with_a_new_id(Result why) {
+        script.on("claim", unclaimed(why, waiting(why == Result.NOT_DUE ? DAY : Duration.ZERO)));
+        fixture.start(fixture.order);
+        fixture.awaitIdle();
+        assertThat(script.steps()).containsExactly("accept", "claim");
 
-        succeedsAfter("claim", "claim", "reconcile", "complete");
+        fixture.wake();
+
+        hasSucceededAfter("claim", "claim", "reconcile", "complete");
         assertThat(script.asked("claim")).doesNotHaveDuplicates();
-        assertThat(timers()).containsExactly(DAY.plusMillis(1));
+        assertThat(fixture.events(HistoryEvent::hasTimerFiredEventAttributes)).isEmpty();
     }
 
     @Test
-    void at_the_rate_limit_the_claim_is_taken_at_the_gate() {
-        script.on("claim", unclaimed(Result.NEEDS_GATE, due()));
+    void a_waiting_run_whose_row_a_restore_has_lost_ends_without_a_wake_up() {
+        script.on("claim", unclaimed(Result.NOT_DUE, waiting(DAY)), unclaimed(Result.NOT_FOUND, null));
 
-        succeedsAfter("claim", "gate", "send", "complete");
+        assertThat(fixture.run().state()).isEqualTo(RefundResult.NOT_FOUND);
     }
 
     @Test
-    void a_refund_that_was_closed_while_it_waited_at_the_gate_is_not_called_for() {
-        script.on("claim", unclaimed(Result.NEEDS_GATE, due())).on("gate", unclaimed(Result.CLOSED, succeeded(4)));
+    void a_refund_that_was_closed_while_it_was_queued_causes_no_call() {
+        script.on("claim", queued(), unclaimed(Result.CLOSED, succeeded(4)));
+        fixture.start(fixture.order);
 
-        succeedsAfter("claim", "gate");
+        fixture.wakeWhenIdle();
+
+        hasSucceededAfter("claim", "claim");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"accept", "claim", "gate", "complete"})
+    @ValueSource(strings = {"accept", "claim", "complete"})
     void a_step_that_failed_is_asked_the_same_again(String step) {
-        script.on(step, databaseDown(Duration.ofMillis(1))).on("claim", unclaimed(Result.NEEDS_GATE, due()));
+        script.on(step, databaseDown(Duration.ofMillis(1)));
 
         assertThat(fixture.run().state()).isEqualTo("succeeded");
         assertThat(script.asked(step))
@@ -118,8 +130,11 @@ class RefundWorkflowTest {
     @Test
     void a_call_that_breaks_off_is_never_retried() {
         script.on("send", new IllegalStateException("a defect of the adapter"));
+        fixture.start(fixture.order);
 
-        succeedsAfter("claim", "send", "reschedule", "claim", "reconcile", "complete");
+        fixture.wakeWhenIdle();
+
+        hasSucceededAfter("claim", "send", "reschedule", "claim", "reconcile", "complete");
     }
 
     @ParameterizedTest
@@ -127,7 +142,12 @@ class RefundWorkflowTest {
     void a_step_that_hangs_is_given_up(String step, String next) {
         Script hangs = new Script();
         try (WorkflowFixture hanging = WorkflowFixture.hanging(hangs, step)) {
-            assertThat(hanging.run().state()).isEqualTo("succeeded");
+            hanging.start(hanging.order);
+            if (next.equals("reschedule")) {
+                hanging.wakeWhenIdle();
+            }
+
+            assertThat(hanging.result().state()).isEqualTo("succeeded");
             assertThat(hangs.steps()).containsSequence(step, next).containsOnlyOnce("send");
         }
     }
@@ -137,7 +157,6 @@ class RefundWorkflowTest {
         script.on("send", report(Verdict.SUPERSEDED));
 
         succeedsAfter("claim", "send", "claim", "reconcile", "complete");
-        assertThat(timers()).isEmpty();
     }
 
     @Test
@@ -163,8 +182,8 @@ class RefundWorkflowTest {
         fixture.awaitIdle();
         assertThat(script.steps()).endsWith("manualReview");
 
-        fixture.wake();
-        until(() -> script.asked("claim").size() == 2);
+        fixture.wakeWhenIdle();
+        fixture.awaitIdle();
         script.stored(waiting(Duration.ZERO));
         fixture.wake();
 
@@ -174,17 +193,15 @@ class RefundWorkflowTest {
 
     @ParameterizedTest
     @EnumSource(names = {"IN_REVIEW", "HELD"})
-    void a_refund_that_operators_close_without_a_wake_up_ends_its_run_after_an_hour(Result why) {
-        RefundStatus row = why == Result.HELD ? due().delayed(null, "it waits for an approval") : inReview();
-        script.on("claim", unclaimed(why, row), unclaimed(why, row), unclaimed(Result.CLOSED, cancelled()));
+    void a_refund_that_operators_close_ends_its_run_at_the_next_wake_up(Result why) {
+        RefundStatus row = why == Result.HELD ? held() : inReview();
+        script.on("claim", unclaimed(why, row), unclaimed(Result.CLOSED, cancelled()));
         fixture.start(fixture.order);
-        fixture.awaitIdle();
 
-        WorkflowFixture.skip(Duration.ofHours(3));
+        fixture.wakeWhenIdle();
 
-        until(() -> script.asked("claim").size() == 3);
         assertThat(fixture.result().state()).isEqualTo("cancelled");
-        assertThat(timers()).containsExactly(Duration.ofHours(1), Duration.ofHours(1));
+        assertThat(script.steps()).containsExactly("accept", "claim", "claim");
     }
 
     @Test
@@ -195,14 +212,12 @@ class RefundWorkflowTest {
     }
 
     private void succeedsAfter(String... steps) {
-        assertThat(fixture.run()).isEqualTo(new RefundResult("succeeded", "re_1", null));
-        assertThat(script.steps().stream().skip(1)).containsExactly(steps);
+        fixture.start(fixture.order);
+        hasSucceededAfter(steps);
     }
 
-    private List<Duration> timers() {
-        return fixture.events(HistoryEvent::hasTimerStartedEventAttributes).stream()
-                .map(event -> event.getTimerStartedEventAttributes().getStartToFireTimeout())
-                .map(time -> Duration.ofSeconds(time.getSeconds(), time.getNanos()))
-                .toList();
+    private void hasSucceededAfter(String... steps) {
+        assertThat(fixture.result()).isEqualTo(new RefundResult("succeeded", "re_1", null));
+        assertThat(script.steps().stream().skip(1)).containsExactly(steps);
     }
 }

@@ -42,7 +42,7 @@ import java.util.function.Function;
 
 /**
  * Fakes the activities of one refund. A step returns the scripted results first, and then acts as if the provider paid at once.
- * Steps have their activity's name, except {@code gate} (a claim there).
+ * Steps have their activity's name.
  */
 final class Script {
     private record Asked(String step, Object request) {}
@@ -86,7 +86,7 @@ final class Script {
         return asked.stream().map(Asked::step).toList();
     }
 
-    /** The last argument of each execution of that step. */
+    /** The last argument of each execution of that step; for a call, its fence and its permits. */
     synchronized List<Object> asked(String step) {
         return asked.stream()
                 .filter(a -> a.step().equals(step))
@@ -127,7 +127,7 @@ final class Script {
             case "status" -> status((StatusOrder) request);
             case "summary" -> summary((StatusOrder) request);
             case "cancel" -> cancel();
-            case "claim", "gate" -> claim((UUID) request);
+            case "claim" -> claim((UUID) request);
             case "send", "reconcile" -> report(Verdict.COMPLETE);
             case "complete" -> applied(succeeded(row.attempt().number()));
             case "reschedule" -> applied(waiting(Duration.ZERO));

@@ -1,10 +1,9 @@
 package dev.refundfence.workflow;
 
-import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.Permits;
 import dev.refundfence.workflow.contract.OrderSigner;
 import dev.refundfence.workflow.contract.PaymentOrder;
-import dev.refundfence.workflow.contract.RefundActivities.GateActivity;
 import dev.refundfence.workflow.contract.RefundDataConverter;
 import dev.refundfence.workflow.contract.RefundOrder;
 import dev.refundfence.workflow.contract.RefundStarts;
@@ -40,8 +39,6 @@ final class ScriptedWorkers {
         Worker refunds = workers.newWorker(TaskQueues.REFUNDS);
         refunds.registerWorkflowImplementationTypes(WORKFLOWS.toArray(Class<?>[]::new));
         refunds.registerActivitiesImplementations((DynamicActivity) ScriptedWorkers::execute);
-        workers.newWorker(TaskQueues.gate("ledger")).registerActivitiesImplementations((GateActivity)
-                (key, id) -> (ClaimAnswer) script().answer("gate", id));
         workers.start();
         return workers;
     }
@@ -62,6 +59,8 @@ final class ScriptedWorkers {
             case "cancel" -> script().answer(step, arguments.get(0, RefundOrder.class));
             case "register" -> script().answer(step, arguments.get(0, PaymentOrder.class));
             case "claim" -> script().answer(step, arguments.get(1, UUID.class));
+            case "send", "reconcile" ->
+                script().answer(step, List.of(arguments.get(0, Fence.class), arguments.get(1, Permits.class)));
             default -> script().answer(step, arguments.get(0, Fence.class));
         };
     }

@@ -1,17 +1,17 @@
 package dev.refundfence.workflow;
 
-import static dev.refundfence.workflow.ActivityResults.DAY;
 import static dev.refundfence.workflow.ActivityResults.conflict;
 import static dev.refundfence.workflow.ActivityResults.due;
+import static dev.refundfence.workflow.ActivityResults.queued;
 import static dev.refundfence.workflow.ActivityResults.refused;
 import static dev.refundfence.workflow.ActivityResults.report;
 import static dev.refundfence.workflow.ActivityResults.returned;
 import static dev.refundfence.workflow.ActivityResults.succeeded;
 import static dev.refundfence.workflow.ActivityResults.unclaimed;
-import static dev.refundfence.workflow.ActivityResults.waiting;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.client.Acceptance;
+import dev.refundfence.client.Cancellation;
 import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.ClaimAnswer.Result;
@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A claim follows every wake signal, whenever it arrives. */
+/** A claim follows every wake signal and every update that reports a change, whenever it arrives. */
 @Tag("service")
 @Timeout(60)
 class WakeUpTest {
@@ -35,22 +35,28 @@ class WakeUpTest {
     @AutoClose
     private final WorkflowFixture fixture = WorkflowFixture.real(script);
 
-    @Test
-    void it_ends_a_wait() {
-        script.on("claim", unclaimed(Result.NOT_DUE, waiting(DAY)));
+    @ParameterizedTest
+    @ValueSource(strings = {"signal", "eager start", "repeated request"})
+    void it_ends_a_wait(String wakeUp) {
+        script.on("claim", queued());
         fixture.startEagerly();
         fixture.awaitIdle();
 
-        fixture.wake();
+        switch (wakeUp) {
+            case "signal" -> fixture.wake();
+            case "eager start" -> fixture.startEagerly();
+            default -> fixture.request();
+        }
 
         assertThat(fixture.result().state()).isEqualTo("succeeded");
+        assertThat(script.steps()).containsOnlyOnce("send");
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void it_is_kept_while_a_claim_returns_an_older_row(boolean closed) {
         script.stored(due())
-                .on("claim", closed ? unclaimed(Result.CLOSED, succeeded(1)) : unclaimed(Result.NOT_DUE, waiting(DAY)))
+                .on("claim", closed ? unclaimed(Result.CLOSED, succeeded(1)) : queued())
                 .block("claim");
         // After an update the claim is an ordinary activity, so the run receives the signal before the claim's result.
         fixture.request();
@@ -58,8 +64,20 @@ class WakeUpTest {
         changeAndWakeDuring("claim");
     }
 
+    @Test
+    void a_cancel_is_kept_while_a_claim_returns_an_older_row() {
+        script.on("claim", queued()).block("claim");
+        fixture.request();
+        script.awaitStep("claim");
+
+        assertThat(fixture.cancel()).isEqualTo(Cancellation.CANCELLED);
+        script.release("claim");
+
+        assertThat(fixture.result().state()).isEqualTo("cancelled");
+    }
+
     @ParameterizedTest
-    @CsvSource({"COMPLETE, complete", "MANUAL_REVIEW, manualReview"})
+    @CsvSource({"COMPLETE, complete", "RESCHEDULE, reschedule", "MANUAL_REVIEW, manualReview"})
     void it_is_kept_during_the_last_write_before_the_end_or_a_wait(Verdict verdict, String write) {
         script.stored(due()).on("send", report(verdict)).block(write);
         fixture.startEagerly();

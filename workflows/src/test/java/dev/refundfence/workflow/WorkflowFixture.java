@@ -60,6 +60,7 @@ final class WorkflowFixture implements AutoCloseable {
     final RefundOrder order;
     private final WorkerFactory workers;
     private final Script script;
+    private int waitsEnded;
 
     private WorkflowFixture(WorkerFactory workers, WorkflowClient client, Script script, String name) {
         this.workers = workers;
@@ -93,10 +94,6 @@ final class WorkflowFixture implements AutoCloseable {
 
     static void needsRealServer() {
         assumeFalse(TemporalServer.shared().isEmbedded(), "needs a real Temporal server");
-    }
-
-    static void skip(Duration time) {
-        InMemory.ENVIRONMENT.sleep(time);
     }
 
     static void until(BooleanSupplier condition) {
@@ -134,13 +131,12 @@ final class WorkflowFixture implements AutoCloseable {
 
     /** Starts a run with that input, without an update. */
     WorkflowStub start(Object input) {
-
         WorkflowStub run = client.newUntypedWorkflowStub("RefundWorkflow", RefundStarts.options(parsed()));
         run.start(input);
         return run;
     }
 
-    /** As the HTTP intake does. */
+    /** As the dispatcher does for a refund that has had no claim. */
     void startEagerly() {
         RefundStarts.startEagerly(client, parsed());
     }
@@ -191,9 +187,18 @@ final class WorkflowFixture implements AutoCloseable {
         until(() -> !events(which).isEmpty());
     }
 
-    /** Waits until the run is idle for the first time, which is when it writes its memo. */
+    /** Waits until the run is idle, which is when it writes its memo. Waits that {@link #wakeWhenIdle} has ended do not count. */
     void awaitIdle() {
-        awaitEvent(HistoryEvent::hasWorkflowPropertiesModifiedEventAttributes);
+        until(() -> events(HistoryEvent::hasWorkflowPropertiesModifiedEventAttributes)
+                        .size()
+                > waitsEnded);
+    }
+
+    /** Ends the run's next wait, as the dispatcher does when it admits the refund. */
+    void wakeWhenIdle() {
+        awaitIdle();
+        waitsEnded++;
+        wake();
     }
 
     /** The first workflow task answered the update and ended, with only the update's own step done. */

@@ -1,21 +1,16 @@
 package dev.refundfence.workflow;
 
-import static dev.refundfence.workflow.ActivityResults.DAY;
-import static dev.refundfence.workflow.ActivityResults.applied;
 import static dev.refundfence.workflow.ActivityResults.claimed;
 import static dev.refundfence.workflow.ActivityResults.conflict;
 import static dev.refundfence.workflow.ActivityResults.due;
 import static dev.refundfence.workflow.ActivityResults.report;
 import static dev.refundfence.workflow.ActivityResults.running;
-import static dev.refundfence.workflow.ActivityResults.unclaimed;
-import static dev.refundfence.workflow.ActivityResults.waiting;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.client.Acceptance;
 import dev.refundfence.client.Cancellation;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.refund.CallReport.Verdict;
-import dev.refundfence.refund.ClaimAnswer.Result;
 import io.temporal.api.history.v1.HistoryEvent;
 import io.temporal.api.workflowservice.v1.ResetWorkflowExecutionRequest;
 import java.util.List;
@@ -111,13 +106,11 @@ class WorkflowTaskTest {
     }
 
     @Test
-    void every_step_and_timer_has_a_summary() {
+    void every_step_has_a_summary() {
         WorkflowFixture.needsRealServer();
-        script.on("claim", unclaimed(Result.NEEDS_GATE, due()))
-                .on("send", report(Verdict.RESCHEDULE))
-                .on("reschedule", applied(waiting(DAY)));
+        script.on("send", report(Verdict.RESCHEDULE));
         fixture.start(fixture.order);
-        fixture.awaitEvent(HistoryEvent::hasTimerStartedEventAttributes);
+        fixture.awaitIdle();
 
         assertThat(fixture.events(HistoryEvent::hasUserMetadata))
                 .map(event -> ScriptedWorkers.CLIENT
@@ -127,9 +120,7 @@ class WorkflowTaskTest {
                         "REFUND 12.50 EUR of pay-1001",
                         "accept 12.50 EUR of pay-1001",
                         "claim",
-                        "claim at ledger's gate",
                         "send attempt 1 to ledger, 12.50 EUR",
-                        "attempt 1 heard unknown: the connection was cut",
-                        "wait 24 h 0 min, then reconcile");
+                        "attempt 1 heard unknown: the connection was cut");
     }
 }

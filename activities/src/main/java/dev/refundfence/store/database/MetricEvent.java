@@ -53,6 +53,6 @@ public sealed interface MetricEvent {
      */
     record Moved(RefundState state, @Nullable String reviewReason, Duration sinceAccepted) implements MetricEvent {}
 
-    /** The sweep started a run for a refund that had none. */
-    record Swept() implements MetricEvent {}
+    /** An admission ran out before a claim used it, and the refund was admitted again. */
+    record AdmissionRanOut() implements MetricEvent {}
 }

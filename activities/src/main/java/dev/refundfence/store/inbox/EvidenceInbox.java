@@ -16,7 +16,6 @@ import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.refund.RefundRequest;
-import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.schema.tables.records.OutflowsRecord;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
@@ -99,9 +98,8 @@ public final class EvidenceInbox {
          *
          * @param observationId the row
          * @param refund the refund
-         * @param wake whether the refund is due earlier now or has another state, so that its workflow must be woken
          */
-        record Matched(long observationId, RefundRequest refund, boolean wake) implements InboxAnswer {}
+        record Matched(long observationId, RefundRequest refund) implements InboxAnswer {}
 
         /** Stored. It matches no known refund, but names a payment of ours, on which it counts until it is looked up. */
         record Outside(long observationId) implements InboxAnswer {}
@@ -297,21 +295,17 @@ public final class EvidenceInbox {
     }
 
     /**
-     * The result of storing a report of a dispute.
+     * Stores a report of a dispute, and applies it to its payment and that payment's waiting refunds. Idempotent.
      *
-     * @param applied whether it is new and about a registered payment
-     * @param wake the ids of the refunds whose hold was set or lifted, so that their workflows should be woken
+     * @return whether the report is new and about a registered payment
      */
-    public record DisputeAnswer(boolean applied, List<Long> wake) {}
-
-    /** Stores a report of a dispute, and applies it to its payment and that payment's waiting refunds. Idempotent. */
-    public DisputeAnswer store(EvidenceSource source, Dispute dispute) {
+    public boolean store(EvidenceSource source, Dispute dispute) {
         return new DisputeInbox(transactions, source.provider(), source.account())
                 .store(dispute, unplaced -> store(source, unplaced));
     }
 
     /** The same for a dispute that a read of its payment has just shown after {@code took}. It is newer than all reports from before that read. */
-    public DisputeAnswer storeShown(String provider, String account, Dispute dispute, Duration took) {
+    public boolean storeShown(String provider, String account, Dispute dispute, Duration took) {
         return new DisputeInbox(transactions, provider, account).storeShown(dispute, took);
     }
 
@@ -337,17 +331,13 @@ public final class EvidenceInbox {
                             != null;
             answer = ours ? new InboxAnswer.Outside(id) : new InboxAnswer.Unmatched(id);
         } else {
-            RefundState before = refund.state();
             ProviderOutcome outcome = event.meaning().apply(refund.order());
-            InboxAnswer.Matched matched =
-                    apply(refund, source(origin, dedupKey, origin.grade() != Origin.Grade.HINT), event);
+            answer = apply(refund, source(origin, dedupKey, origin.grade() != Origin.Grade.HINT), event);
             if (told == null) {
                 EvidenceRule.count(refund, outcome, event.reply(), origin);
             } else {
                 EvidenceRule.count(sql, refund, told, origin, outcome);
             }
-            answer = new InboxAnswer.Matched(
-                    matched.observationId(), matched.refund(), matched.wake() || refund.state() != before);
         }
         if (event.reply().hint() != null) {
             count(sql, origin, event.reply().hint());
@@ -370,9 +360,9 @@ public final class EvidenceInbox {
     static InboxAnswer.Matched apply(LockedRefund refund, NewObservation.Source origin, ProviderEvent event) {
         ProviderOutcome outcome = event.meaning().apply(refund.order());
         long id = append(refund.sql, origin, event, refund.row.getId(), refund.row.getProviderKey(), outcome);
-        boolean wake = EvidenceRule.arrived(
+        EvidenceRule.arrived(
                 refund, new Observation(id, origin.kind(), null, outcome, origin.verified(), refund.now()));
-        return new InboxAnswer.Matched(id, Jobs.request(refund.row), wake);
+        return new InboxAnswer.Matched(id, Jobs.request(refund.row));
     }
 
     private static long append(

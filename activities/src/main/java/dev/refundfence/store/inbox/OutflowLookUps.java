@@ -6,7 +6,6 @@ import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.core.RefundKey;
 import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.ProviderContract;
@@ -44,10 +43,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jooq.DSLContext;
 import org.jooq.Field;
-import org.jooq.SortField;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -84,28 +81,6 @@ public final class OutflowLookUps {
             @Nullable CallOrder order) {}
 
     /**
-     * The ids of the {@code limit} newest and the {@code limit} oldest outflows whose look-up is due, in that order. So a large file
-     * delays no webhook, and many webhooks starve no file.
-     */
-    public List<Long> due(String provider, String account, int limit) {
-        return transactions.read(sql -> {
-            Function<SortField<Instant>, List<Long>> first = order -> sql.select(OUTFLOWS.ID)
-                    .from(OUTFLOWS.forceIndex("ix_outflows_due"))
-                    .where(OUTFLOWS.PROVIDER.eq(provider), OUTFLOWS.PROVIDER_ACCOUNT.eq(account))
-                    .and(OUTFLOWS.NEXT_LOOK_UP_AT.le(DatabaseClock.NOW))
-                    .orderBy(order)
-                    .limit(limit)
-                    .fetch(OUTFLOWS.ID);
-            List<Long> newest = first.apply(OUTFLOWS.NEXT_LOOK_UP_AT.desc());
-            return newest.size() < limit
-                    ? newest
-                    : Stream.concat(newest.stream(), first.apply(OUTFLOWS.NEXT_LOOK_UP_AT.asc()).stream())
-                            .distinct()
-                            .toList();
-        });
-    }
-
-    /**
      * Makes a read due of each payment that has been disputed for {@code interval} without a report or a read, because the event
      * that ends the dispute may be lost. Only for a provider whose payments can be read.
      */
@@ -139,7 +114,7 @@ public final class OutflowLookUps {
         }
     }
 
-    /** Claims a look-up that {@link #due} has listed. Empty if it is no longer due, or if an open refund's own claims poll it. */
+    /** Claims a look-up that the dispatcher has admitted. Empty if it is no longer due, or if an open refund's own claims poll it. */
     public Optional<Claim> claim(long id, ProviderContract contract) {
         return transactions.run(sql -> {
             LockedOutflow locked = LockedOutflow.lock(sql, id);
@@ -176,11 +151,10 @@ public final class OutflowLookUps {
      * Stores the provider's description of a refund. It is a proof, even if the claim is no longer the newest.
      *
      * @param shown must have a {@link ProviderEvent#refund}
-     * @return our refund if that has changed, whose workflow should be woken
      */
-    public Optional<RefundKey> writeShown(Claim claim, ProviderEvent shown, ProviderContract contract) {
+    public void writeShown(Claim claim, ProviderEvent shown, ProviderContract contract) {
         ReportedRefund told = Objects.requireNonNull(shown.refund());
-        return transactions.write(sql -> {
+        transactions.write(sql -> {
             OutflowsRecord seen =
                     sql.fetchSingle(OUTFLOWS, OUTFLOWS.ID.eq(claim.outflow().id()));
             Long jobId = EvidenceInbox.find(sql, origin(seen, true, contract), shown.about());
@@ -195,7 +169,7 @@ public final class OutflowLookUps {
                     conclude(outflow, outflow.outflow().status(), null, contract);
                     outflow.save();
                 }
-                return Optional.empty();
+                return true;
             }
             Origin origin = origin(seen, newest, contract);
             Outflow before = outflow.outflow();
@@ -226,13 +200,11 @@ public final class OutflowLookUps {
                     var unknown = new PaymentHint(List.of(), new Money(0, refund.row.getCurrency()));
                     Outflows.hint(sql, origin, refund.payment(), Objects.requireNonNullElse(hint, unknown));
                 }
-                return Optional.of(Jobs.key(refund.row));
-            }
-            // Nothing is kept about other payments' refunds beyond their first report.
-            if (changed && outflow.row().getScope() != null) {
+            } else if (changed && outflow.row().getScope() != null) {
+                // Nothing is kept about other payments' refunds beyond their first report.
                 EvidenceInbox.appendUnmatched(sql, source, shown);
             }
-            return Optional.empty();
+            return true;
         });
     }
 

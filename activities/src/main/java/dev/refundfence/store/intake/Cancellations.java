@@ -13,12 +13,13 @@ import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.CancelRule;
-import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.LockedRefund;
+import java.time.Duration;
 import java.util.Objects;
 
 /** Cancels refunds that were never sent. Thread-safe. */
 public final class Cancellations {
+    private static final Duration RETRY_IN_REVIEW = Duration.ofSeconds(30);
     private final Transactions transactions;
 
     public Cancellations(Transactions transactions) {
@@ -54,7 +55,7 @@ public final class Cancellations {
             return status.state() == RefundState.CANCELLED ? new Cancelled(status) : new Closed(status);
         }
         return refund.row.getFirstSentAt() == null
-                ? new InProgress(Objects.requireNonNullElse(status.dueIn(), Claims.PAUSE_RETRY))
+                ? new InProgress(Objects.requireNonNullElse(status.dueIn(), RETRY_IN_REVIEW))
                 : new AlreadyBegun(status);
     }
 }

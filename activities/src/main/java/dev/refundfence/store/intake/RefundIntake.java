@@ -12,6 +12,7 @@ import dev.refundfence.refund.AcceptAnswer.Accepted;
 import dev.refundfence.refund.AcceptAnswer.AlreadyAccepted;
 import dev.refundfence.refund.AcceptAnswer.Conflict;
 import dev.refundfence.refund.AcceptAnswer.Refused;
+import dev.refundfence.refund.Permits;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
@@ -27,8 +28,10 @@ import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.database.PlainSql;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.job.Admissions;
 import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.Jobs;
+import dev.refundfence.store.job.Lane;
 import dev.refundfence.store.job.Transitions;
 import dev.refundfence.store.payment.Balances;
 import java.sql.ResultSet;
@@ -59,6 +62,8 @@ public final class RefundIntake {
     private final Function<String, @Nullable ProviderContract> contracts;
     private final DailyLimits limits;
     private final Map<String, Long> approvalAbove;
+    private final @Nullable Admissions admissions;
+    private final Consumer<RefundRequest> start;
 
     /** Without daily limits. */
     public RefundIntake(Transactions transactions, Function<String, @Nullable ProviderContract> contracts) {
@@ -86,6 +91,27 @@ public final class RefundIntake {
         this.transactions = transactions;
         this.limits = limits;
         this.contracts = contracts;
+        this.admissions = null;
+        this.start = request -> {};
+    }
+
+    private RefundIntake(RefundIntake other, @Nullable Admissions admissions, Consumer<RefundRequest> start) {
+        this.approvalAbove = other.approvalAbove;
+        this.transactions = other.transactions;
+        this.limits = other.limits;
+        this.contracts = other.contracts;
+        this.admissions = admissions;
+        this.start = start;
+    }
+
+    /** A copy that lets a new refund pass the queue if nothing waits. {@code start} starts its workflow after the commit, and must not block. */
+    public RefundIntake startingAtOnce(Admissions admissions, Consumer<RefundRequest> start) {
+        return new RefundIntake(this, admissions, start);
+    }
+
+    /** A copy for a refund's own workflow, which needs no start. */
+    public RefundIntake inItsWorkflow() {
+        return new RefundIntake(this, admissions, request -> {});
     }
 
     /**
@@ -250,6 +276,8 @@ public final class RefundIntake {
         }
         if (needsApproval) {
             Holds.requireApproval(row, operator);
+        } else {
+            queueOrStart(sql, request, row, found.payment());
         }
         Transitions.insert(sql, row, Cause.ACCEPTED);
         // The reservation has locked the payment, so refunds that come at once see each other here.
@@ -262,6 +290,19 @@ public final class RefundIntake {
                 ? TransactionResult.commit(
                         new Accepted(Jobs.status(row, row.getCreatedAt()), row.getProviderKey(), row.getCreatedAt()))
                 : TransactionResult.rollBack(overLimit);
+    }
+
+    private void queueOrStart(DSLContext sql, RefundRequest request, RefundJobsRecord row, PaymentsRecord payment) {
+        row.setLane((row.getBulk() ? Lane.BULK : Lane.SINGLE).word());
+        if (admissions == null) {
+            return;
+        }
+        Permits permits = admissions.admitAtOnce(row, payment.getRefundedMinor() + payment.getOutsideMinor() > 0);
+        if (permits != null) {
+            Transactions.afterCommit(sql, () -> start.accept(Jobs.request(row)));
+            // Repeated requests must not use up the rate limit.
+            Transactions.afterRollback(sql, () -> admissions.giveBack(permits));
+        }
     }
 
     private static RefundJobsRecord newRow(RequestValidation.Valid valid, Instant now) {

@@ -34,7 +34,9 @@ public final class CancelRule {
             return false;
         }
         refund.row.setCancelRequested(true);
-        refund.update();
+        if (!Holds.update(refund)) {
+            refund.update();
+        }
         return true;
     }
 

@@ -45,21 +45,16 @@ public final class EvidenceRule {
 
     private EvidenceRule() {}
 
-    /**
-     * Applies an observation that this transaction has stored or matched.
-     *
-     * @return whether the refund is due earlier now, so that its workflow must be woken
-     */
-    public static boolean arrived(LockedRefund refund, Observation observation) {
+    /** Applies an observation that this transaction has stored or matched. */
+    public static void arrived(LockedRefund refund, Observation observation) {
         if (!matters(refund, observation)) {
-            return false;
+            return;
         }
         markUnread(refund, observation);
         if (refund.holder() != null) {
             // The holder's write will evaluate it.
-            return false;
+            return;
         }
-        Instant before = refund.row.getNextRunAt();
         makeDue(refund);
         if (refund.state() == RefundState.MANUAL_REVIEW) {
             String why = "evidence came that bears on the outcome";
@@ -68,7 +63,6 @@ public final class EvidenceRule {
         } else {
             refund.update();
         }
-        return !refund.row.getNextRunAt().equals(before);
     }
 
     /**

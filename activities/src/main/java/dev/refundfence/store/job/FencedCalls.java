@@ -217,7 +217,7 @@ public final class FencedCalls {
     private @Nullable Refused sendRefusal(LockedRefund refund, ProviderContract contract, PaymentRead read) {
         RefundHistory history = refund.history();
         RefundFacts facts = history.facts(refund.row);
-        // The key's age is checked here, because backoff, the gate and pauses can delay a call for any time after it
+        // The key's age is checked here, because backoff, the queue and pauses can delay a call for any time after it
         // was decided.
         var route = new SendRules.Route(
                 history.pause(),

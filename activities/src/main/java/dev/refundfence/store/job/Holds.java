@@ -71,6 +71,9 @@ public final class Holds {
         row.setApprovalRequired(true);
         row.setRequestedBy(requestedBy);
         set(row, Hold.APPROVAL);
+        // Whatever needs a person has a workflow, so that it shows in Temporal's UI.
+        row.setLane(Lane.NO_CALL.word());
+        row.setWakeAt(row.getCreatedAt());
     }
 
     /** Sets or lifts the hold of a ready refund, as it and its payment stand now. Returns whether the row changed. */
@@ -101,9 +104,9 @@ public final class Holds {
     }
 
     // A refund with an open send is never held: its time limits must keep running, so that a person hears of it. Nor is
-    // one whose send may be lost, which must be looked up.
+    // one whose send may be lost, which must be looked up, or one whose cancel waits for a claim to carry it out.
     private static @Nullable Hold hold(LockedRefund refund) {
-        if (NextAction.of(refund.row.getNextAction()) != NextAction.SEND) {
+        if (NextAction.of(refund.row.getNextAction()) != NextAction.SEND || refund.row.getCancelRequested()) {
             return null;
         }
         SendRules.Refund order = SendFacts.refund(refund);
@@ -122,7 +125,7 @@ public final class Holds {
 
     /**
      * Sets or lifts the holds of a payment's refunds after its dispute has changed. Idempotent. Returns the ids of the
-     * refunds that changed, whose workflows should be woken.
+     * refunds that changed.
      */
     public List<Long> recheck(Scope scope, String paymentId) {
         return recheck(Balances.is(scope.value(), paymentId), Integer.MAX_VALUE);

@@ -19,7 +19,6 @@ import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jooq.Condition;
@@ -27,8 +26,7 @@ import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads {@code refund_jobs} without a lock and converts rows to domain types. Changes go through {@link LockedRefund};
- * {@link #markSwept} is the one write here.
+ * Reads {@code refund_jobs} without a lock and converts rows to domain types. Changes go through {@link LockedRefund}.
  */
 public final class Jobs {
     private static final ObjectReader METADATA = new ObjectMapper().readerForMapOf(String.class);
@@ -105,13 +103,5 @@ public final class Jobs {
                 due == null ? null : DatabaseClock.between(now, due),
                 row.getFailureCode() == null ? reason : row.getFailureCode(),
                 row.getProviderRefundId());
-    }
-
-    /** Records that the sweep picked these refunds. Not fenced: only the sweep reads {@code swept_at}. */
-    public static void markSwept(DSLContext sql, List<Long> ids) {
-        sql.update(REFUND_JOBS)
-                .set(REFUND_JOBS.SWEPT_AT, DatabaseClock.NOW)
-                .where(REFUND_JOBS.ID.in(ids))
-                .execute();
     }
 }

@@ -42,6 +42,7 @@ public final class LockedRefund {
 
     private @Nullable RefundHistory history;
     private boolean gainedOutflow;
+    private boolean isOfItsWorkflow;
 
     private LockedRefund(DSLContext sql, RefundJobsRecord row) {
         this.sql = sql;
@@ -59,12 +60,24 @@ public final class LockedRefund {
 
     /** Null unless this fence holds the refund. An expired lease still counts until another claim takes over. */
     static @Nullable LockedRefund lock(DSLContext sql, Fence fence) {
-        return lock(
+        return forItsWorkflow(lock(
                 sql,
                 "id = ? AND attempt = ? AND claim_id = ?",
                 fence.jobId(),
                 fence.attempt().number(),
-                fence.claimId().toString());
+                fence.claimId().toString()));
+    }
+
+    /** Null if there is no such refund. */
+    static @Nullable LockedRefund lockForClaim(DSLContext sql, RefundKey key) {
+        return forItsWorkflow(lock(sql, key));
+    }
+
+    private static @Nullable LockedRefund forItsWorkflow(@Nullable LockedRefund refund) {
+        if (refund != null) {
+            refund.isOfItsWorkflow = true;
+        }
+        return refund;
     }
 
     /** The same, for a provider call, which also needs its {@link #signs}. {@code takesTurns}: by provider, whether the payment is locked too. */
@@ -154,6 +167,45 @@ public final class LockedRefund {
         }
     }
 
+    /** Whether the dispatcher has admitted it, and no claim has come since. */
+    boolean isAdmitted() {
+        return Lane.of(row.getLane()) == Lane.ADMITTED;
+    }
+
+    /** Ends its admission, or its wait to be woken, because its workflow is reading the row. An update must follow. */
+    void answerWakeUp() {
+        row.setPermits(isAdmitted() ? row.getPermits() : 0);
+        // The holder may belong to a run that was replaced. This run must then be woken even if that holder closes the refund.
+        row.setWakeAt(row.getLeaseUntil());
+        row.setLane(Lane.next(this).word());
+    }
+
+    /** For a claim that has changed nothing else: writes its place in the queue if that has changed, and returns whether it has. */
+    boolean updateQueue() {
+        return !Objects.equals(row.getWakeAt(), row.original(REFUND_JOBS.WAKE_AT))
+                && 1 == PlainSql.execute(
+                        sql,
+                        "UPDATE refund_jobs SET lane = ?, wake_at = ? WHERE id = ?",
+                        row.getLane(),
+                        row.getWakeAt(),
+                        row.getId());
+    }
+
+    // Every change keeps the refund in the right queue, so nobody has to wake its workflow by hand.
+    private void requeue() {
+        if (isAdmitted()) {
+            return;
+        }
+        row.setLane(Lane.next(this).word());
+        if (Jobs.dueAt(row) == null) {
+            if (!isOfItsWorkflow && (row.touched(REFUND_JOBS.STATE) || row.touched(REFUND_JOBS.HOLD))) {
+                row.setWakeAt(now());
+            }
+        } else if (holder() == null) {
+            row.setWakeAt(null);
+        }
+    }
+
     /**
      * Writes the changed columns. The WHERE clause is the fence: state, attempt and claim id must be as they were read, and a call
      * is begun only once.
@@ -170,6 +222,7 @@ public final class LockedRefund {
      */
     boolean update(@Nullable Long refundedMinor) {
         row.setUpdatedAt(now());
+        requeue();
         List<@Nullable Object> values = new ArrayList<>();
         boolean withClaim = claim.touched();
         String text = "UPDATE refund_jobs"

@@ -107,7 +107,7 @@ public final class LowBalances {
 
     /**
      * Makes at most {@code limit} refunds due that were sent before their provider's last top-up, the oldest first: a refused one for a
-     * send, and a queued one for a look-up. Returns their ids, whose workflows should be woken.
+     * send, and a queued one for a look-up. Returns their ids.
      */
     public List<Long> releaseToppedUp(int limit) {
         Map<Long, String> page = transactions.read(sql -> toppedUp(sql, DSL.noCondition(), limit));

@@ -1,9 +1,7 @@
 package dev.refundfence.store.operations;
 
 import static dev.refundfence.schema.Tables.PROVIDER_CONTROLS;
-import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
-import dev.refundfence.refund.RefundState;
 import dev.refundfence.schema.tables.records.ProviderControlsRecord;
 import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.database.DatabaseClock;
@@ -16,7 +14,6 @@ import dev.refundfence.store.job.Transitions;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.Change;
 import java.math.BigDecimal;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
@@ -169,17 +166,6 @@ public final class ProviderControls {
         setPaused(sql, row, true, by);
         save(sql, row);
         return TransactionResult.commit(true);
-    }
-
-    /** Whether a refund of this provider that nothing holds has waited for its first claim for longer than {@code time}. */
-    public boolean hasBacklogOlderThan(String provider, Duration time) {
-        return transactions.read(sql -> sql.fetchExists(
-                REFUND_JOBS,
-                REFUND_JOBS.PROVIDER.eq(provider),
-                REFUND_JOBS.STATE.eq(RefundState.READY.word()),
-                REFUND_JOBS.ATTEMPT.eq(0L),
-                REFUND_JOBS.HOLD.isNull(),
-                REFUND_JOBS.CREATED_AT.lt(DatabaseClock.in(time.negated()))));
     }
 
     // The first change creates the row; later inserts change nothing.

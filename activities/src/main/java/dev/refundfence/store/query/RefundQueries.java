@@ -25,6 +25,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
@@ -182,12 +184,17 @@ public final class RefundQueries {
                 .fetchSingle(Records.mapping(Background::new)));
     }
 
-    /** The refund's request, for waking its workflow. */
-    public RefundRequest request(long jobId) {
-        return transactions.read(sql -> Jobs.request(sql.fetchSingle(REFUND_JOBS, REFUND_JOBS.ID.eq(jobId))));
+    /** At most {@code limit} refunds in review whose id is above {@code afterId}, by id. */
+    public SortedMap<Long, RefundRequest> inReview(long afterId, int limit) {
+        Map<Long, RefundRequest> page = transactions.read(sql -> sql.selectFrom(REFUND_JOBS)
+                .where(REFUND_JOBS.STATE.eq(RefundState.MANUAL_REVIEW.word()), REFUND_JOBS.ID.gt(afterId))
+                .orderBy(REFUND_JOBS.ID)
+                .limit(limit)
+                .fetchMap(REFUND_JOBS.ID, Jobs::request));
+        return new TreeMap<>(page);
     }
 
-    /** As {@link #request(long)}, of a refund that is stored. */
+    /** The request of a refund that is stored, for starting its workflow. */
     public RefundRequest request(RefundKey key) {
         return transactions.read(
                 sql -> Jobs.request(Objects.requireNonNull(Jobs.find(sql, key), "refunds are never deleted")));

@@ -178,7 +178,7 @@ public final class Approvals {
                 .fetch(Records.mapping(Decided::new));
     }
 
-    /** Allows the send that {@code digest} covers. The refund's workflow should be woken afterwards. */
+    /** Allows the send that {@code digest} covers. */
     public Answer approve(RefundKey key, String digest, String operator) {
         if (!staff.has(operator, Staff.Role.APPROVER)) {
             return Answer.ROLE_MISSING;

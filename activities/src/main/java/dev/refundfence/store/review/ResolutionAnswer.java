@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 /** The result of proposing, approving or rejecting a resolution. {@code id} is the resolution's. */
 public sealed interface ResolutionAnswer {
 
-    /** Applied, now or before. {@code jobId}: the refund whose workflow should be woken; null if none. */
-    record Applied(long id, @Nullable Long jobId, boolean before) implements ResolutionAnswer {}
+    /** Applied, now or before. */
+    record Applied(long id, boolean before) implements ResolutionAnswer {}
 
     /** Valid, and waiting for a second operator. */
     record AwaitingApproval(long id) implements ResolutionAnswer {}

@@ -66,7 +66,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
                         Objects.requireNonNull(locked),
                         row.getProposedBy() + (approver == null ? "" : ", approved by " + approver));
         }
-        return new Applied(row.getId(), locked == null ? null : locked.row.getId(), false);
+        return new Applied(row.getId(), false);
     }
 
     private void accept(long caseId) {

@@ -228,7 +228,7 @@ public final class Resolutions {
 
     private static ResolutionAnswer repeated(ReviewResolutionsRecord row) {
         return switch (row.getStatus()) {
-            case APPLIED -> new Applied(row.getId(), row.getJobId(), true);
+            case APPLIED -> new Applied(row.getId(), true);
             case WAITING -> new AwaitingApproval(row.getId());
             default -> CHANGED;
         };

@@ -2,7 +2,6 @@ package dev.refundfence.store.settlement;
 
 import static dev.refundfence.schema.Tables.SETTLEMENT_FILES;
 
-import dev.refundfence.core.RefundKey;
 import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.schema.tables.records.SettlementFilesRecord;
 import dev.refundfence.store.database.DatabaseClock;
@@ -11,14 +10,12 @@ import dev.refundfence.store.database.PlainSql;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.inbox.EvidenceInbox.EvidenceSource;
-import dev.refundfence.store.inbox.EvidenceInbox.InboxAnswer;
 import dev.refundfence.store.settlement.SettlementFile.Content;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.function.Consumer;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
@@ -173,9 +170,9 @@ public final class SettlementFiles {
 
     /**
      * Stores the lines of a stored file that differ from our records as evidence. A line that agrees causes no write and no
-     * look-up. {@code wake} gets each refund that is due earlier now.
+     * look-up.
      */
-    public void compare(SettlementFile file, Consumer<RefundKey> wake) {
+    public void compare(SettlementFile file) {
         EvidenceSource source =
                 new EvidenceSource(file.content().provider(), file.content().account(), false);
         // A dispute that was won can still be lost.
@@ -186,8 +183,8 @@ public final class SettlementFiles {
                 for (SettlementLine line : refund.evidence()) {
                     if (!refund.isOurs()) {
                         others.add(line);
-                    } else if (inbox.store(source, line) instanceof InboxAnswer.Matched matched && matched.wake()) {
-                        wake.accept(matched.refund().key());
+                    } else {
+                        inbox.store(source, line);
                     }
                 }
             }

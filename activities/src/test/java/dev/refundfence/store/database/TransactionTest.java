@@ -238,15 +238,15 @@ class TransactionTest {
             // Written through the binding and compared by the server itself.
             long job = store.accepted();
             transactions.write(sql -> sql.update(REFUND_JOBS)
-                    .set(REFUND_JOBS.SWEPT_AT, read)
+                    .set(REFUND_JOBS.WAKE_AT, read)
                     .where(REFUND_JOBS.ID.eq(job))
                     .execute());
             Instant again = transactions
                     .read(sql -> sql.fetchSingle(REFUND_JOBS, REFUND_JOBS.ID.eq(job)))
-                    .getSweptAt();
+                    .getWakeAt();
             assertThat(again).isEqualTo(read);
             Long hours = transactions.read(sql -> sql.fetchSingle(
-                            "SELECT ABS(TIMESTAMPDIFF(HOUR, swept_at, UTC_TIMESTAMP(6))) FROM refund_jobs WHERE id = "
+                            "SELECT ABS(TIMESTAMPDIFF(HOUR, wake_at, UTC_TIMESTAMP(6))) FROM refund_jobs WHERE id = "
                                     + job)
                     .get(0, Long.class));
             assertThat(hours).isZero();

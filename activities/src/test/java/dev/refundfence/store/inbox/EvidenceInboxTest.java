@@ -22,6 +22,7 @@ import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.evidence.Observation;
 import dev.refundfence.store.inbox.EvidenceInbox.EvidenceSource;
 import dev.refundfence.store.inbox.EvidenceInbox.InboxAnswer;
+import dev.refundfence.store.job.Lane;
 import dev.refundfence.store.job.RefundHistory;
 import java.util.List;
 import java.util.UUID;
@@ -57,7 +58,9 @@ class EvidenceInboxTest {
         Fence fence = store.sending();
         InboxAnswer.Matched stored = stored(HINTING, succeeded("event-" + fence.jobId(), fence));
         assertThat(stored.refund().key()).isEqualTo(store.rows.key(fence.jobId()));
-        assertThat(stored.wake()).as("its holder will read it").isFalse();
+        assertThat(store.rows.dueLane(fence.jobId()))
+                .as("its holder will read it")
+                .isNull();
         assertThat(store.rows.count(UNREAD_EVIDENCE, fence.jobId())).isEqualTo(1);
         Observation told = evidence(fence).observations().getFirst();
         assertThat(told.kind()).isEqualTo("event");
@@ -119,13 +122,15 @@ class EvidenceInboxTest {
     }
 
     @Test
-    void only_the_event_that_makes_a_refund_due_earlier_wakes_it() {
+    void hint_queues_a_refund_in_review_for_a_look_up_and_a_proof_spares_the_call() {
         Fence fence = store.sending();
         store.toReview(fence);
-        assertThat(stored(HINTING, succeeded("first-" + fence.jobId(), fence)).wake())
-                .isTrue();
-        assertThat(stored(HINTING, succeeded("second-" + fence.jobId(), fence)).wake())
-                .isFalse();
+
+        stored(HINTING, succeeded("first-" + fence.jobId(), fence));
+        assertThat(store.rows.dueLane(fence.jobId())).isEqualTo(Lane.LOOK_UP);
+
+        stored(PROVING, succeeded("second-" + fence.jobId(), fence));
+        assertThat(store.rows.dueLane(fence.jobId())).isEqualTo(Lane.NO_CALL);
     }
 
     @Test
@@ -135,7 +140,8 @@ class EvidenceInboxTest {
                 "late-" + closed.jobId(),
                 store.rows.job(closed.jobId()).getProviderKey(),
                 order -> new ProviderOutcome.Failed("pr-" + closed.jobId(), "returned"));
-        assertThat(stored(HINTING, event).wake()).isFalse();
+        stored(HINTING, event);
+        assertThat(store.rows.job(closed.jobId()).getDueAt()).isNull();
         assertThat(store.rows.job(closed.jobId()).getState()).isEqualTo("succeeded");
         assertThat(store.rows.observations(closed.jobId())).containsExactly("event null failed");
         assertThat(store.rows.outflow("pr-" + closed.jobId()).getNextLookUpAt()).isNotNull();
@@ -149,7 +155,8 @@ class EvidenceInboxTest {
                 new About(null, "pr-" + closed.jobId()),
                 order -> new Succeeded("pr-" + closed.jobId()),
                 new Reply("OK", null, "{}"));
-        assertThat(stored(HINTING, event).wake()).isFalse();
+        stored(HINTING, event);
+        assertThat(store.rows.job(closed.jobId()).getDueAt()).isNull();
     }
 
     @Test
@@ -159,7 +166,8 @@ class EvidenceInboxTest {
                 "same-" + closed.jobId(),
                 store.rows.job(closed.jobId()).getProviderKey(),
                 order -> new Succeeded("pr-" + closed.jobId()));
-        assertThat(stored(HINTING, event).wake()).isFalse();
+        stored(HINTING, event);
+        assertThat(store.rows.job(closed.jobId()).getDueAt()).isNull();
         assertThat(store.rows.count(UNREAD_EVIDENCE, closed.jobId())).isZero();
         assertThat(store.rows.count(PROVIDER_OBSERVATIONS, closed.jobId())).isPositive();
     }

@@ -18,7 +18,6 @@ import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.Together;
 import dev.refundfence.store.inbox.EvidenceInbox.EvidenceSource;
 import dev.refundfence.store.inbox.EvidenceInbox.InboxAnswer.Unmatched;
-import dev.refundfence.store.operations.OverdueRefunds;
 import dev.refundfence.store.review.Reviews;
 import java.time.Duration;
 import java.util.Collections;
@@ -37,12 +36,12 @@ class OrphanMatcherTest {
     private static final EvidenceSource LEDGER = new EvidenceSource(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false);
 
     private StoreFixture store;
-    private OverdueRefunds sweeps;
+    private OrphanMatcher orphans;
 
     @BeforeEach
     void migrate() {
         store = StoreFixture.shared();
-        sweeps = new OverdueRefunds(store.transactions, StoreFixture::account);
+        orphans = new OrphanMatcher(store.transactions);
     }
 
     @AfterEach
@@ -54,11 +53,11 @@ class OrphanMatcherTest {
     void what_names_only_the_providers_id_is_matched_when_the_id_turns_up() {
         Fence fence = store.sending();
         long told = told(LEDGER, null, "pr-" + fence.jobId());
-        assertThat(sweeps.matchOrphans(10)).isZero();
+        assertThat(orphans.matchNext(10)).isZero();
 
         idTurnsUp(fence);
 
-        assertThat(sweeps.matchOrphans(10)).isEqualTo(1);
+        assertThat(orphans.matchNext(10)).isEqualTo(1);
         assertThat(store.rows.unread(fence.jobId())).containsExactly(told);
         assertThat(store.claim(fence.jobId()).result()).isEqualTo(CLAIMED);
         assertThat(new Reviews(store.transactions).orphans(0, 10)).isEmpty();
@@ -72,7 +71,7 @@ class OrphanMatcherTest {
         Fence fence = store.held();
         new EvidenceInbox(store.transactions).store(LEDGER, ProviderEvent.changed("early", "pr-" + fence.jobId()));
         store.conclude(fence, NextAction.SEND, StoreFixture.succeeded(fence));
-        assertThat(sweeps.matchOrphans(10)).isEqualTo(1);
+        assertThat(orphans.matchNext(10)).isEqualTo(1);
         assertThat(store.rows.outflow("pr-" + fence.jobId()).getNextLookUpAt()).isNotNull();
     }
 
@@ -83,7 +82,7 @@ class OrphanMatcherTest {
                 1, null, "pr-" + fence.jobId(), new Money(1_500, "EUR"), SettlementLine.Status.RETURNED);
         new EvidenceInbox(store.transactions).store(LEDGER, line);
         store.conclude(fence, NextAction.SEND, StoreFixture.succeeded(fence));
-        assertThat(sweeps.matchOrphans(10)).isEqualTo(1);
+        assertThat(orphans.matchNext(10)).isEqualTo(1);
         assertThat(store.rows.outflow("pr-" + fence.jobId()).getNextLookUpAt()).isNotNull();
     }
 
@@ -93,7 +92,7 @@ class OrphanMatcherTest {
         told(LEDGER, null, "pr-" + fence.jobId());
         idTurnsUp(fence);
 
-        List<Object> answers = Together.run(Collections.nCopies(8, () -> sweeps.matchOrphans(10)));
+        List<Object> answers = Together.run(Collections.nCopies(8, () -> orphans.matchNext(10)));
 
         assertThat(answers.stream().mapToInt(Integer.class::cast).sum()).isEqualTo(1);
         assertThat(store.rows.unread(fence.jobId())).hasSize(1);
@@ -107,7 +106,7 @@ class OrphanMatcherTest {
         told(LEDGER, "anothers-key", id);
         idTurnsUp(fence);
 
-        assertThat(sweeps.matchOrphans(10)).isZero();
+        assertThat(orphans.matchNext(10)).isZero();
         assertThat(store.rows.unread(fence.jobId())).isEmpty();
     }
 
@@ -125,8 +124,8 @@ class OrphanMatcherTest {
         told(LEDGER, null, id);
         idTurnsUp(fence);
 
-        assertThat(sweeps.matchOrphans(10)).as("the first ten thousand").isZero();
-        assertThat(sweeps.matchOrphans(10)).isEqualTo(1);
+        assertThat(orphans.matchNext(10)).as("the first ten thousand").isZero();
+        assertThat(orphans.matchNext(10)).isEqualTo(1);
     }
 
     @Test
@@ -137,8 +136,8 @@ class OrphanMatcherTest {
         told(LEDGER, null, id);
         idTurnsUp(fence);
 
-        assertThat(sweeps.matchOrphans(1)).isEqualTo(1);
-        assertThat(sweeps.matchOrphans(10)).isEqualTo(1);
+        assertThat(orphans.matchNext(1)).isEqualTo(1);
+        assertThat(orphans.matchNext(10)).isEqualTo(1);
         List<String> byWhat = store.transactions.read(
                 sql -> sql.selectFrom(OBSERVATION_MATCHES).fetch(OBSERVATION_MATCHES.BY_WHAT));
         assertThat(byWhat).containsExactly("provider_refund_id", "provider_refund_id");

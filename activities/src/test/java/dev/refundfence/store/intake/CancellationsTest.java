@@ -25,7 +25,6 @@ import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.ExpectedVersion;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.Together;
-import dev.refundfence.store.job.Claims;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -113,7 +112,7 @@ class CancellationsTest {
     void cancel_of_an_unsent_refund_in_review_waits_for_the_operator() {
         Fence fence = store.held();
         store.write(fence, new Decision.Review(ReviewReason.PAYMENT_DISPUTED, Why.because("disputed")));
-        assertThat(cancel(fence.jobId())).isEqualTo(new InProgress(Claims.PAUSE_RETRY));
+        assertThat(cancel(fence.jobId())).isEqualTo(new InProgress(Duration.ofSeconds(30)));
     }
 
     @Test

@@ -73,7 +73,7 @@ class ClaimsTest {
     void claim_repeated_by_its_id_gets_the_same_answer_and_no_second_attempt() {
         Fence first = store.held();
         assertThat(store.claims
-                        .claim(store.rows.key(first.jobId()), first.claimId(), provider -> false)
+                        .claim(store.rows.key(first.jobId()), first.claimId())
                         .fence())
                 .isEqualTo(first);
         assertThat(store.rows.job(first.jobId()).getAttempt()).isEqualTo(1);
@@ -129,13 +129,10 @@ class ClaimsTest {
                 store.transactions, new Claims.Holder("worker-2", Duration.ofSeconds(30)), provider -> "acct_other");
         Fence lost = store.held();
         store.rows.leaseIsOver(lost.jobId());
-        assertPaused(other.claim(store.rows.key(lost.jobId()), UUID.randomUUID(), provider -> true), "wrong_account");
+        assertPaused(other.claim(store.rows.key(lost.jobId()), UUID.randomUUID()), "wrong_account");
         long waiting = store.accepted();
         store.rows.changeTime(waiting, REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6) - INTERVAL 10 MINUTE");
-        ClaimAnswer paused = other.claim(store.rows.key(waiting), UUID.randomUUID(), provider -> true);
-        assertThat(paused.refund().dueIn())
-                .as("the longer it lasts")
-                .isBetween(Duration.ofMinutes(10), Duration.ofHours(1));
+        assertPaused(other.claim(store.rows.key(waiting), UUID.randomUUID()), "wrong_account");
     }
 
     @ParameterizedTest
@@ -161,7 +158,7 @@ class ClaimsTest {
         store.rows.changeTime(job, REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6) - INTERVAL 61 MINUTE");
         var holder = new Claims.Holder("worker-2", Duration.ofSeconds(30));
         ClaimAnswer claim = new Claims(store.transactions, holder, provider -> "acct_other")
-                .claim(store.rows.key(job), UUID.randomUUID(), provider -> true);
+                .claim(store.rows.key(job), UUID.randomUUID());
         var calls = new FencedCalls(
                 store.transactions, StoreFixture::contract, provider -> "acct_other", StoreFixture.BEGIN_WITHIN);
 
@@ -177,9 +174,7 @@ class ClaimsTest {
         store.rows.leaseIsOver(lost.jobId());
         store.rows.pauseSends("credentials_refused");
         try {
-            assertPaused(
-                    store.claims.claim(store.rows.key(send), UUID.randomUUID(), provider -> false),
-                    "credentials_refused");
+            assertPaused(store.claims.claim(store.rows.key(send), UUID.randomUUID()), "credentials_refused");
             assertThat(store.claim(lost.jobId()).result()).isEqualTo(CLAIMED);
         } finally {
             store.rows.resumeSends();
@@ -220,15 +215,11 @@ class ClaimsTest {
     @Test
     void refund_of_another_database_is_not_found() {
         RefundKey unknown = StoreFixture.request("pay-nowhere", 1).key();
-        assertThat(store.claims
-                        .claim(unknown, UUID.randomUUID(), provider -> true)
-                        .result())
-                .isEqualTo(NOT_FOUND);
+        assertThat(store.claims.claim(unknown, UUID.randomUUID()).result()).isEqualTo(NOT_FOUND);
     }
 
     private static void assertPaused(ClaimAnswer answer, String why) {
         assertThat(answer.result()).isEqualTo(PAUSED);
         assertThat(answer.refund().reason()).isEqualTo("paused: " + why);
-        assertThat(answer.refund().dueIn()).isEqualTo(Claims.PAUSE_RETRY);
     }
 }

@@ -21,7 +21,6 @@ import dev.refundfence.rules.Hold;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.operations.BacklogCounts;
-import dev.refundfence.store.operations.OverdueRefunds;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl;
 import dev.refundfence.store.review.Proposal;
@@ -39,31 +38,34 @@ class HoldsTest {
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();
 
-    private final OverdueRefunds sweep = new OverdueRefunds(store.transactions, StoreFixture::account);
+    private final Holds holds = new Holds(store.transactions);
     private final String payment = store.payment();
     private final long job = store.accepted(payment);
 
     @Test
     void waiting_refund_is_held_while_the_dispute_is_open_and_sent_when_it_is_won() {
-        assertThat(report(OPEN)).containsExactly(job);
+        report(OPEN);
 
+        assertThat(store.rows.dueLane(job)).isEqualTo(Lane.NO_CALL);
         assertThat(store.rows.job(job).getPendingReason()).isEqualTo(Hold.DISPUTED.text());
         assertThat(store.claim(job).result()).isEqualTo(Result.HELD);
         assertThat(store.rows.attempts(job)).isEmpty();
 
-        assertThat(report(WON)).containsExactly(job);
+        report(WON);
 
+        assertThat(store.rows.dueLane(job)).isEqualTo(Lane.SINGLE);
         assertThat(store.rows.job(job).getPendingReason()).isNull();
         assertThat(store.begin(store.claimed(job), NextAction.SEND)).isInstanceOf(BeginAnswer.Begun.class);
     }
 
     @Test
-    void held_refund_is_neither_overdue_nor_old() {
+    void held_refund_is_neither_queued_nor_old_once_its_workflow_has_seen_the_hold() {
         store.asOwner("UPDATE refund_jobs SET created_at = created_at - INTERVAL 9 DAY, next_run_at = created_at");
         report(OPEN);
+        store.claim(job);
 
-        assertThat(sweep.overdue(10, Duration.ZERO)).isEmpty();
-        assertThat(sweep.noLongerHeld(10)).isEmpty();
+        assertThat(store.rows.job(job).getDueAt()).isNull();
+        assertThat(holds.liftLeftOver(10)).isEmpty();
         assertThat(new BacklogCounts(store.transactions).read().jobs())
                 .allSatisfy(jobs -> assertThat(jobs.oldest()).isZero());
     }
@@ -86,14 +88,15 @@ class HoldsTest {
 
         store.payments.dispute(StoreFixture.SHOP, payment, false);
 
-        assertThat(sweep.noLongerHeld(10)).hasSize(1);
-        assertThat(store.rows.job(job).getNextRunAt()).isNotNull();
+        assertThat(holds.liftLeftOver(10)).hasSize(1);
+        assertThat(store.rows.dueLane(job)).isEqualTo(Lane.SINGLE);
     }
 
     @Test
     void lost_dispute_fails_the_refund_that_waited_although_it_would_fit_and_is_a_suspect_of_a_later_one() {
         report(OPEN);
-        assertThat(report(LOST)).containsExactly(job);
+        report(LOST);
+        assertThat(store.rows.dueLane(job)).isEqualTo(Lane.SINGLE);
 
         Fence fence = store.claimed(job);
         assertThat(store.begin(fence, NextAction.SEND)).isEqualTo(new BeginAnswer.Refused(StopReason.DISPUTE_LOST));
@@ -127,7 +130,8 @@ class HoldsTest {
         store.begin(first, NextAction.SEND);
         store.write(first, new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Decision.Why.because("resend")));
 
-        assertThat(report(OPEN)).isEmpty();
+        report(OPEN);
+        assertThat(store.rows.job(job).getHold()).isNull();
         report(LOST);
 
         Fence resend = store.claimed(job);
@@ -166,11 +170,10 @@ class HoldsTest {
         assertThat(store.claim(job).refund().nextAction()).isEqualTo(NextAction.RECONCILE);
     }
 
-    private List<Long> report(Dispute.Status status) {
-        return new EvidenceInbox(store.transactions)
+    private void report(Dispute.Status status) {
+        new EvidenceInbox(store.transactions)
                 .store(
                         new EvidenceInbox.EvidenceSource(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false),
-                        new Dispute("dp-1", List.of("debit-" + payment), status, new Money(1_500, "EUR"), null))
-                .wake();
+                        new Dispute("dp-1", List.of("debit-" + payment), status, new Money(1_500, "EUR"), null));
     }
 }

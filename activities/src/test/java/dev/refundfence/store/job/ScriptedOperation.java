@@ -58,7 +58,7 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
     }
 
     private String claim(Operation.Claim claim) {
-        ClaimAnswer answer = session.claims.claim(refund.key, refund.claim(claim.claim()), provider -> true);
+        ClaimAnswer answer = session.claims.claim(refund.key, refund.claim(claim.claim()));
         return answer.fence() == null
                 ? answer.result().word()
                 : answer.refund().nextAction().word() + " " + answer.fence().attempt();

@@ -8,12 +8,10 @@ import dev.refundfence.store.Blocked;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.PausePoint;
 import dev.refundfence.store.database.Paused;
-import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.Change;
 import dev.refundfence.store.query.AuditLog;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
@@ -52,17 +50,6 @@ class ProviderControlsTest {
     @Test
     void provider_without_controls_sends_as_configured() {
         assertThat(switches.of("nobody-switched")).isEqualTo(ProviderControl.untouched("nobody-switched"));
-    }
-
-    @Test
-    void backlog_is_old_while_an_old_refund_waits_for_its_first_claim() {
-        long job = store.accepted();
-        store.asOwner("UPDATE refund_jobs SET created_at = created_at - INTERVAL 2 DAY WHERE id = " + job);
-
-        assertThat(switches.hasBacklogOlderThan(StoreFixture.LEDGER, Duration.ofDays(1)))
-                .isTrue();
-        assertThat(switches.hasBacklogOlderThan(StoreFixture.LEDGER, Duration.ofDays(3)))
-                .isFalse();
     }
 
     @Test
@@ -128,17 +115,6 @@ class ProviderControlsTest {
                         .map(entry ->
                                 entry.operator() + " " + entry.action() + " " + entry.detail() + ": " + entry.reason())
                         .toList();
-    }
-
-    @Test
-    void long_pause_is_polled_less_and_less_often() {
-        long job = store.accepted();
-        switches.change(StoreFixture.LEDGER, PAUSE, ADA);
-        assertThat(store.claim(job).refund().dueIn()).isEqualTo(Claims.PAUSE_RETRY);
-        store.rows.execute("UPDATE provider_controls SET changed_at = changed_at - INTERVAL 10 MINUTE");
-        assertThat(store.claim(job).refund().dueIn()).isBetween(Duration.ofMinutes(10), Duration.ofMinutes(11));
-        store.rows.execute("UPDATE provider_controls SET changed_at = changed_at - INTERVAL 1 DAY");
-        assertThat(store.claim(job).refund().dueIn()).isEqualTo(Duration.ofHours(1));
     }
 
     @Test

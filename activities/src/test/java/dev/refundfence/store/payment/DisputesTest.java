@@ -119,9 +119,7 @@ class DisputesTest {
         store.acceptances.accept(request);
         var claims = new Claims(session, new Claims.Holder("worker-1", Duration.ofMinutes(1)), StoreFixture::account);
         long before = selects(session);
-        assertThat(claims.claim(request.key(), UUID.randomUUID(), provider -> true)
-                        .result())
-                .isEqualTo(ClaimAnswer.Result.CLAIMED);
+        assertThat(claims.claim(request.key(), UUID.randomUUID()).result()).isEqualTo(ClaimAnswer.Result.CLAIMED);
         return selects(session) - before;
     }
 

@@ -23,10 +23,9 @@ import dev.refundfence.store.database.Paused;
 import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.intake.IntakePreview;
 import dev.refundfence.store.intake.RefundIntake;
+import dev.refundfence.store.job.Lane;
 import dev.refundfence.store.operations.BacklogCounts;
-import dev.refundfence.store.operations.OverdueRefunds;
 import dev.refundfence.store.review.Approvals.Answer;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -145,13 +144,14 @@ class ApprovalsTest {
     }
 
     @Test
-    void waiting_refund_is_listed_and_counted_and_not_overdue() {
+    void waiting_refund_is_listed_and_counted_and_queued_only_to_get_a_workflow() {
         assertThat(approvals.waiting(0, 10))
                 .extracting(Approvals.Waiting::requestedBy)
                 .containsExactly("ann");
         assertThat(new BacklogCounts(store.transactions).read().held()).containsEntry("approval", 1L);
-        assertThat(new OverdueRefunds(store.transactions, StoreFixture::account).overdue(10, Duration.ZERO))
-                .isEmpty();
+        assertThat(store.rows.dueLane(job)).isEqualTo(Lane.NO_CALL);
+        store.claim(job);
+        assertThat(store.rows.job(job).getDueAt()).isNull();
     }
 
     @Test

@@ -35,7 +35,7 @@ class PaymentDecisionsTest {
         assertThat(desk.refundable(payment)).isEqualTo(9_300);
 
         assertThat(store.resolutions.approve(id, "dismiss 7.00 EUR", "bob", Manner.SINGLY))
-                .isEqualTo(new Applied(id, null, false));
+                .isEqualTo(new Applied(id, false));
 
         assertThat(desk.refundable(payment)).isEqualTo(10_000);
         assertThat(desk.reasons()).isEmpty();
@@ -76,7 +76,7 @@ class PaymentDecisionsTest {
 
         ResolutionAnswer answer = store.decide(desk.proposal(desk.paymentOf(job), DISMISS_OUTFLOW, booked));
 
-        assertThat(((Applied) answer).jobId()).isEqualTo(job);
+        assertThat(answer).isInstanceOf(Applied.class);
         assertThat(store.rows.events(job)).endsWith("refund.returned");
         assertThat(desk.refundable(desk.paymentOf(job))).isEqualTo(10_000);
         assertThat(desk.reasons()).isEmpty();

@@ -76,7 +76,7 @@ class ProposalsTest {
         assertThat(store.standing(job).proposal()).isEqualTo(id);
 
         assertThat(store.resolutions.approve(id, "book 15.00 EUR", "bob", Manner.SINGLY))
-                .isEqualTo(new Applied(id, job, false));
+                .isEqualTo(new Applied(id, false));
         assertThat(store.standing(job).proposal()).isNull();
     }
 
@@ -88,7 +88,7 @@ class ProposalsTest {
 
         store.approve(id, "bob");
 
-        assertThat(desk.propose(proposal)).isEqualTo(new Applied(id, job, true));
+        assertThat(desk.propose(proposal)).isEqualTo(new Applied(id, true));
         assertThat(store.rows.count(REVIEW_RESOLUTIONS, job)).isOne();
     }
 
@@ -98,8 +98,8 @@ class ProposalsTest {
 
         List<Object> answers = Together.run(Collections.nCopies(12, () -> store.approve(id, "bob")));
 
-        assertThat(answers).containsOnly(new Applied(id, job, false), new Applied(id, job, true));
-        assertThat(answers).containsOnlyOnce(new Applied(id, job, false));
+        assertThat(answers).containsOnly(new Applied(id, false), new Applied(id, true));
+        assertThat(answers).containsOnlyOnce(new Applied(id, false));
         assertThat(store.rows.paymentOf(job).getRefundedMinor()).isEqualTo(1_500);
     }
 

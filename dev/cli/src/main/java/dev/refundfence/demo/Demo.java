@@ -118,11 +118,8 @@ final class Demo implements Callable<Integer> {
     }
 
     static StackPlan plan(Path folder) {
-        // A short lease and sweep interval, so that refunds in flight are taken over within seconds of the kill.
-        return StackPlan.passing(folder)
-                .with("REFUNDS_LEASE", "15s")
-                .with("REFUNDS_SWEEP_EVERY", "2s")
-                .with("REFUNDS_SWEEP_AFTER", "5s");
+        // A short lease and admission, so that refunds in flight are taken over within seconds of the kill.
+        return StackPlan.passing(folder).with("REFUNDS_LEASE", "15s").with("REFUNDS_ADMISSION_TIMEOUT", "5s");
     }
 
     private boolean demonstrate(Stack stack, @Nullable StandInShop shop, boolean forPeople, PrintStream out)

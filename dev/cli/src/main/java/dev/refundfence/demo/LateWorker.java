@@ -71,11 +71,13 @@ record LateWorker(Stack stack, LedgerShop ledger, OurRecords records, PrintStrea
     private boolean stallAndWake(Transactions database, RefundKey key) throws SQLException {
         ProviderGateway provider = provider();
         var calls = new FencedCalls(database, any -> provider.contract(), any -> provider.account(), LEASE);
+        // Or else B's dispatcher could take the refund between its acceptance and A's claim.
+        records.useUpRateLimit(PAID.provider(), Duration.ofSeconds(5));
         new RefundIntake(database, any -> provider.contract())
                 .accept(new RefundRequest(key, NAME, AMOUNT, RefundRequest.Extras.NONE));
         Fence fence =
                 Objects.requireNonNull(new Claims(database, new Claims.Holder("A", LEASE), any -> provider.account())
-                        .claim(key, UUID.randomUUID(), any -> true)
+                        .claim(key, UUID.randomUUID())
                         .fence());
         BeginAnswer answer = calls.begin(fence, NextAction.SEND, provider::render);
         if (!(answer instanceof BeginAnswer.Begun begun)) {

@@ -7,6 +7,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -65,6 +66,16 @@ final class OurRecords implements AutoCloseable {
     String state(String operationKey) throws SQLException {
         return texts("SELECT state FROM refund_jobs WHERE operation_key = ?", operationKey)
                 .getFirst();
+    }
+
+    /** The demo's only write: the application starts no call to that provider for this long, which must be at most ten seconds. */
+    void useUpRateLimit(String provider, Duration time) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(
+                "UPDATE provider_rate_limits SET paid_until = UTC_TIMESTAMP(6) + INTERVAL ? SECOND WHERE provider = ?")) {
+            statement.setLong(1, time.toSeconds());
+            statement.setString(2, provider);
+            statement.executeUpdate();
+        }
     }
 
     private List<String> texts(String query, String parameter) throws SQLException {

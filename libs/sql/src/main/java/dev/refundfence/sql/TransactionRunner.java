@@ -48,7 +48,7 @@ public abstract class TransactionRunner {
     private static final Settings SETTINGS =
             new Settings().withFetchWarnings(false).withExecuteLogging(false);
 
-    private record AfterCommit(List<Runnable> actions) {}
+    private record Callbacks(List<Runnable> afterCommit, List<Runnable> afterRollback) {}
 
     /** Borrows a connection at READ COMMITTED, with a lock wait shorter than its socket time-out. */
     protected abstract Connection connect() throws SQLException;
@@ -66,12 +66,11 @@ public abstract class TransactionRunner {
      */
     public <T> T run(Function<DSLContext, TransactionResult<T>> work) {
         for (int tries = 1; ; tries++) {
-            AfterCommit afterCommit = new AfterCommit(new ArrayList<>());
+            Callbacks callbacks = new Callbacks(new ArrayList<>(), new ArrayList<>());
+            List<Runnable> toRun = callbacks.afterRollback();
             try {
-                TransactionResult<T> result = runOnce(work, afterCommit);
-                if (result.commits()) {
-                    afterCommit.actions().forEach(Runnable::run);
-                }
+                TransactionResult<T> result = runOnce(work, callbacks);
+                toRun = result.commits() ? callbacks.afterCommit() : toRun;
                 return result.value();
             } catch (DataAccessException e) {
                 if (tries >= maxTries(errorCode(e))) {
@@ -80,6 +79,8 @@ public abstract class TransactionRunner {
                 LOG.info("transaction rolled back by the server (error {}), try {}", errorCode(e), tries);
             } catch (SQLException e) {
                 throw failure(e);
+            } finally {
+                toRun.forEach(Runnable::run);
             }
         }
     }
@@ -101,9 +102,16 @@ public abstract class TransactionRunner {
 
     /** Runs {@code action} after the transaction of {@code sql} has committed, and not otherwise. The action must not throw. */
     public static void afterCommit(DSLContext sql, Runnable action) {
-        ((AfterCommit) Objects.requireNonNull(sql.data(AfterCommit.class)))
-                .actions()
-                .add(action);
+        callbacks(sql).afterCommit().add(action);
+    }
+
+    /** Runs {@code action} after the transaction of {@code sql} has ended without a confirmed commit. The action must not throw. */
+    public static void afterRollback(DSLContext sql, Runnable action) {
+        callbacks(sql).afterRollback().add(action);
+    }
+
+    private static Callbacks callbacks(DSLContext sql) {
+        return (Callbacks) Objects.requireNonNull(sql.data(Callbacks.class));
     }
 
     /** The server's error number behind {@code failure}; 0 if there is none. */
@@ -112,7 +120,7 @@ public abstract class TransactionRunner {
         return cause == null ? 0 : cause.getErrorCode();
     }
 
-    private <T> TransactionResult<T> runOnce(Function<DSLContext, TransactionResult<T>> work, AfterCommit afterCommit)
+    private <T> TransactionResult<T> runOnce(Function<DSLContext, TransactionResult<T>> work, Callbacks callbacks)
             throws SQLException {
         Connection connection = connect();
         try {
@@ -120,7 +128,7 @@ public abstract class TransactionRunner {
             if (connection.getAutoCommit()) {
                 connection.setAutoCommit(false);
             }
-            TransactionResult<T> result = applyOrRollBack(connection, work, afterCommit);
+            TransactionResult<T> result = applyOrRollBack(connection, work, callbacks);
             if (result.commits()) {
                 commit(connection);
             } else {
@@ -134,10 +142,10 @@ public abstract class TransactionRunner {
 
     // Rolls back on any exception, so that a bug cannot leave half a transaction for the next borrower to commit.
     private static <T> TransactionResult<T> applyOrRollBack(
-            Connection connection, Function<DSLContext, TransactionResult<T>> work, AfterCommit afterCommit) {
+            Connection connection, Function<DSLContext, TransactionResult<T>> work, Callbacks callbacks) {
         try {
             DSLContext sql = DSL.using(connection, SQLDialect.MYSQL, SETTINGS);
-            sql.data(AfterCommit.class, afterCommit);
+            sql.data(Callbacks.class, callbacks);
             return work.apply(sql);
         } catch (RuntimeException | Error e) {
             try {

@@ -331,7 +331,7 @@ public record ProviderContract(
         return exchangeTimeout(Math.max(showsOutflows() ? 2 : 1, lookup.maxRequests()));
     }
 
-    /** How many requests a send usually takes. Each call takes that many permits from the rate limit. */
+    /** How many requests a send usually takes. */
     public int requestsPerSend() {
         return terms.readsPayment() ? 2 : 1;
     }

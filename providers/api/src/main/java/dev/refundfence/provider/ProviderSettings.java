@@ -16,13 +16,15 @@ import java.util.stream.Collectors;
  * @param contract the type's contract with the operator's overrides and time-outs
  * @param webhookSecrets what signs its webhooks; two during a rotation, none if they are not set up
  * @param values all settings as text, by key; read them with {@link #get}
+ * @param onRequest runs on the calling thread before each request of a client from {@link #http}, to charge the rate limit
  */
 public record ProviderSettings(
         URI baseUrl,
         String account,
         ProviderContract contract,
         List<String> webhookSecrets,
-        Map<String, String> values) {
+        Map<String, String> values,
+        Runnable onRequest) {
 
     /** The account of a provider for which none is set. */
     public static final String NO_ACCOUNT = "default";
@@ -41,6 +43,21 @@ public record ProviderSettings(
         values = values.entrySet().stream()
                 .collect(Collectors.toUnmodifiableMap(
                         setting -> letters(setting.getKey()), Map.Entry::getValue, (first, later) -> first));
+    }
+
+    /** Without a rate limit. */
+    public ProviderSettings(
+            URI baseUrl,
+            String account,
+            ProviderContract contract,
+            List<String> webhookSecrets,
+            Map<String, String> values) {
+        this(baseUrl, account, contract, webhookSecrets, values, () -> {});
+    }
+
+    /** A copy whose requests run {@code charge}, which must not block. */
+    public ProviderSettings chargedBy(Runnable charge) {
+        return new ProviderSettings(baseUrl, account, contract, webhookSecrets, values, charge);
     }
 
     /** The setting with a key such as {@code api-key}, however its source spells that; empty if it is not set. */
@@ -75,10 +92,10 @@ public record ProviderSettings(
         return HttpRequest.newBuilder(URI.create(baseUrl + path));
     }
 
-    /** A new client with the contract's time-outs, for replies of up to that many bytes. */
+    /** A new client with the contract's time-outs, for replies of up to that many bytes. Its requests count towards the rate limit. */
     public SingleAttemptHttpClient http(int maxBodyBytes) {
         return new SingleAttemptHttpClient(
-                contract.wire().connect(), contract.wire().read(), maxBodyBytes);
+                contract.wire().connect(), contract.wire().read(), maxBodyBytes, onRequest);
     }
 
     // An environment variable cannot tell a hyphen from a dot.

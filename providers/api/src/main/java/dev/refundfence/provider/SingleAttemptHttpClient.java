@@ -44,6 +44,7 @@ public final class SingleAttemptHttpClient {
     private final Duration connectTimeout;
     private final Duration readTimeout;
     private final int maxBodyBytes;
+    private final Runnable onRequest;
 
     /**
      * A client for replies of up to {@link #MAX_BODY_BYTES}.
@@ -52,11 +53,12 @@ public final class SingleAttemptHttpClient {
      * @param readTimeout from the request's first byte to the last byte of the reply's body
      */
     public SingleAttemptHttpClient(Duration connectTimeout, Duration readTimeout) {
-        this(connectTimeout, readTimeout, MAX_BODY_BYTES);
+        this(connectTimeout, readTimeout, MAX_BODY_BYTES, () -> {});
     }
 
-    /** The same with another size limit, for a provider with long lists. */
-    public SingleAttemptHttpClient(Duration connectTimeout, Duration readTimeout, int maxBodyBytes) {
+    /** See {@link ProviderSettings#http}. */
+    SingleAttemptHttpClient(Duration connectTimeout, Duration readTimeout, int maxBodyBytes, Runnable onRequest) {
+        this.onRequest = onRequest;
         this.connectTimeout = connectTimeout;
         this.readTimeout = readTimeout;
         this.maxBodyBytes = maxBodyBytes;
@@ -75,6 +77,7 @@ public final class SingleAttemptHttpClient {
      * @param body what is sent; empty for none
      */
     public HttpResult exchange(HttpRequest.Builder request, String method, byte[] body) {
+        onRequest.run();
         SendOnceBody onceBody = new SendOnceBody(body);
         CompletableFuture<HttpResponse<byte[]>> reply = client.sendAsync(
                 request.copy().method(method, onceBody).build(), about -> new BoundedBody(maxBodyBytes));

@@ -6,6 +6,7 @@ import dev.refundfence.refund.CallReport;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.Permits;
 import dev.refundfence.refund.WriteAnswer;
 import io.temporal.activity.ActivityInterface;
 import io.temporal.activity.ActivityMethod;
@@ -34,17 +35,17 @@ public interface RefundActivities {
     @ActivityMethod(name = "replaceRun")
     void replaceRun();
 
-    /** Increments the attempt if a call is due and the rate limit allows it. {@code claimId}: random, and the same in every retry. */
+    /** Increments the attempt if a call is due and admitted. {@code claimId}: random, and the same in every retry. */
     @ActivityMethod(name = "claim")
     ClaimAnswer claim(RefundKey key, UUID claimId);
 
-    /** Sends the refund to the provider, if the fence still holds and this claim has not called yet. */
+    /** Sends the refund to the provider, if the fence still holds and this claim has not called yet. {@code permits}: from the claim. */
     @ActivityMethod(name = "send")
-    CallReport send(Fence fence);
+    CallReport send(Fence fence, Permits permits);
 
     /** Looks the refund up at the provider, under the same conditions as {@code send}. */
     @ActivityMethod(name = "reconcile")
-    CallReport reconcile(Fence fence);
+    CallReport reconcile(Fence fence, Permits permits);
 
     /** The write, expected to book the refund. */
     @ActivityMethod(name = "complete")
@@ -61,14 +62,6 @@ public interface RefundActivities {
     /** The write, expected to open a review. */
     @ActivityMethod(name = "manualReview")
     WriteAnswer manualReview(Fence fence);
-
-    /** The only activity on a provider's gate ({@link TaskQueues#gate}), where refunds wait while the rate limit is reached. */
-    @ActivityInterface
-    interface GateActivity {
-        /** Like {@link RefundActivities#claim}, for a refund that has passed the gate. */
-        @ActivityMethod(name = "claim")
-        ClaimAnswer claim(RefundKey key, UUID claimId);
-    }
 
     /** The time-outs of a call. */
     final class CallLimits {

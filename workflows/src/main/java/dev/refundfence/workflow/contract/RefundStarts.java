@@ -12,7 +12,7 @@ import io.temporal.client.WorkflowTargetOptions;
 import io.temporal.common.SearchAttributes;
 import java.util.Map;
 
-/** Starts and wakes a refund's workflow, for {@link TemporalRefundClient}, the HTTP API and the sweep. */
+/** Starts and wakes a refund's workflow, for {@link TemporalRefundClient} and the dispatcher. */
 public final class RefundStarts {
 
     /** What Temporal's UI shows after its own cancel request. */
@@ -68,24 +68,11 @@ public final class RefundStarts {
         var unused = client.signalWithStart(both);
     }
 
-    /** Starts the run of a refund that was just committed. A free worker of {@code client} gets the first workflow task directly. */
+    /** Starts the run of a refund that probably has none, or else wakes the open run. A free worker of {@code client} gets the first workflow task directly. */
     public static void startEagerly(WorkflowClient client, RefundRequest request) {
         if (!start(client, request, true)) {
             wake(client, request);
         }
-    }
-
-    /**
-     * Like {@link #wake}, but reports whether the run was missing. Costs two requests if it was not.
-     *
-     * @return whether there was no run and one was started
-     */
-    public static boolean startOrWake(WorkflowClient client, RefundRequest request) {
-        boolean started = startIfMissing(client, request);
-        if (!started) {
-            wake(client, request);
-        }
-        return started;
     }
 
     /** Starts a run if none is open, and returns whether it did. Adds nothing to an open run's history. */
@@ -107,7 +94,7 @@ public final class RefundStarts {
         }
     }
 
-    /** Terminates that run and starts another for its refund. If the start fails, the sweep starts one where there is work. */
+    /** Terminates that run and starts another for its refund. If the start fails, the dispatcher starts one when there is work. */
     public static void replaceCancelled(WorkflowClient client, String workflowId, String runId) {
         client.newUntypedWorkflowStub(WorkflowTargetOptions.newBuilder()
                         .setWorkflowId(workflowId)

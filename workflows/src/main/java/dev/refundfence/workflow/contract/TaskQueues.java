@@ -1,17 +1,10 @@
 package dev.refundfence.workflow.contract;
 
-/** The names of the task queues. */
+/** The name of the task queue that the refund workers serve. */
 public final class TaskQueues {
 
     /** Workflows, calls and database steps. */
     public static final String REFUNDS = "refunds";
 
-    private static final String GATE = "refunds-gate-";
-
     private TaskQueues() {}
-
-    /** The provider's gate: an activity queue for claims, which the Temporal server limits to the provider's rate. */
-    public static String gate(String provider) {
-        return GATE + provider;
-    }
 }

@@ -15,6 +15,7 @@ import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.PaymentRefusal;
+import dev.refundfence.refund.Permits;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.RefusalCode;
@@ -46,18 +47,23 @@ class RefundDataConverterTest {
     private static final Duration LONG_AND_FINE = Duration.ofHours(30).plusNanos(123_456_789);
     private static final Fence FENCE =
             new Fence(7, new Attempt(3), UUID.fromString("6fa459ea-ee8a-4ca4-894e-db77e160355e"));
-    private static final RefundStatus BARE = new RefundStatus(
-            7,
-            "ledger",
-            "pay-1",
-            new Money(1250, "EUR"),
-            RefundState.FAILED,
-            NextAction.RECONCILE,
-            new Attempt(0),
-            null,
-            null,
-            null);
-    private static final RefundStatus STATUS = BARE.delayed(LONG_AND_FINE, "\"quoted\", \u00e4 and \u20ac");
+    private static final RefundStatus BARE = status(null);
+    private static final RefundStatus STATUS = status(LONG_AND_FINE).withReason("\"quoted\", \u00e4 and \u20ac");
+
+    private static RefundStatus status(Duration dueIn) {
+        Money amount = new Money(1250, "EUR");
+        return new RefundStatus(
+                7,
+                "ledger",
+                "pay-1",
+                amount,
+                RefundState.FAILED,
+                NextAction.RECONCILE,
+                new Attempt(0),
+                dueIn,
+                null,
+                null);
+    }
 
     static Stream<Object> values() {
         return Stream.of(
@@ -68,8 +74,8 @@ class RefundDataConverterTest {
                 new AcceptAnswer.AlreadyAccepted(BARE),
                 new AcceptAnswer.Refused(RefusalCode.PAYMENT_UNKNOWN, "no such payment"),
                 new AcceptAnswer.Conflict("a", "b"),
-                new ClaimAnswer(ClaimAnswer.Result.CLAIMED, STATUS, FENCE),
-                new ClaimAnswer(ClaimAnswer.Result.NOT_FOUND, null, null),
+                new ClaimAnswer(ClaimAnswer.Result.CLAIMED, STATUS, FENCE, new Permits("ledger", 2)),
+                new ClaimAnswer(ClaimAnswer.Result.NOT_FOUND, null, null, null),
                 new CallReport(CallReport.Verdict.COMPLETE, "succeeded as re_1"),
                 new WriteAnswer(WriteAnswer.Result.APPLIED, STATUS, "fail"),
                 WriteAnswer.SUPERSEDED,

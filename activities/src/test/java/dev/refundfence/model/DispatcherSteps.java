@@ -1,7 +1,7 @@
 package dev.refundfence.model;
 
-/** Steps in which a refund's workflow run stops working, and in which the sweep recovers it. */
-record SweepSteps(Setting setting) {
+/** Steps in which a refund's workflow run stops working, and in which the dispatcher recovers it. */
+record DispatcherSteps(Setting setting) {
     /** The refund's workflow run. */
     enum Run {
         AWAKE,
@@ -9,7 +9,7 @@ record SweepSteps(Setting setting) {
         ASLEEP,
         /** Its workflow task stays open: it takes no step and receives no signal. */
         STUCK,
-        /** Stuck, and the sweep has signalled it since the lease ended. */
+        /** Stuck, and the dispatcher has admitted the refund and signalled the run. */
         STUCK_AFTER_SIGNAL;
 
         static final Run[] ALL = values();
@@ -33,29 +33,26 @@ record SweepSteps(Setting setting) {
             }
             case ASLEEP -> {
                 if (finds(world)) {
-                    choices.step(() -> "the sweep wakes the run, or starts one", next -> next.run = Run.AWAKE);
+                    choices.step(() -> "the dispatcher wakes the run, or starts one", next -> next.run = Run.AWAKE);
                 }
             }
             case STUCK, STUCK_AFTER_SIGNAL -> stuck(world, choices);
         }
     }
 
-    /** The sweep detects a stuck worker only by its lease. The worker may still continue at any later time. */
+    /** The dispatcher detects a stuck run by an admission that runs out. The run's worker may still continue at any later time. */
     private void stuck(World world, Choices<World> choices) {
-        if (world.job.claimId == 0) {
-            if (setting.keeps(Guard.STEPS_HAVE_A_TIME_LIMIT)) {
-                choices.step(() -> "the step times out and is tried again", next -> next.run = Run.AWAKE);
-            }
-        } else if (finds(world) && world.run == Run.STUCK) {
+        if (finds(world) && world.run == Run.STUCK) {
             choices.step(
-                    () -> "the sweep signals the run, which does not react", next -> next.run = Run.STUCK_AFTER_SIGNAL);
+                    () -> "the dispatcher signals the run, which does not react",
+                    next -> next.run = Run.STUCK_AFTER_SIGNAL);
         } else if (finds(world) && setting.keeps(Guard.STUCK_RUN_IS_REPLACED)) {
-            choices.step(() -> "the sweep terminates the run and starts another", next -> next.run = Run.AWAKE);
+            choices.step(() -> "the dispatcher terminates the run and starts another", next -> next.run = Run.AWAKE);
         }
     }
 
-    /** Mirrors the queries of {@code OverdueRefunds}. */
+    /** Mirrors {@code refund_jobs.due_at}. */
     private boolean finds(World world) {
-        return setting.keeps(Guard.OVERDUE_IS_SWEPT) && world.job.isClaimable();
+        return setting.keeps(Guard.DUE_REFUND_IS_DISPATCHED) && world.job.isClaimable();
     }
 }

@@ -1,0 +1,55 @@
+package dev.refundfence.rules;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+
+/**
+ * A provider's rate limit at one moment. For example, at 25 requests a second, a bucket that is paid until 200 ms ago holds 5 permits.
+ * Taking 7 leaves a debt of 2, and nothing more is admitted for 80 ms. Immutable.
+ *
+ * @param perSecond the limit, in requests; more than zero
+ * @param permits negative while in debt
+ */
+public record TokenBucket(double perSecond, double permits) {
+
+    // Unused time is kept for this long, so that a late round of the dispatcher wastes none. It is also the largest
+    // burst.
+    private static final double BURST_SECONDS = 0.3;
+
+    // Bounds the wait after operators have raised a very low limit, and after the clock was set back.
+    private static final double LONGEST_DEBT_SECONDS = 10;
+    private static final double LONGEST_DEBT_OF_A_LOW_LIMIT = 5;
+
+    private static final double MICROS_PER_SECOND = 1e6;
+
+    /** The bucket whose requests so far are paid for until {@code paidUntil}. */
+    public static TokenBucket of(double perSecond, Instant paidUntil, Instant now) {
+        double seconds = ChronoUnit.MICROS.between(paidUntil, now) / MICROS_PER_SECOND;
+        return new TokenBucket(perSecond, Math.clamp(seconds * perSecond, -longestDebt(perSecond), BURST_SECONDS * perSecond));
+    }
+
+    /** Whether one more call may be admitted, however many requests it takes. */
+    public boolean hasRoom() {
+        return permits >= 0;
+    }
+
+    /** Whether {@link #of} may have shortened the stored debt. */
+    public boolean isAtLongestDebt() {
+        return permits <= -longestDebt(perSecond);
+    }
+
+    private static double longestDebt(double perSecond) {
+        return Math.max(LONGEST_DEBT_SECONDS * perSecond, LONGEST_DEBT_OF_A_LOW_LIMIT);
+    }
+
+    /** After taking that many permits; a negative number returns permits. */
+    public TokenBucket minus(double taken) {
+        return new TokenBucket(perSecond, Math.min(permits - taken, BURST_SECONDS * perSecond));
+    }
+
+    /** The time to store; the inverse of {@link #of}. */
+    public Instant paidUntil(Instant now) {
+        return now.minus(Duration.of((long) (permits / perSecond * MICROS_PER_SECOND), ChronoUnit.MICROS));
+    }
+}

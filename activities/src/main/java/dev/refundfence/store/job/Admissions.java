@@ -1,0 +1,499 @@
+package dev.refundfence.store.job;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import dev.refundfence.sql.DatabaseFailedException;
+import dev.refundfence.sql.CommitUnknownException;
+import static dev.refundfence.schema.Tables.OUTFLOWS;
+import static dev.refundfence.schema.Tables.PAYMENTS;
+import static dev.refundfence.schema.Tables.PROVIDER_RATE_LIMITS;
+import static dev.refundfence.schema.Tables.REFUND_JOBS;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Scope;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.refund.Permits;
+import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.rules.SendRules;
+import dev.refundfence.rules.TokenBucket;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.sql.TransactionResult;
+import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.MetricEvent;
+import dev.refundfence.store.database.PlainSql;
+import dev.refundfence.store.database.Transactions;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which of the waiting work may go out now (docs/explanation/dispatcher.md). An admission reserves permits of the provider's rate
+ * limit and marks the refund for a short while. It grants no right to send, so a fault here costs time and never money.
+ *
+ * <p>One thread calls {@link #admitDueWork}; the other methods are thread-safe. Any number of instances may run at once.
+ */
+public final class Admissions {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Admissions.class);
+
+    // Unclaimed admissions go out together when a stalled Temporal resumes, so they may hold only this much of the
+    // limit.
+    private static final double UNCLAIMED_SECONDS = 0.6;
+    // At least two, so that one stuck workflow does not stop a provider with a low limit.
+    private static final int FEWEST_UNCLAIMED = 2;
+    private static final int MOST_UNCLAIMED = 64;
+    private static final int MOST_OUTFLOW_LOOK_UPS = 16;
+
+    // While nothing waits, each instance holds this much of the limit, so that it can admit a new refund without a
+    // statement.
+    private static final double RESERVE_SECONDS = 0.2;
+
+    // A provider that has refused the look-up of one outflow would refuse the next ones too.
+    private static final Duration REST_AFTER_REFUSAL = Duration.ofSeconds(5);
+
+    private static final String LIMITS = """
+            SELECT l.provider, UTC_TIMESTAMP(6) AS db_now, l.paid_until, c.calls_per_second, c.sends_paused, c.locked_until
+            FROM provider_rate_limits l LEFT JOIN provider_controls c ON c.provider = l.provider""";
+
+    private static final Field<Boolean> HAS_EARLIER_REFUNDS = DSL.field(DSL.exists(DSL.selectOne()
+            .from(PAYMENTS)
+            .where(PAYMENTS.SCOPE.eq(REFUND_JOBS.SCOPE), PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))
+            .and(PAYMENTS.REFUNDED_MINOR.plus(PAYMENTS.OUTSIDE_MINOR).gt(0L))));
+
+    private final Transactions transactions;
+    private final PermitBalances balances;
+    private final Duration timeout;
+    private final BooleanSupplier databaseAllowsSends;
+    private final Map<String, Provider> providers;
+    private volatile boolean closed;
+
+    /** A provider as this instance is configured for it. */
+    public record Account(String provider, String account, ProviderContract contract) {}
+
+    /** What a round has admitted. */
+    public sealed interface Work {
+        /** What is reserved for its call. */
+        Permits permits();
+    }
+
+    /**
+     * A refund whose workflow must be started or woken.
+     *
+     * @param wasClaimed whether it has had a claim, so that its workflow is probably running
+     * @param ranOut whether its previous admission ran out unclaimed, so that its workflow may be stuck
+     */
+    public record Refund(long jobId, RefundRequest request, Permits permits, boolean wasClaimed, boolean ranOut)
+            implements Work {}
+
+    /** An outflow to look up. Report the end with {@link #lookedUp}. */
+    public record OutflowLookUp(long outflowId, Permits permits) implements Work {}
+
+    /** {@code timeout}: how long an admission waits for its claim. {@code databaseAllowsSends} must not block. */
+    public Admissions(
+            Transactions transactions,
+            List<Account> accounts,
+            PermitBalances balances,
+            Duration timeout,
+            BooleanSupplier databaseAllowsSends) {
+        this.transactions = transactions;
+        this.balances = balances;
+        this.timeout = timeout;
+        this.databaseAllowsSends = databaseAllowsSends;
+        this.providers = accounts.stream().collect(Collectors.toMap(Account::provider, Provider::new));
+    }
+
+    /** What this instance remembers about a provider between two rounds. */
+    private static final class Provider {
+        final Account account;
+        final WorkQueue.RoundRobin turns = new WorkQueue.RoundRobin();
+        final Set<Long> outflowsInFlight = ConcurrentHashMap.newKeySet();
+        final AtomicInteger placesAtOnce = new AtomicInteger();
+        boolean takesNewestOutflows;
+        volatile long outflowsRestUntil = System.nanoTime();
+
+        Provider(Account account) {
+            this.account = account;
+        }
+    }
+
+    /** A provider's row of {@code provider_rate_limits}, with its controls. {@code perSecond} is null unless an operator has set it. */
+    private record Limit(
+            Instant now, Instant paidUntil, @Nullable Double perSecond, boolean paused, boolean lockedOut) {}
+
+    /** Admissions that no claim has used yet. */
+    private record Unclaimed(int count, int permits) {
+
+        Unclaimed plus(Permits more) {
+            return new Unclaimed(count + 1, permits + more.count());
+        }
+
+        boolean leaveRoom(TokenBucket bucket) {
+            return count < FEWEST_UNCLAIMED
+                    || (count < MOST_UNCLAIMED && permits < UNCLAIMED_SECONDS * bucket.perSecond());
+        }
+    }
+
+    /** One round for all providers. Throws only if the queues cannot be read, and has then admitted nothing. */
+    public List<Work> admitDueWork() {
+        List<Round> rounds = transactions.read(sql -> {
+            List<WorkQueue> queues = WorkQueue.readAll(sql);
+            Map<String, Limit> limits = Objects.requireNonNullElse(
+                    PlainSql.query(sql, LIMITS, Admissions::readLimits), Map.<String, Limit>of());
+            return providers.values().stream()
+                    .filter(provider -> limits.containsKey(provider.account.provider()))
+                    .map(provider -> new Round(
+                            sql, provider, Objects.requireNonNull(limits.get(provider.account.provider())), queues))
+                    .toList();
+        });
+        if (rounds.size() < providers.size()) {
+            createLimits();
+            return admitDueWork();
+        }
+        List<Work> admitted = new ArrayList<>();
+        for (Round round : rounds) {
+            try {
+                admitted.addAll(round.run());
+            } catch (DatabaseFailedException | CommitUnknownException e) {
+                // What the other providers have admitted must still be handed over.
+                LOG.warn("nothing was admitted for {}, the next round will retry: {}", round.name, e.getMessage());
+            }
+        }
+        return admitted;
+    }
+
+    private static Map<String, Limit> readLimits(ResultSet rows) throws SQLException {
+        Map<String, Limit> limits = new HashMap<>();
+        do {
+            Instant now = rows.getTimestamp("db_now").toInstant();
+            limits.put(
+                    rows.getString("provider"),
+                    new Limit(
+                            now,
+                            rows.getTimestamp("paid_until").toInstant(),
+                            rows.getObject("calls_per_second", Double.class),
+                            rows.getBoolean("sends_paused"),
+                            DatabaseClock.between(now, RefundHistory.timeOrNull(rows, "locked_until"))
+                                    .isPositive()));
+        } while (rows.next());
+        return limits;
+    }
+
+    private void createLimits() {
+        for (String provider : providers.keySet()) {
+            transactions.writeBookkeeping(sql -> sql.insertInto(PROVIDER_RATE_LIMITS)
+                    .values(provider, Instant.EPOCH)
+                    .onDuplicateKeyIgnore()
+                    .execute());
+        }
+    }
+
+    /** One provider's part of a round. */
+    private final class Round {
+        private final Provider provider;
+        private final String name;
+        private final Limit limit;
+        private final boolean takesSends;
+        private final List<WorkQueue> due;
+        private final Unclaimed unclaimedBefore;
+
+        Round(DSLContext sql, Provider provider, Limit limit, List<WorkQueue> queues) {
+            this.provider = provider;
+            this.name = provider.account.provider();
+            this.limit = limit;
+            this.takesSends = !limit.paused() && databaseAllowsSends.getAsBoolean();
+            List<WorkQueue> own = queues.stream()
+                    .filter(queue -> queue.provider().equals(name))
+                    .toList();
+            this.due = own.stream()
+                    .filter(queue -> isOpen(queue) && !queue.firstDueAt().isAfter(dueBy(queue)))
+                    .toList();
+            this.unclaimedBefore = countUnclaimed(sql, own);
+        }
+
+        private boolean isOpen(WorkQueue queue) {
+            if (queue.lane() == Lane.NO_CALL) {
+                return true;
+            }
+            if (limit.lockedOut()) {
+                return false;
+            }
+            if (queue.isOfOutflows()) {
+                return isOurs(queue) && System.nanoTime() - provider.outflowsRestUntil >= 0;
+            }
+            return takesSends || !queue.lane().sends();
+        }
+
+        private boolean isOurs(WorkQueue queue) {
+            return queue.account().equals(provider.account.account());
+        }
+
+        private Instant dueBy(WorkQueue queue) {
+            return isOurs(queue) ? limit.now() : limit.now().minus(Claims.WAIT_FOR_ITS_ACCOUNT);
+        }
+
+        private Unclaimed countUnclaimed(DSLContext sql, List<WorkQueue> queues) {
+            if (queues.stream().noneMatch(queue -> queue.lane() == Lane.ADMITTED)) {
+                return new Unclaimed(0, 0);
+            }
+            return Objects.requireNonNull(PlainSql.query(
+                    sql,
+                    "SELECT COUNT(*), SUM(permits) FROM refund_jobs FORCE INDEX (ix_refund_jobs_queue)"
+                            + " WHERE provider = ? AND provider_account = ? AND lane = 'admitted' AND due_at > ?",
+                    row -> new Unclaimed(row.getInt(1), row.getInt(2)),
+                    name,
+                    provider.account.account(),
+                    limit.now()));
+        }
+
+        List<Work> run() {
+            double held = balances.of(name);
+            double perSecond = Objects.requireNonNullElse(
+                    limit.perSecond(), provider.account.contract().wire().callsPerSecond());
+            double reserve = RESERVE_SECONDS * perSecond;
+            TokenBucket shared = TokenBucket.of(perSecond, limit.paidUntil(), limit.now());
+            Choice choice = new Choice(shared.minus(-held));
+            boolean balanceIsRight = due.isEmpty()
+                    ? held >= 0 && held <= 2 * reserve && (held >= reserve * 3 / 4 || !shared.hasRoom())
+                    : held == 0;
+            // The longest debt is written too, because the stored one may be longer still.
+            if (!balanceIsRight || !choice.admissible().isEmpty() || shared.isAtLongestDebt()) {
+                choice = transactions.run(sql -> admit(sql, shared, held, reserve));
+            }
+            boolean isFree = takesSends && choice.waiting.isEmpty() && !limit.lockedOut() && choice.unclaimed.leaveRoom(shared);
+            provider.placesAtOnce.set(isFree ? MOST_UNCLAIMED - choice.unclaimed.count() : 0);
+            for (Work work : choice.admitted) {
+                if (work instanceof OutflowLookUp lookUp) {
+                    provider.outflowsInFlight.add(lookUp.outflowId());
+                }
+            }
+            return choice.admitted;
+        }
+
+        /** Settles this instance's balance, admits what fits, and keeps a reserve if nothing is left waiting. */
+        private TransactionResult<Choice> admit(DSLContext sql, TokenBucket shared, double held, double reserve) {
+            Transactions.skipHeartbeat(sql);
+            Choice choice = new Choice(shared.minus(-held));
+            choice.choose(sql);
+            mark(sql, choice.admitted);
+            double kept = choice.waiting.isEmpty() ? Math.clamp(choice.bucket.permits(), 0, reserve) : 0;
+            // Last, so that the row of all instances is locked only until the commit.
+            int paid = PlainSql.execute(
+                    sql,
+                    "UPDATE provider_rate_limits SET paid_until = ? WHERE provider = ? AND paid_until = ?",
+                    choice.bucket.minus(kept).paidUntil(limit.now()),
+                    name,
+                    limit.paidUntil());
+            if (paid == 0) {
+                // Another instance has drawn permits since this round began.
+                return TransactionResult.rollBack(new Choice(shared));
+            }
+            Transactions.afterCommit(sql, () -> balances.add(name, kept - held));
+            return TransactionResult.commit(choice);
+        }
+
+        private void mark(DSLContext sql, List<Work> admitted) {
+            Map<Integer, List<Long>> byPermits = new HashMap<>();
+            for (Work work : admitted) {
+                if (work instanceof Refund refund) {
+                    if (refund.ranOut()) {
+                        Transactions.reportAfterCommit(sql, new MetricEvent.AdmissionRanOut());
+                    }
+                    byPermits
+                            .computeIfAbsent(refund.permits().count(), count -> new ArrayList<>())
+                            .add(refund.jobId());
+                }
+            }
+            byPermits.forEach((permits, ids) -> sql.update(REFUND_JOBS)
+                    .set(REFUND_JOBS.LANE, Lane.ADMITTED.word())
+                    .set(REFUND_JOBS.WAKE_AT, DatabaseClock.in(timeout))
+                    .set(REFUND_JOBS.PERMITS, permits)
+                    .where(REFUND_JOBS.ID.in(ids))
+                    .execute());
+        }
+
+        /** Takes work from the queues in turn, for as long as the limits leave room. */
+        private final class Choice {
+            final List<Work> admitted = new ArrayList<>();
+            final List<WorkQueue> waiting = new ArrayList<>(due);
+            TokenBucket bucket;
+            Unclaimed unclaimed = unclaimedBefore;
+            int outflowLookUps = provider.outflowsInFlight.size();
+
+            Choice(TokenBucket bucket) {
+                this.bucket = bucket;
+            }
+
+            List<WorkQueue> admissible() {
+                return waiting.stream().filter(this::hasRoom).toList();
+            }
+
+            private boolean hasRoom(WorkQueue queue) {
+                if (queue.lane() == Lane.NO_CALL) {
+                    return unclaimed.count() < MOST_UNCLAIMED;
+                }
+                // The look-up of an outflow has no workflow, so a slow Temporal does not delay it.
+                return bucket.hasRoom()
+                        && (queue.isOfOutflows()
+                                ? outflowLookUps < MOST_OUTFLOW_LOOK_UPS
+                                : unclaimed.leaveRoom(bucket));
+            }
+
+            void choose(DSLContext sql) {
+                Map<WorkQueue, Deque<Work>> pages = new HashMap<>();
+                for (List<WorkQueue> queues = admissible(); !queues.isEmpty(); queues = admissible()) {
+                    WorkQueue queue = provider.turns.next(queues);
+                    Deque<Work> page = pages.computeIfAbsent(queue, unread -> new ArrayDeque<>(page(sql, unread)));
+                    if (!page.isEmpty()) {
+                        take(page.remove());
+                    }
+                    if (page.isEmpty()) {
+                        waiting.remove(queue);
+                    }
+                }
+            }
+
+            private void take(Work work) {
+                admitted.add(work);
+                bucket = bucket.minus(work.permits().count());
+                switch (work) {
+                    case Refund refund -> unclaimed = unclaimed.plus(refund.permits());
+                    case OutflowLookUp lookUp -> outflowLookUps++;
+                }
+            }
+
+            /** More entries than can be admitted, so a page that is used up shows that its queue is empty. */
+            private List<Work> page(DSLContext sql, WorkQueue queue) {
+                double room = queue.lane() == Lane.NO_CALL ? MOST_UNCLAIMED : bucket.permits() + 1;
+                int size = (int) Math.min(room, MOST_UNCLAIMED) + 1;
+                return queue.isOfOutflows() ? outflows(sql, queue, size) : refunds(sql, queue, size);
+            }
+        }
+
+        private List<Work> refunds(DSLContext sql, WorkQueue queue, int size) {
+            return sql.select(
+                            REFUND_JOBS.ID,
+                            REFUND_JOBS.OPERATION_KEY,
+                            REFUND_JOBS.PAYMENT_ID,
+                            REFUND_JOBS.AMOUNT_MINOR,
+                            REFUND_JOBS.CURRENCY,
+                            REFUND_JOBS.ATTEMPT,
+                            REFUND_JOBS.PERMITS,
+                            REFUND_JOBS.CREATED_AT,
+                            HAS_EARLIER_REFUNDS)
+                    .from(REFUND_JOBS.forceIndex("ix_refund_jobs_queue"))
+                    .where(REFUND_JOBS.PROVIDER.eq(name), REFUND_JOBS.PROVIDER_ACCOUNT.eq(queue.account()))
+                    .and(REFUND_JOBS.LANE.eq(queue.lane().word()))
+                    .and(REFUND_JOBS.SCOPE.eq(queue.scope()))
+                    .and(REFUND_JOBS.DUE_AT.le(dueBy(queue)))
+                    .orderBy(REFUND_JOBS.DUE_AT)
+                    .limit(size)
+                    .forUpdate()
+                    .skipLocked()
+                    .fetch(row -> {
+                        Duration waited = Duration.between(row.get(REFUND_JOBS.CREATED_AT), limit.now());
+                        int permits = switch (queue.lane()) {
+                            case NO_CALL -> 0;
+                            case LOOK_UP, POLL -> 1;
+                            case RESEND, SINGLE, BULK ->
+                                SendRules.expectedRequests(
+                                        provider.account.contract(), row.get(HAS_EARLIER_REFUNDS), waited);
+                            case ADMITTED -> row.get(REFUND_JOBS.PERMITS);
+                        };
+                        var request = new RefundRequest(
+                                new RefundKey(
+                                        new Scope(queue.scope()), new OperationKey(row.get(REFUND_JOBS.OPERATION_KEY))),
+                                row.get(REFUND_JOBS.PAYMENT_ID),
+                                new Money(row.get(REFUND_JOBS.AMOUNT_MINOR), row.get(REFUND_JOBS.CURRENCY)),
+                                RefundRequest.Extras.NONE);
+                        return new Refund(
+                                row.get(REFUND_JOBS.ID),
+                                request,
+                                new Permits(name, permits),
+                                row.get(REFUND_JOBS.ATTEMPT) > 0,
+                                queue.lane() == Lane.ADMITTED);
+                    });
+        }
+
+        /** The newest first in one round and the oldest in the next, so a large file delays no webhook, and webhooks starve no file. */
+        private List<Work> outflows(DSLContext sql, WorkQueue queue, int size) {
+            provider.takesNewestOutflows = !provider.takesNewestOutflows;
+            return sql.select(OUTFLOWS.ID)
+                    .from(OUTFLOWS.forceIndex("ix_outflows_due"))
+                    .where(OUTFLOWS.PROVIDER.eq(name), OUTFLOWS.PROVIDER_ACCOUNT.eq(queue.account()))
+                    .and(OUTFLOWS.NEXT_LOOK_UP_AT.le(limit.now()))
+                    .and(OUTFLOWS.ID.notIn(List.copyOf(provider.outflowsInFlight)))
+                    .orderBy(
+                            provider.takesNewestOutflows
+                                    ? OUTFLOWS.NEXT_LOOK_UP_AT.desc()
+                                    : OUTFLOWS.NEXT_LOOK_UP_AT.asc())
+                    .limit(size)
+                    .fetch(row -> new OutflowLookUp(row.value1(), new Permits(name, 1)));
+        }
+    }
+
+    /** Reports that an admitted look-up has ended. {@code refused}: whether the provider has refused our credentials or asked us to wait. */
+    public void lookedUp(OutflowLookUp lookUp, boolean refused) {
+        Provider provider =
+                Objects.requireNonNull(providers.get(lookUp.permits().provider()));
+        if (refused) {
+            provider.outflowsRestUntil = System.nanoTime() + REST_AFTER_REFUSAL.toNanos();
+        }
+        provider.outflowsInFlight.remove(lookUp.outflowId());
+    }
+
+    /**
+     * Admits a refund that is not stored yet, if nothing waited at the last round and this instance holds the permits. Marks the row,
+     * and runs no statement.
+     *
+     * @return the permits, which the caller gives back if its transaction does not commit; null if the refund must queue
+     */
+    public @Nullable Permits admitAtOnce(RefundJobsRecord row, boolean hasEarlierRefunds) {
+        Provider provider = providers.get(row.getProvider());
+        if (closed || provider == null || !provider.account.account().equals(row.getProviderAccount())) {
+            return null;
+        }
+        var permits = new Permits(
+                row.getProvider(),
+                SendRules.expectedRequests(provider.account.contract(), hasEarlierRefunds, Duration.ZERO));
+        if (provider.placesAtOnce.getAndDecrement() <= 0 || !balances.tryToTake(permits)) {
+            return null;
+        }
+        row.setLane(Lane.ADMITTED.word());
+        row.setWakeAt(row.getCreatedAt().plus(timeout));
+        row.setPermits(permits.count());
+        return permits;
+    }
+
+    /** Returns permits that no request will use. */
+    public void giveBack(Permits permits) {
+        balances.giveBack(permits);
+    }
+
+    /** From now on this instance grants no claim, and leaves its work to the other instances. */
+    public void close() {
+        closed = true;
+    }
+
+    boolean isClosed() {
+        return closed;
+    }
+}

@@ -1,0 +1,69 @@
+package dev.refundfence.store.job;
+
+import dev.refundfence.refund.Permits;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What this instance holds or owes of each provider's rate limit, in requests. {@link Admissions} settles each balance with the limit
+ * that all instances share. Thread-safe; no method waits.
+ *
+ * <p>For example, a send is admitted with two permits, and makes five requests. The third, fourth and fifth are charged as they are made,
+ * so the next admissions come that much later. If the send makes only one request, the other permit is returned.
+ */
+public final class PermitBalances {
+
+    private final Map<String, Double> balances = new ConcurrentHashMap<>();
+
+    @SuppressWarnings("ThreadLocalUsage") // Per instance, because a test runs several applications in one process.
+    private final ThreadLocal<@Nullable Permits> prepaid = new ThreadLocal<>();
+
+    /** Counts a request that this thread is about to make. */
+    public void charge(String provider) {
+        Permits left = prepaid.get();
+        if (left != null && left.count() > 0 && left.provider().equals(provider)) {
+            prepaid.set(new Permits(provider, left.count() - 1));
+        } else {
+            add(provider, -1);
+        }
+    }
+
+    /** Runs {@code call}, whose requests on this thread use up {@code permits} first. What is left of them is returned. */
+    public <T> T spend(Permits permits, Supplier<T> call) {
+        prepaid.set(permits);
+        try {
+            return call.get();
+        } finally {
+            Permits left = prepaid.get();
+            prepaid.remove();
+            giveBack(left == null ? permits : left);
+        }
+    }
+
+    /** Returns permits that no request will use. */
+    public void giveBack(Permits permits) {
+        add(permits.provider(), permits.count());
+    }
+
+    /** Takes the permits if this instance holds that many. */
+    boolean tryToTake(Permits permits) {
+        AtomicBoolean taken = new AtomicBoolean();
+        balances.computeIfPresent(permits.provider(), (provider, held) -> {
+            taken.set(held >= permits.count());
+            return taken.get() ? held - permits.count() : held;
+        });
+        return taken.get();
+    }
+
+    /** Negative if this instance has made more requests than it had permits. */
+    double of(String provider) {
+        return balances.getOrDefault(provider, 0.0);
+    }
+
+    void add(String provider, double permits) {
+        balances.merge(provider, permits, Double::sum);
+    }
+}

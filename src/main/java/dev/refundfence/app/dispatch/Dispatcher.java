@@ -1,0 +1,165 @@
+package dev.refundfence.app.dispatch;
+
+import dev.refundfence.activity.OutflowCalls;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.store.job.Admissions;
+import dev.refundfence.store.job.PermitBalances;
+import dev.refundfence.workflow.contract.RefundStarts;
+import dev.refundfence.workflow.contract.WorkflowIds;
+import io.opentelemetry.context.Context;
+import io.temporal.api.enums.v1.PendingWorkflowTaskState;
+import io.temporal.api.enums.v1.WorkflowExecutionStatus;
+import io.temporal.api.workflowservice.v1.DescribeWorkflowExecutionResponse;
+import io.temporal.client.WorkflowClient;
+import io.temporal.client.WorkflowExecutionDescription;
+import io.temporal.client.WorkflowNotFoundException;
+import io.temporal.client.WorkflowTargetOptions;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Starts or wakes the workflows of the refunds that {@link Admissions} admits, and looks admitted outflows up
+ * (docs/explanation/dispatcher.md). Each instance runs one. It keeps no backlog in memory: if a start fails or the process dies, the
+ * admission runs out and the refund is due again. Thread-safe.
+ */
+public final class Dispatcher {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Dispatcher.class);
+
+    private static final Duration BETWEEN_ROUNDS = Duration.ofMillis(100);
+    private static final Duration AFTER_A_FAILED_ROUND = Duration.ofSeconds(1);
+
+    private final Admissions admissions;
+    private final PermitBalances balances;
+    private final OutflowCalls outflows;
+    private final WorkflowClient client;
+    private final CountDownLatch stopping = new CountDownLatch(1);
+    // Admissions bounds the number of these threads.
+    private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
+            Thread.ofVirtual().name("dispatch-", 0).factory());
+
+    public Dispatcher(Admissions admissions, PermitBalances balances, OutflowCalls outflows, WorkflowClient client) {
+        this.admissions = admissions;
+        this.balances = balances;
+        this.outflows = outflows;
+        this.client = client;
+    }
+
+    /** Starts the rounds. Call it once. */
+    public void start() {
+        Thread.ofPlatform().daemon().name("dispatcher").start(this::runRounds);
+    }
+
+    /** Ends the rounds, and this instance's claims. What is already admitted is still handed over. Returns immediately. */
+    public void stop() {
+        admissions.close();
+        stopping.countDown();
+    }
+
+    /** After {@link #stop}: waits until the last starts and look-ups have ended, and returns whether they did in that time. */
+    public boolean awaitEnd(Duration atMost) throws InterruptedException {
+        return threads.awaitTermination(atMost.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    private void runRounds() {
+        try {
+            Duration pause = Duration.ZERO;
+            while (!stopping.await(pause.toNanos(), TimeUnit.NANOSECONDS)) {
+                pause = tryRound() ? BETWEEN_ROUNDS : AFTER_A_FAILED_ROUND;
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            threads.shutdown();
+        }
+    }
+
+    private boolean tryRound() {
+        try {
+            admissions.admitDueWork().forEach(work -> inBackground(() -> handOver(work)));
+            return true;
+        } catch (RuntimeException e) {
+            LOG.warn("the dispatcher's round failed, the next one will retry: {}", e.toString());
+            return false;
+        }
+    }
+
+    /** Starts the workflow of a refund that was admitted at its acceptance. The request's trace goes on in the workflow. Returns immediately. */
+    public void startAtOnce(RefundRequest refund) {
+        inBackground(Context.current().wrap(() -> RefundStarts.startEagerly(client, refund)));
+    }
+
+    private void inBackground(Runnable task) {
+        try {
+            threads.execute(() -> {
+                try {
+                    task.run();
+                } catch (RuntimeException e) {
+                    LOG.warn("admitted work could not be begun, and will be due again: {}", e.toString());
+                }
+            });
+        } catch (RejectedExecutionException stopped) {
+            LOG.info("this instance is stopping, so an admitted refund is left to the next dispatcher");
+        }
+    }
+
+    private void handOver(Admissions.Work work) {
+        switch (work) {
+            case Admissions.Refund refund -> startOrWake(refund);
+            case Admissions.OutflowLookUp lookUp -> lookUp(lookUp);
+        }
+    }
+
+    private void startOrWake(Admissions.Refund refund) {
+        if (refund.ranOut()) {
+            terminateIfStuck(refund.request().key());
+        }
+        if (refund.wasClaimed()) {
+            RefundStarts.wake(client, refund.request());
+        } else {
+            RefundStarts.startEagerly(client, refund.request());
+        }
+    }
+
+    // A run sticks to its worker, even one that hangs or cannot reach the database. A new run may get another worker.
+    private void terminateIfStuck(RefundKey key) {
+        try {
+            WorkflowExecutionDescription run =
+                    client.newUntypedWorkflowStub(WorkflowIds.of(key)).describe();
+            if (run.getStatus() == WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_RUNNING
+                    && !awaitsAFreeWorker(run.getRawDescription())) {
+                client.newUntypedWorkflowStub(WorkflowTargetOptions.newBuilder()
+                                .setWorkflowExecution(run.getExecution())
+                                .build())
+                        .terminate("its refund was admitted, and this run did not claim it");
+                LOG.warn("the run of refund {} did not claim it and is replaced", key);
+            }
+        } catch (WorkflowNotFoundException none) {
+            LOG.debug("refund {} has no run to terminate", key);
+        }
+    }
+
+    private static boolean awaitsAFreeWorker(DescribeWorkflowExecutionResponse run) {
+        var task = run.getPendingWorkflowTask();
+        return task.getAttempt() == 1
+                && task.getState() == PendingWorkflowTaskState.PENDING_WORKFLOW_TASK_STATE_SCHEDULED;
+    }
+
+    private void lookUp(Admissions.OutflowLookUp lookUp) {
+        // If the database fails, the provider's other look-ups rest too.
+        OutflowCalls.Ending ending = OutflowCalls.Ending.TURNED_AWAY;
+        try {
+            ending = balances.spend(
+                    lookUp.permits(), () -> outflows.lookUp(lookUp.permits().provider(), lookUp.outflowId()));
+        } finally {
+            admissions.lookedUp(lookUp, ending == OutflowCalls.Ending.TURNED_AWAY);
+        }
+    }
+}

@@ -1,0 +1,172 @@
+package dev.refundfence.app.dispatch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+
+import dev.refundfence.app.metrics.RefundScene;
+import dev.refundfence.app.startup.SharedTables;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.services.TemporalServer;
+import dev.refundfence.workflow.contract.RefundDataConverter;
+import dev.refundfence.workflow.contract.RefundOrder;
+import dev.refundfence.workflow.contract.WorkflowIds;
+import io.temporal.api.enums.v1.WorkflowExecutionStatus;
+import io.temporal.api.taskqueue.v1.TaskQueue;
+import io.temporal.api.workflowservice.v1.PollWorkflowTaskQueueRequest;
+import io.temporal.client.WorkflowClient;
+import io.temporal.client.WorkflowClientOptions;
+import io.temporal.client.WorkflowOptions;
+import io.temporal.client.WorkflowStub;
+import io.temporal.serviceclient.WorkflowServiceStubs;
+import io.temporal.serviceclient.WorkflowServiceStubsOptions;
+import java.time.Duration;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What the dispatcher does with the run of a refund that is due: it starts a missing run, and replaces one that ignores an admission. */
+@Tag("service")
+@Timeout(60)
+class StuckRunTest {
+    private static final String LEASE_IS_OVER = "lease_until = UTC_TIMESTAMP(6) - INTERVAL 1 MINUTE";
+    private static final String ADMISSION_RAN_OUT = "lane = 'admitted', wake_at = UTC_TIMESTAMP(6) - INTERVAL 1 SECOND";
+
+    @AutoClose("shutdownNow")
+    private static WorkflowServiceStubs stubs;
+
+    private static WorkflowClient client;
+
+    private final RefundScene scene = new RefundScene();
+    private final long job = scene.sending().jobId();
+    private final RefundKey key = scene.key(job);
+    private final String queue = UUID.randomUUID().toString();
+
+    @BeforeAll
+    static void connect() {
+        TemporalServer server = TemporalServer.shared();
+        assumeFalse(server.isEmbedded(), "needs a real Temporal server");
+        stubs = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
+                .setTarget(server.address())
+                .build());
+        client = WorkflowClient.newInstance(
+                stubs,
+                WorkflowClientOptions.newBuilder()
+                        .setNamespace(server.namespace())
+                        .setDataConverter(RefundDataConverter.create())
+                        .build());
+    }
+
+    @AfterEach
+    void leaveNoRun() {
+        newestRun().terminate("the test is over");
+    }
+
+    @Test
+    void run_whose_workflow_task_stays_open_is_woken_first_and_then_replaced() throws InterruptedException {
+        String stuck = startAndKeepTaskOpen();
+
+        dispatchAfter(LEASE_IS_OVER);
+        assertThat(openRunId()).isEqualTo(stuck);
+
+        dispatchAfter(ADMISSION_RAN_OUT);
+        assertThat(openRunId()).isNotEqualTo(stuck);
+    }
+
+    @Test
+    void run_that_does_not_claim_its_ready_refund_is_replaced() throws InterruptedException {
+        String stuck = startAndKeepTaskOpen();
+
+        dispatchAfter("state = 'ready', claim_id = NULL, lease_until = NULL, " + ADMISSION_RAN_OUT);
+
+        assertThat(openRunId()).isNotEqualTo(stuck);
+    }
+
+    @Test
+    void run_that_waits_for_a_free_worker_keeps_its_place() throws InterruptedException {
+        String waiting = start();
+
+        dispatchAfter(LEASE_IS_OVER + ", " + ADMISSION_RAN_OUT);
+
+        assertThat(openRunId()).isEqualTo(waiting);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {LEASE_IS_OVER, ADMISSION_RAN_OUT})
+    void refund_that_has_lost_its_run_gets_one(String change) throws InterruptedException {
+        String lost = start();
+        newestRun().terminate("a mistake");
+
+        dispatchAfter(change);
+
+        assertThat(openRunId()).isNotEqualTo(lost);
+    }
+
+    @Test
+    void refund_whose_start_has_failed_gets_a_run() throws InterruptedException {
+        dispatchAfter("state = 'ready', attempt = 0, claim_id = NULL, lease_until = NULL, " + ADMISSION_RAN_OUT);
+
+        assertThat(openRunId()).isNotEmpty();
+    }
+
+    /** Changes the refund's row, and runs a dispatcher until it has admitted the refund and handed it over. */
+    private void dispatchAfter(String change) throws InterruptedException {
+        scene.change(job, change);
+        Dispatcher dispatcher = scene.dispatcher(client);
+        dispatcher.start();
+        try {
+            while (!isAdmitted()) {
+                Thread.sleep(10);
+            }
+        } finally {
+            dispatcher.stop();
+        }
+        assertThat(dispatcher.awaitEnd(Duration.ofMinutes(1))).isTrue();
+    }
+
+    private boolean isAdmitted() {
+        return SharedTables.SQL
+                .sql("SELECT COUNT(*) FROM refund_jobs WHERE id = ? AND wake_at > UTC_TIMESTAMP(6)")
+                .param(job)
+                .query(Boolean.class)
+                .single();
+    }
+
+    private String start() {
+        WorkflowOptions options = WorkflowOptions.newBuilder()
+                .setWorkflowId(WorkflowIds.of(key))
+                .setTaskQueue(queue)
+                .setWorkflowTaskTimeout(Duration.ofMinutes(2))
+                .build();
+        return client.newUntypedWorkflowStub("RefundWorkflow", options)
+                .start(RefundOrder.stored(
+                        key.scope().value(), key.operationKey().value()))
+                .getRunId();
+    }
+
+    private String startAndKeepTaskOpen() {
+        String run = start();
+        var task = stubs.blockingStub()
+                .pollWorkflowTaskQueue(PollWorkflowTaskQueueRequest.newBuilder()
+                        .setNamespace(client.getOptions().getNamespace())
+                        .setTaskQueue(TaskQueue.newBuilder().setName(queue))
+                        .build());
+        assertThat(task.getWorkflowExecution().getRunId()).isEqualTo(run);
+        return run;
+    }
+
+    private WorkflowStub newestRun() {
+        return client.newUntypedWorkflowStub(WorkflowIds.of(key));
+    }
+
+    private String openRunId() {
+        var run = newestRun().describe();
+        assertThat(run.getStatus()).isEqualTo(WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_RUNNING);
+        return run.getExecution().getRunId();
+    }
+}

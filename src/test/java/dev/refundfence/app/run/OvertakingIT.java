@@ -1,0 +1,90 @@
+package dev.refundfence.app.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.client.Acceptance;
+import dev.refundfence.client.HttpRefundClient;
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.core.Money;
+import dev.refundfence.services.Stack;
+import io.temporal.client.WorkflowNotFoundException;
+import java.net.URI;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A backlog of bulk refunds waits in the database, and does not delay single refunds. The order is read at the ledger. */
+@EndToEndTest
+@Tag("slow")
+class OvertakingIT {
+    private static final Stack STACK = SharedStack.STACK;
+    private static final String MASS = "mass-shop";
+    private static final String SMALL = "small-shop";
+    private static final int BACKLOG = 40;
+
+    @AutoClose
+    private final Shop mass = Shop.at(STACK, MASS);
+
+    @AutoClose
+    private final Shop small = Shop.at(STACK, SMALL);
+
+    @Test
+    void single_refunds_overtake_a_bulk_backlog_which_has_no_workflows_while_it_waits() {
+        mass.capture("backlog", BACKLOG, "TWD");
+        mass.capture("own-single", 1, "TWD");
+        small.capture("other-single", 1, "TWD");
+        String last = "bulk-" + BACKLOG;
+        try {
+            limitTo(2);
+            mass.allowSends(false);
+            for (int i = 1; i <= BACKLOG; i++) {
+                ask(MASS, refund("bulk-" + i, "backlog").asBulk());
+            }
+            mass.allowSends(true);
+            mass.awaitState("bulk-1", "succeeded");
+            assertThat(hasWorkflow("bulk-1")).isTrue();
+            assertThat(hasWorkflow(last)).isFalse();
+
+            ask(MASS, refund("single", "own-single"));
+            ask(SMALL, refund("single", "other-single"));
+            mass.awaitState("single", "succeeded");
+            small.awaitState("single", "succeeded");
+        } finally {
+            mass.allowSends(true);
+            limitTo(100);
+        }
+        mass.awaitZero("refunds of the backlog", () -> BACKLOG + 1 - mass.count("succeeded"));
+
+        List<String> paid = LedgerRecord.of(Invariants.asOwner(STACK.ledgerSchema()))
+                .debitsInOrderOfRefunds(List.of("backlog", "own-single", "other-single"));
+        assertThat(paid).hasSize(BACKLOG + 2);
+        assertThat(paid.subList(0, BACKLOG / 2)).containsOnlyOnce("own-single", "other-single");
+        assertThat(hasWorkflow(last)).isTrue();
+    }
+
+    private static void limitTo(int callsPerSecond) {
+        String body = "{\"calls_per_second\":" + callsPerSecond + ",\"reason\":\"a test\"}";
+        assertThat(new OperatorProbe(STACK).put("/providers/ledger", body).status())
+                .isEqualTo(200);
+    }
+
+    private static NewRefund refund(String key, String payment) {
+        return new NewRefund(key, payment, new Money(1, "TWD"));
+    }
+
+    // Over HTTP, because a request through Temporal is itself a workflow.
+    private static void ask(String scope, NewRefund refund) {
+        var client = new HttpRefundClient(URI.create(STACK.applicationUrl()), scope, SharedStack.SECRET + scope);
+        assertThat(client.request(refund)).isInstanceOf(Acceptance.Accepted.class);
+    }
+
+    private boolean hasWorkflow(String key) {
+        try {
+            mass.temporal.newUntypedWorkflowStub("refund/" + MASS + "/" + key).describe();
+            return true;
+        } catch (WorkflowNotFoundException none) {
+            return false;
+        }
+    }
+}
