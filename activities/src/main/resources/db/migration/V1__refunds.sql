@@ -706,6 +706,8 @@ CREATE TABLE database_identity (
     -- Set while the only reason for that is a gap in the heartbeats, so that an operator may say that nothing was restored.
     silent_since    DATETIME(6)  NULL,
     silent_until    DATETIME(6)  NULL,
+    -- The newest heartbeats.checked_at before that gap. It becomes lost_from if the database is adopted.
+    checked_until   DATETIME(6)  NULL,
     -- No lost send began before lost_from (null if no heartbeat has survived), or after lost_until.
     lost_from       DATETIME(6)  NULL,
     lost_until      DATETIME(6)  NULL,
@@ -721,7 +723,7 @@ CREATE TABLE heartbeats (
     instance   CHAR(36)    NOT NULL,
     beat       BIGINT      NOT NULL,
     at         DATETIME(6) NOT NULL,
-    -- The last time at which its check could read Temporal's record too; null if never.
+    -- Its last check at which Temporal's record could be read, and had taken the last write; null if never.
     checked_at DATETIME(6) NULL,
     -- Whether the process is known to have ended, so that none of its commits can be newer than this row.
     gone       BOOLEAN     NOT NULL DEFAULT FALSE,

@@ -140,6 +140,8 @@ class LostKeyRenewalTest {
         deliverEvent(1);
         assertThat(reviewReason()).isEqualTo("lost_commits");
         if (hasSecondLoss) {
+            // The post-failover window was five days, and has just ended.
+            store.rows.execute("UPDATE database_identity SET doubt_until = UTC_TIMESTAMP(6)");
             restore();
         }
 

@@ -14,8 +14,10 @@ record FailoverModel(Set<Rule> rules) implements Model<FailoverModel.State> {
         WITNESS,
         /** An acceptance is a witness too, although its loss alone pays nothing twice. */
         WITNESS_ACCEPTANCE,
-        /** After a long gap in the heartbeats, sends wait until an operator says whether the database was restored. */
+        /** After a long gap in the heartbeats, or any gap that Temporal has no witness for, sends wait until an operator says whether the database was restored. */
         ASK_AFTER_GAP,
+        /** What is accepted while that question is open has a witness in Temporal, because the answer covers only the gap. */
+        WITNESS_WHILE_QUESTIONED,
         /** That answer is true. This is an assumption: without it the search shows what a wrong "no" costs. */
         TRUE_ANSWER,
         /** The old server's instance answers the new server's challenge before it renews its lease. */
@@ -184,6 +186,13 @@ record FailoverModel(Set<Rule> rules) implements Model<FailoverModel.State> {
         accept(state, 1, choices);
         if (state.stage == Stage.QUESTIONED && (!state.hasLostCommits || !rules.contains(Rule.TRUE_ANSWER))) {
             choices.step(() -> "an operator says that nothing was restored", next -> next.stage = Stage.TRUSTED);
+        }
+        if (state.stage == Stage.QUESTIONED && state.row[0] == Row.NONE && state.row[1] == Row.READY) {
+            choices.step(() -> "a snapshot from after the gap is restored, and lacks the refund", next -> {
+                next.row[0] = Row.READY;
+                next.row[1] = Row.NONE;
+                next.stage = rules.contains(Rule.WITNESS_WHILE_QUESTIONED) ? Stage.UNADOPTED : Stage.QUESTIONED;
+            });
         }
         if (state.stage == Stage.UNADOPTED || state.stage == Stage.QUESTIONED) {
             choices.step(() -> "an operator adopts the new server", next -> next.stage = Stage.ADOPTED);

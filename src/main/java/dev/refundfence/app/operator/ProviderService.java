@@ -111,10 +111,11 @@ public final class ProviderService {
                 question == null
                         ? "the database may lack what was committed last: resume with new_database (--new-database)"
                                 + " if it is the one to go on with"
-                        : "nothing watched the database from " + question.since() + " until " + question.until()
+                        : "the database has no heartbeat from " + question.since() + " until " + question.until()
                                 + ", or its clock has stepped. Ask whoever runs it whether it was restored from a backup or"
-                                + " a snapshot. If not, resume with not_restored_since (--not-restored-since "
-                                + question.since() + "). If it was, or nobody knows, resume with new_database"
+                                + " a snapshot, and check that the service took no refunds between these times. If all is well,"
+                                + " resume with not_restored_since (--not-restored-since "
+                                + question.since() + "). Otherwise, or if nobody knows, resume with new_database"
                                 + " (--new-database)");
     }
 

@@ -125,8 +125,8 @@ final class NamespaceOwner implements AutoCloseable {
         checking.acquireUninterruptibly();
         try {
             watch.leave();
-        } catch (DatabaseFailedException | CommitUnknownException e) {
-            LOG.warn("the database was not told that this instance has stopped: {}", e.getMessage());
+        } catch (Owner.UnavailableException | DatabaseFailedException | CommitUnknownException e) {
+            LOG.warn("Temporal or the database was not told that this instance has stopped: {}", e.getMessage());
         }
     }
 

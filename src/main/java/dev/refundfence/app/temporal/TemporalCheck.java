@@ -14,10 +14,13 @@ import io.temporal.serviceclient.OperatorServiceStubs;
 import io.temporal.serviceclient.OperatorServiceStubsOptions;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import java.net.ConnectException;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,6 +37,9 @@ public class TemporalCheck {
     private static final long TIMEOUT_SECONDS = 5;
     // The first call also loads gRPC's classes, which has taken over five seconds on a busy machine.
     private static final long FIRST_TIMEOUT_SECONDS = 20;
+    private static final Duration WAIT_AT_START = Duration.ofMinutes(2);
+    private static final Set<Status.Code> TRANSIENT =
+            Set.of(Status.Code.DEADLINE_EXCEEDED, Status.Code.UNAVAILABLE, Status.Code.RESOURCE_EXHAUSTED);
 
     private final WorkflowServiceStubs stubs;
     private final OperatorServiceStubs operator;
@@ -53,7 +59,7 @@ public class TemporalCheck {
     /** Refuses the start, naming the fix, if the server cannot be used. */
     void refuseIfUnfit() {
         try {
-            describeNamespace(FIRST_TIMEOUT_SECONDS);
+            awaitNamespace(WAIT_AT_START);
         } catch (StatusRuntimeException e) {
             throw StartRefusedException.serviceMissing(where() + " cannot be used: " + cause(e) + "\n" + fix(e), e);
         }
@@ -63,6 +69,25 @@ public class TemporalCheck {
             // ALREADY_EXISTS: another instance added them just now.
             if (refused.getStatus().getCode() != Status.Code.ALREADY_EXISTS) {
                 checkBySearching(refused);
+            }
+        }
+    }
+
+    /** Waits for a slow or overloaded server. Throws any other gRPC error at once, and the last one after {@code patience}. */
+    void awaitNamespace(Duration patience) {
+        long started = System.nanoTime();
+        while (true) {
+            try {
+                describeNamespace(FIRST_TIMEOUT_SECONDS);
+                return;
+            } catch (StatusRuntimeException e) {
+                Duration left = patience.minusNanos(System.nanoTime() - started);
+                // A refused connection, an unknown host and a failed TLS handshake are UNAVAILABLE too, with a cause.
+                if (!TRANSIENT.contains(e.getStatus().getCode()) || e.getCause() != null || left.isNegative()) {
+                    throw e;
+                }
+                LOG.warn("waiting up to {} s more for Temporal at {}: {}", left.toSeconds(), address(), cause(e));
+                LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
             }
         }
     }

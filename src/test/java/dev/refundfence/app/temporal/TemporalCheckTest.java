@@ -18,9 +18,13 @@ import io.temporal.api.workflowservice.v1.RegisterNamespaceRequest;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import io.temporal.testserver.TestServer;
+import java.net.ConnectException;
+import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,6 +64,39 @@ class TemporalCheckTest {
             // With equal time-outs, the earlier call would have the earlier deadline.
             assertThat(calls.deadlines()).hasSize(3);
             assertThat(calls.deadlines().get(1)).isGreaterThan(calls.deadlines().get(2));
+        }
+    }
+
+    @Test
+    void start_waits_for_a_slow_server_but_not_for_ever_and_not_for_a_wrong_address() {
+        Queue<Status> failures = new ArrayDeque<>();
+        try (TestServer.InProcessTestServer server = TestServer.createServer(true)) {
+            WorkflowServiceStubs stubs = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
+                    .setChannel(server.getChannel())
+                    .addGrpcClientInterceptor(new FailsFirst(failures))
+                    .build());
+            TemporalCheck check = new TemporalCheck(stubs, "default");
+
+            failures.add(Status.DEADLINE_EXCEEDED);
+            check.refuseIfUnfit();
+            assertThat(failures).isEmpty();
+
+            failures.add(Status.UNAVAILABLE);
+            assertThatThrownBy(() -> check.awaitNamespace(Duration.ZERO)).hasMessageContaining("UNAVAILABLE");
+
+            failures.add(Status.UNAVAILABLE.withCause(new ConnectException("Connection refused")));
+            assertThatThrownBy(check::refuseIfUnfit).hasMessageContaining("correct TEMPORAL_ADDRESS");
+            stubs.shutdownNow();
+        }
+    }
+
+    private record FailsFirst(Queue<Status> failures) implements ClientInterceptor {
+        @Override
+        public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
+            if (method.getFullMethodName().endsWith("/DescribeNamespace") && !failures.isEmpty()) {
+                throw failures.remove().asRuntimeException();
+            }
+            return next.newCall(method, options);
         }
     }
 

@@ -54,6 +54,7 @@ public final class DatabaseWatch {
     private @Nullable Owner lastOwner;
     private int idleChecks;
     private long commitsCopied = -1;
+    private boolean lastWriteFailed;
     private int answersFromElsewhere;
     private long transfersSeen;
     private volatile boolean databaseAnswers = true;
@@ -83,7 +84,7 @@ public final class DatabaseWatch {
      */
     public record Settings(Duration lease, Duration postFailoverWindow, Duration maxHeartbeatGap, boolean diskMayLag) {}
 
-    /** Was the database restored? No witness is missing, but nothing has watched it between these times, given in whole seconds. */
+    /** Was the database restored? No witness is missing, but it has no heartbeat between these times, given in whole seconds. */
     public record RestoreQuestion(Instant since, Instant until) {}
 
     /** The database lacks, or may lack, records of bank transfers, which only operators can enter again. */
@@ -134,7 +135,7 @@ public final class DatabaseWatch {
 
     /**
      * Compares the database with what this process remembers and with the registry, leaves a heartbeat, and renews the lease. If the
-     * registry cannot be read, this throws after it has done all that needs only the database.
+     * registry cannot be read or written, this throws after it has done all that it can do without.
      */
     public synchronized Finding check() {
         long started = System.nanoTime();
@@ -156,30 +157,40 @@ public final class DatabaseWatch {
             witnesses.renewLease(started, Duration.ZERO);
             return found;
         }
-        boolean mayRenew = true;
+        Owner ours = found.ours();
         if (found.state() == State.UNADOPTED && owner != null) {
             challenge(entry, owner);
-        } else {
-            Owner ours = found.ours();
-            boolean mustWrite = owner == null || owner.challenged() || owner.epoch() != ours.epoch();
-            boolean hasNewTransfer = owner != null && owner.transfers() < ours.transfers();
-            // A questioned database may be a copy, whose heartbeats would make the original look as if it had lost
-            // commits.
-            boolean isDue = found.state() == State.INTACT && (commits != commitsCopied || idleChecks >= IDLE_CHECKS);
-            boolean written = (mustWrite || hasNewTransfer || isDue) && write(entry, ours);
-            commitsCopied = written ? commits : commitsCopied;
+            witnesses.renewLease(started, settings.lease());
+        } else if (owner == null || owner.challenged() || owner.epoch() != ours.epoch()) {
             // If the record was lost, a database that was adopted meanwhile gets until our next check to restore its
             // own.
-            mayRenew = (written || !mustWrite) && !hasLostRecord;
-        }
-        if (mayRenew) {
+            if (copyHeartbeat(entry, ours, commits) && !hasLostRecord) {
+                witnesses.renewLease(started, settings.lease());
+            }
+        } else {
+            // The read is enough for the lease, so a slow or failed write stops no send.
             witnesses.renewLease(started, settings.lease());
+            if (commits != commitsCopied
+                    || owner.transfers() < ours.transfers()
+                    || idleChecks >= IDLE_CHECKS
+                    || lastWriteFailed) {
+                copyHeartbeat(entry, ours, commits);
+            }
         }
         return found;
     }
 
+    private boolean copyHeartbeat(Owner.Entry entry, Owner ours, long commits) {
+        boolean written = write(entry, ours);
+        commitsCopied = written ? commits : commitsCopied;
+        return written;
+    }
+
+    /** Returns false if another instance has written first, which is no failure. */
     private boolean write(Owner.Entry entry, Owner next) {
+        lastWriteFailed = true;
         boolean written = registry.replace(entry, next);
+        lastWriteFailed = false;
         if (written) {
             lastOwner = next;
             idleChecks = 0;
@@ -272,7 +283,7 @@ public final class DatabaseWatch {
                 && owner != null
                 && !owner.challenged()
                 && !identity.hasHeartbeat(owner);
-        identity.beat(heartbeat, entry != null);
+        identity.beat(heartbeat, entry != null && !lastWriteFailed);
         others.close(sql);
         var found = new Finding(identity.state(), isUsual ? ours : identity.asOwner(heartbeat, transfersSeen), owner);
         return TransactionResult.commit(new Compared(found, others, answeredElsewhere));
@@ -317,8 +328,21 @@ public final class DatabaseWatch {
         throw new CommitUnknownException(NOT_PUBLISHED, null);
     }
 
-    /** Says that this process makes no more commits, so that nobody waits for it after a restart of the server. */
+    /**
+     * Gives this process's last commits a witness in the registry, and says that it makes no more, so that nobody waits for it after a
+     * restart of the server. The second is done even if the first throws.
+     */
     public synchronized void leave() {
+        try {
+            for (int tries = 0; tries < REGISTRY_TRIES && witnesses.commits() != commitsCopied; tries++) {
+                check();
+            }
+        } finally {
+            markGone();
+        }
+    }
+
+    private void markGone() {
         witnesses.renewLease(System.nanoTime(), Duration.ZERO);
         Heartbeat last = witnesses.nextHeartbeat();
         transactions.writeBookkeeping(sql -> {
@@ -432,7 +456,7 @@ public final class DatabaseWatch {
 
     private void requireTransfers(long known, boolean checked) {
         DatabaseIdentityRecord row = transactions.read(sql -> sql.fetchSingle(DATABASE_IDENTITY));
-        Instant lostFrom = row.getSilentSince() == null ? row.getLostFrom() : row.getSilentSince();
+        Instant lostFrom = row.getSilentSince() == null ? row.getLostFrom() : row.getCheckedUntil();
         long missing = known - transactions.read(Identity::countTransfers);
         if (missing > 0) {
             throw new TransfersLostException(missing, lostFrom);

@@ -25,6 +25,13 @@ import org.jspecify.annotations.Nullable;
 /** The row of {@code database_identity}, read in one transaction, beside the server that this transaction runs on. */
 final class Identity {
 
+    /**
+     * Two losses within this time count as one, however short the post-failover window is. Otherwise a key that a send of the first loss
+     * has used would count from the second, and be sent after the provider has forgotten it. A refund that was first sent just before such
+     * a key expired lives on that key for as long again, so this must be at least twice the life of a key: Adyen's is seven days.
+     */
+    private static final Duration SAME_LOSS_WITHIN = Duration.ofDays(30);
+
     final DatabaseIdentityRecord row;
     final String server;
 
@@ -141,18 +148,27 @@ final class Identity {
                         DSL.min(DSL.when(HEARTBEATS.INSTANCE.in(loss.instances()), HEARTBEATS.CHECKED_AT)),
                         DSL.max(HEARTBEATS.CHECKED_AT)))
                 .from(HEARTBEATS));
-        recordLossFrom(row.getSilentSince() == null ? from : row.getSilentSince());
+        recordLossFrom(row.getSilentSince() == null ? from : row.getCheckedUntil());
         otherMayCancelFor(lease);
     }
 
     private void recordLossFrom(@Nullable Instant from) {
         row.setUnadopted(true);
-        row.setSilentSince(null);
-        row.setSilentUntil(null);
+        closeQuestion();
+        Instant now = DatabaseClock.read(sql);
         // Refunds that are in doubt from an earlier loss stay so.
-        if (row.getDoubtUntil() == null || row.getDoubtUntil().isBefore(DatabaseClock.read(sql))) {
+        boolean continuesEarlierLoss = row.getLostUntil() != null
+                && (now.isBefore(row.getDoubtUntil())
+                        || now.isBefore(row.getLostUntil().plus(SAME_LOSS_WITHIN)));
+        if (!continuesEarlierLoss) {
             row.setLostFrom(from);
         }
+    }
+
+    private void closeQuestion() {
+        row.setSilentSince(null);
+        row.setSilentUntil(null);
+        row.setCheckedUntil(null);
     }
 
     /** Stops all sends until an operator answers. The times of an earlier loss stay as they are, so that a "no" leaves no trace in them. */
@@ -162,6 +178,8 @@ final class Identity {
         row.setSilentUntil(now);
         if (row.getSilentSince() == null) {
             row.setSilentSince(since.isBefore(now) ? since.truncatedTo(ChronoUnit.SECONDS) : now);
+            row.setCheckedUntil(
+                    sql.fetchValue(DSL.select(DSL.max(HEARTBEATS.CHECKED_AT)).from(HEARTBEATS)));
         }
     }
 
@@ -180,7 +198,7 @@ final class Identity {
     void adopt(long epoch, DatabaseWatch.Settings settings) {
         if (state() == State.QUESTIONED) {
             row.setOldBefore(row.getSilentUntil().plus(settings.lease()));
-            recordLossFrom(row.getSilentSince());
+            recordLossFrom(row.getCheckedUntil());
         }
         Instant lostUntil = DatabaseClock.read(sql).plus(settings.lease()).plus(ProviderContract.SLACK);
         row.setEpoch(epoch);
@@ -192,8 +210,7 @@ final class Identity {
     /** Lets sends go on, and saves the row. */
     void settle() {
         row.setUnadopted(false);
-        row.setSilentSince(null);
-        row.setSilentUntil(null);
+        closeQuestion();
         save();
     }
 
@@ -205,16 +222,16 @@ final class Identity {
         return moves;
     }
 
-    void beat(Heartbeat heartbeat, boolean hasReadTemporal) {
+    void beat(Heartbeat heartbeat, boolean temporalWorks) {
         sql.execute(
                 "INSERT INTO heartbeats (instance, beat, at, checked_at) VALUES (?, ?, UTC_TIMESTAMP(6), IF(?, UTC_TIMESTAMP(6), NULL))"
                         + " ON DUPLICATE KEY UPDATE beat = GREATEST(beat, ?), at = UTC_TIMESTAMP(6),"
                         + " checked_at = IF(?, UTC_TIMESTAMP(6), checked_at), gone = FALSE",
                 heartbeat.instance(),
                 heartbeat.beat(),
-                hasReadTemporal,
+                temporalWorks,
                 heartbeat.beat(),
-                hasReadTemporal);
+                temporalWorks);
     }
 
     void leave(String instance) {

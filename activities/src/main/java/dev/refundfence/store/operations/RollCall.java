@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param firstReached when this process first reached the server after that start, which may have been followed by a long recovery
  * @param others the last heartbeat of each other instance that is not known to have ended
  * @param lastBeat the newest heartbeat of any instance, running or not; null if there has never been one
- * @param lastChecked the newest one whose check has read Temporal; null likewise
+ * @param lastChecked the newest one that was made while Temporal took reads and writes; null likewise
  * @param now the database's time
  * @param flushes whether the server flushes each commit to its disk
  */
@@ -101,7 +101,7 @@ record RollCall(
     }
 
     /**
-     * Since when the database may have been restored without any witness to tell; null if it was watched.
+     * The {@link #lastBeat}, if the database may have been restored since without any witness to tell; otherwise null.
      *
      * @param hasBeaten whether this process has left a heartbeat before. That does not excuse a gap, because the process may have been cut
      *     off while others went on.
@@ -114,14 +114,12 @@ record RollCall(
         Instant checked = Objects.requireNonNullElse(lastChecked, lastBeat);
         // Heartbeats that Temporal has not seen were known only to the instances, and count only while one of them
         // lives.
-        boolean allHaveEnded = !hasBeaten && lastBeat.isBefore(aLeaseAgo());
-        boolean endedWithoutTemporal =
-                allHaveEnded && checked.plus(settings.lease()).isBefore(lastBeat);
+        boolean endedWithoutTemporal = !hasBeaten
+                && lastBeat.isBefore(aLeaseAgo())
+                && checked.plus(settings.lease()).isBefore(lastBeat);
         // The gap is negative after the clock has stepped back.
-        Duration gap = Duration.between(allHaveEnded ? checked : lastBeat, now).abs();
-        return gap.compareTo(settings.maxHeartbeatGap()) > 0 || (endedWithoutTemporal && hasRestartedSince(lastBeat))
-                ? checked
-                : null;
+        Duration gap = Duration.between(lastBeat, now).abs();
+        return endedWithoutTemporal || gap.compareTo(settings.maxHeartbeatGap()) > 0 ? lastBeat : null;
     }
 
     /** Stops waiting for instances that have been silent for a lease. A frozen one may hold its row's lock, and is left for a later check. */

@@ -195,14 +195,40 @@ class DatabaseWatchTest {
         assertThat(cancel()).isInstanceOf(CancelAnswer.InProgress.class);
     }
 
-    @Test
-    void heartbeat_that_the_registry_does_not_take_gives_no_lease() {
+    @ParameterizedTest
+    @CsvSource({"false,", "true, TEMPORAL_UNREACHABLE"})
+    void heartbeat_that_the_registry_does_not_take_costs_the_lease_only_if_it_answers_a_challenge(
+            boolean isChallenged, DatabaseWatch.Obstacle obstacle) {
+        if (isChallenged) {
+            registry.replace(registry.read(), owner().challenge(0));
+        }
         DatabaseWatch unheard = anotherInstance();
         registry.isReadOnly = true;
 
         assertThatThrownBy(unheard::check).isInstanceOf(Owner.UnavailableException.class);
 
-        assertThat(unheard.obstacle()).isEqualTo(DatabaseWatch.Obstacle.TEMPORAL_UNREACHABLE);
+        assertThat(unheard.obstacle()).isEqualTo(obstacle);
+    }
+
+    @Test
+    void loss_of_a_cancel_from_just_before_an_orderly_stop_is_noticed() {
+        Object beatOfBackup = store.transactions.read(sql -> sql.fetchValue("SELECT beat FROM heartbeats"));
+        cancel();
+        watch.leave();
+        store.rows.execute("UPDATE heartbeats SET beat = " + beatOfBackup);
+
+        assertThat(anotherInstance().check().state()).isEqualTo(UNADOPTED);
+    }
+
+    @Test
+    void instance_stops_in_order_without_temporal() {
+        cancel();
+        registry.isAway = true;
+
+        assertThatThrownBy(watch::leave).isInstanceOf(Owner.UnavailableException.class);
+
+        assertThat(store.transactions.<Object>read(sql -> sql.fetchValue("SELECT COUNT(*) FROM heartbeats WHERE gone")))
+                .isEqualTo(1L);
     }
 
     @Test

@@ -1,5 +1,7 @@
 package dev.refundfence.store.operations;
 
+import static dev.refundfence.schema.Tables.DATABASE_IDENTITY;
+import static dev.refundfence.schema.Tables.HEARTBEATS;
 import static dev.refundfence.store.operations.DatabaseWatch.State.INTACT;
 import static dev.refundfence.store.operations.DatabaseWatch.State.QUESTIONED;
 import static dev.refundfence.store.operations.DatabaseWatch.State.UNADOPTED;
@@ -17,6 +19,7 @@ import dev.refundfence.store.operations.DatabaseWatch.Obstacle;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -70,6 +73,10 @@ class HeartbeatGapTest {
         return Objects.requireNonNull(first.restoreQuestion()).since();
     }
 
+    private Instant lastHeartbeat() {
+        return store.transactions.read(sql -> sql.fetchValue(HEARTBEATS.AT));
+    }
+
     private BeginAnswer send() {
         return store.begin(store.held(), NextAction.SEND);
     }
@@ -94,24 +101,61 @@ class HeartbeatGapTest {
     }
 
     @Test
-    void heartbeats_that_temporal_has_not_seen_count_only_while_an_instance_lives() {
+    void question_names_the_last_heartbeat_but_a_loss_begins_with_the_outage_of_temporal() {
+        Instant outage = lastHeartbeat().minus(Duration.ofMinutes(135));
         twoHoursPassWithoutTemporal();
         minutesPass(15);
+        Instant stopped = lastHeartbeat();
+        DatabaseWatch next = newInstance();
 
-        assertThat(newInstance().check().state()).isEqualTo(QUESTIONED);
+        assertThat(next.check().state()).isEqualTo(QUESTIONED);
+
+        assertThat(Objects.requireNonNull(next.restoreQuestion()).since())
+                .isEqualTo(stopped.truncatedTo(ChronoUnit.SECONDS));
+        next.adopt(ANN, true);
+        assertThat(store.transactions.<Instant>read(sql -> sql.fetchValue(DATABASE_IDENTITY.LOST_FROM)))
+                .isEqualTo(outage);
     }
 
     @ParameterizedTest
-    @CsvSource({"0, INTACT", "30, QUESTIONED"})
-    void restart_of_the_server_and_all_instances_raises_the_question_if_temporal_was_away_before(
-            int minutesAway, DatabaseWatch.State found) {
-        store.rows.execute("UPDATE heartbeats SET at = %s - INTERVAL 15 MINUTE, checked_at = at - INTERVAL %d MINUTE"
-                .formatted(SERVER_START, minutesAway));
+    @CsvSource({"works, INTACT", "is away, QUESTIONED", "takes no writes, QUESTIONED", "has recovered, INTACT"})
+    void short_stop_of_all_instances_raises_the_question_only_during_an_outage_of_temporal(
+            String temporalAtTheStop, DatabaseWatch.State found) {
+        temporal.isAway = temporalAtTheStop.equals("is away");
+        temporal.isReadOnly = !temporalAtTheStop.equals("works");
+        store.accepted();
+        checkWhateverTemporalDoes();
+        minutesPass(15);
+        temporal.isReadOnly = temporalAtTheStop.equals("takes no writes");
+        checkWhateverTemporalDoes();
+        checkWhateverTemporalDoes();
+        minutesPass(15);
+        temporal.isAway = false;
+        temporal.isReadOnly = false;
 
-        assertThat(watch(new Transactions(store.pool), Duration.ofDays(3_650))
-                        .check()
-                        .state())
-                .isEqualTo(found);
+        assertThat(newInstance().check().state()).isEqualTo(found);
+    }
+
+    private void checkWhateverTemporalDoes() {
+        if (temporal.isAway || temporal.isReadOnly) {
+            assertThatThrownBy(first::check).isInstanceOf(Owner.UnavailableException.class);
+        } else {
+            first.check();
+        }
+    }
+
+    @Test
+    void no_is_refused_if_a_refund_that_was_accepted_while_the_question_was_open_is_lost() {
+        Instant since = nightPasses();
+        Long beatOfSnapshot = store.transactions.read(sql -> sql.fetchValue(HEARTBEATS.BEAT));
+        store.accepted();
+        first.check();
+        store.rows.execute("UPDATE heartbeats SET beat = " + beatOfSnapshot);
+        DatabaseWatch restarted = newInstance();
+
+        assertThat(restarted.confirmNotRestored(since, ANN)).isFalse();
+
+        assertThat(restarted.obstacle()).isEqualTo(Obstacle.DATABASE_NOT_ADOPTED);
     }
 
     @ParameterizedTest
@@ -145,7 +189,6 @@ class HeartbeatGapTest {
     void no_resumes_all_providers_and_leaves_no_doubt() {
         String before = identity();
         Instant since = nightPasses();
-        assertThat(temporal.writes()).as("heartbeats of what may be a copy").isEqualTo(1);
         first.pauseIfUnadopted("adyen");
         first.pauseIfUnadopted("stripe");
         assertThat(first.obstacle()).isEqualTo(Obstacle.RESTORE_QUESTION_OPEN);
