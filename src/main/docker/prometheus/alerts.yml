@@ -19,9 +19,24 @@ groups:
           summary: "{{ $labels.instance }} does not reach its database: it accepts and moves no refund"
           runbook: docs/how-to/runbook.md#refunddatabaseaway
 
-      # A provider that takes days to refund needs a longer time of its own.
+      # The metric appears after two minutes without a send. The cause is no label, so a change of cause does not restart the wait.
+      - alert: RefundsStandingStill
+        expr: max by (provider) (refund_standstill) > 0
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: >-
+            Refunds at {{ $labels.provider }} are due, and none is being sent:
+            {{ with printf "refund_standstill{provider='%s'}" $labels.provider | query }}{{ . | first | label "cause" }}{{ end }}
+          runbook: docs/how-to/runbook.md#refundsstandingstill
+
+      # Finds a single refund that is left behind. During a backlog and for an hour after it, refunds may be up to a day old.
+      # A provider that takes days to refund needs longer times of its own.
       - alert: RefundsTooOld
-        expr: max by (provider) (refund_oldest_open_age_seconds) > 3600
+        expr: >
+          (max by (provider) (refund_oldest_open_age_seconds) > 3600
+            unless max by (provider) (max_over_time(refund_queue_wait_seconds[1h])) > 120)
+          or max by (provider) (refund_oldest_open_age_seconds) > 86400
         for: 5m
         labels: {severity: page}
         annotations:
@@ -32,14 +47,16 @@ groups:
         expr: >
           sum by (provider) (rate(refund_provider_calls_total{outcome=~"unknown|not_sent"}[5m]))
           / sum by (provider) (rate(refund_provider_calls_total[5m])) > 0.5
+          unless on (provider) refund_standstill
         for: 10m
         labels: {severity: page}
         annotations:
           summary: "{{ $value | humanizePercentage }} of the calls to {{ $labels.provider }} have no answer"
           runbook: docs/how-to/runbook.md#refundproviderfailing
 
+      # A pause while no refund is due. It may be the only sign that the database has lost commits.
       - alert: RefundProviderPaused
-        expr: max by (provider) (refund_provider_paused) == 1
+        expr: max by (provider) (refund_provider_paused) == 1 unless on (provider) refund_standstill
         for: 15m
         labels: {severity: page}
         annotations:

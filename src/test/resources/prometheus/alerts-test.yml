@@ -8,6 +8,7 @@ tests:
     input_series:
       - {series: 'up{job="refunds",instance="a"}', values: '0x600'}
       - {series: 'refund_database_up{instance="a"}', values: '0x600'}
+      - {series: 'refund_standstill{instance="a",provider="stripe",cause="unknown"}', values: '1x600'}
       - {series: 'refund_oldest_open_age_seconds{instance="a",provider="ledger"}', values: '4000x600'}
       - {series: 'refund_provider_calls_total{instance="a",provider="ledger",kind="send",outcome="unknown"}', values: '0+10x600'}
       - {series: 'refund_provider_calls_total{instance="a",provider="ledger",kind="send",outcome="succeeded"}', values: '0+5x600'}
@@ -31,8 +32,37 @@ tests:
       - {series: 'refund_balance_missing{instance="a",provider="adyen",currency="EUR"}', values: '225x600'}
       - {series: 'refund_stale_attempts_blocked_total{instance="a",cause="write"}', values: '0+1x600'}
     promql_expr_test:
-      - {expr: 'count(count by (alertname) (ALERTS{alertstate="firing"}))', eval_time: 145m, exp_samples: [{labels: '{}', value: 22}]}
+      - {expr: 'count(count by (alertname) (ALERTS{alertstate="firing"}))', eval_time: 145m, exp_samples: [{labels: '{}', value: 23}]}
       - {expr: 'sum(max by (reason) (refund_review_open))', eval_time: 145m, exp_samples: [{labels: '{}', value: 10}]}
+
+  # Sends stop at minute 0, and the metric appears 2:15 later. The cause changes meanwhile. One alert fires, and not three.
+  - interval: 15s
+    input_series:
+      - {series: 'refund_standstill{instance="a",provider="stripe",cause="provider_unreachable"}', values: '_x9 1x2 stale'}
+      - {series: 'refund_standstill{instance="a",provider="stripe",cause="paused"}', values: '_x12 1x300'}
+      - {series: 'refund_provider_paused{instance="a",provider="stripe"}', values: '0x11 1x300'}
+      - {series: 'refund_oldest_open_age_seconds{instance="a",provider="stripe"}', values: '0+15x312'}
+      - {series: 'refund_queue_wait_seconds{instance="a",provider="stripe"}', values: '0+15x312'}
+    alert_rule_test:
+      - eval_time: 3m15s
+        alertname: RefundsStandingStill
+        exp_alerts:
+          - exp_labels: {provider: stripe, severity: page}
+            exp_annotations:
+              summary: "Refunds at stripe are due, and none is being sent: paused"
+              runbook: docs/how-to/runbook.md#refundsstandingstill
+    promql_expr_test:
+      - {expr: 'count(ALERTS)', eval_time: 75m, exp_samples: [{labels: '{}', value: 1}]}
+
+  # A backlog moves at the provider's limit for two hours, and its last refunds stay pending for a quarter of an hour.
+  # One of them is then left behind.
+  - interval: 15s
+    input_series:
+      - {series: 'refund_oldest_open_age_seconds{instance="a",provider="stripe"}', values: '0+15x800'}
+      - {series: 'refund_queue_wait_seconds{instance="a",provider="stripe"}', values: '0+15x480 stale'}
+    promql_expr_test:
+      - {expr: 'count(count_over_time(ALERTS[135m]))', eval_time: 135m, exp_samples: []}
+      - {expr: 'count(ALERTS{alertname="RefundsTooOld",alertstate="firing"})', eval_time: 190m, exp_samples: [{labels: '{}', value: 1}]}
 
   # A worker died, some money came back yesterday, a case was closed and a transfer was approved.
   - interval: 15s

@@ -215,6 +215,19 @@ public final class StoreFixture implements AutoCloseable {
         return jobId;
     }
 
+    /** Adds copies of a refund to its queue, due after it and in the order of their ids. They reserve nothing. */
+    public void queueCopiesOf(long jobId, int count) {
+        rows.execute(
+                "INSERT INTO refund_jobs (scope, operation_key, request_hash, payment_id, provider, provider_account,"
+                        + " provider_key, amount_minor, currency, state, next_action, lane, next_run_at, created_at, updated_at)"
+                        + " WITH RECURSIVE number (n) AS (SELECT 0 UNION ALL SELECT n + 1 FROM number WHERE n < 199)"
+                        + " SELECT scope, CONCAT(operation_key, '-', a.n * 200 + b.n + 1), request_hash, payment_id, provider, provider_account,"
+                        + " UUID(), amount_minor, currency, state, next_action, lane, next_run_at, created_at, updated_at"
+                        + " FROM refund_jobs, number a, number b WHERE id = " + jobId + " AND a.n * 200 + b.n < "
+                        + count
+                        + " ORDER BY a.n, b.n");
+    }
+
     public ClaimAnswer claim(long jobId) {
         return claim(jobId, UUID.randomUUID());
     }

@@ -43,7 +43,7 @@ final class Unwedge implements Callable<Integer> {
         out.println(
                 answer.path("ended").asBoolean()
                         ? "  its run was ended, and another one started"
-                        : "  it had no run, and one was started");
+                        : "  it had no run, and one was started; a queued refund still waits for its turn");
         out.flush();
         return ExitStatus.DONE;
     }

@@ -8,6 +8,7 @@ import dev.refundfence.core.Scope;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.store.operations.ProviderControls;
+import dev.refundfence.store.query.QueuePlaces;
 import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.store.query.RefundQueries.Background;
@@ -29,6 +30,7 @@ final class Stories {
     private final Resolutions resolutions;
     private final WorkList work;
     private final ProviderControls controls;
+    private final QueuePlaces places;
     private final RefundsProperties properties;
 
     Stories(
@@ -36,12 +38,14 @@ final class Stories {
             Resolutions resolutions,
             WorkList work,
             ProviderControls controls,
+            QueuePlaces places,
             RefundsProperties properties) {
         this.properties = properties;
         this.refunds = refunds;
         this.resolutions = resolutions;
         this.work = work;
         this.controls = controls;
+        this.places = places;
     }
 
     /** Throws a {@link ProblemException} if there is no such refund. */
@@ -66,6 +70,7 @@ final class Stories {
                 background,
                 work.find(key),
                 controls.of(refund.provider()).sendsPaused(),
+                places.of(refund),
                 mayHaveLostSend,
                 others,
                 Timeline.of(details, standing, background, others, reader));

@@ -9,6 +9,7 @@ import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Cause;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.PaymentBooks.Entry;
+import dev.refundfence.store.query.QueuePlaces.Place;
 import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.query.RefundDetails.Observation;
 import dev.refundfence.store.query.RefundDetails.Refund;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param standing what a decision rests on; read before the rest
  * @param work its entry in "Needs me"; null if it waits for nobody
  * @param isPaused whether its provider's sends are paused
+ * @param place its place in the queue; null unless it is queued for its send
  * @param mayHaveLostSend whether it is open and a restored database may lack the record of a send
  * @param others the events about other refunds of the same payment
  */
@@ -39,6 +41,7 @@ record Story(
         Background background,
         @Nullable Item work,
         boolean isPaused,
+        @Nullable Place place,
         boolean mayHaveLostSend,
         List<Event> others,
         List<Event> events) {
@@ -177,6 +180,11 @@ record Story(
 
     boolean awaitsCapture() {
         return String.valueOf(stoppedBy()).contains("not captured yet");
+    }
+
+    /** Whether a workflow has certainly run for it. One that was never claimed may have none, because it was only queued or held. */
+    boolean hasHadWorkflow() {
+        return refund().attempt() > 0;
     }
 
     public boolean isInReview() {

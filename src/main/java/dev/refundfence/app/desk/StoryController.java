@@ -46,7 +46,7 @@ class StoryController {
                 .addAttribute("summary", Summary.of(story, reader))
                 .addAttribute("changes", seen == null ? List.of() : story.after(seen))
                 .addAttribute("dashboard", stories.dashboard(story))
-                .addAttribute("workflow", workflow(Stories.key(scope, key)))
+                .addAttribute("workflow", story.hasHadWorkflow() ? workflow(Stories.key(scope, key)) : null)
                 .addAttribute("poll", poll(story));
         Resolved proposal = story.proposal();
         if (proposal != null) {

@@ -142,6 +142,10 @@ record Summary(String known, String unknown, String next) {
         if (story.isPaused()) {
             return say("summary.paused");
         }
+        Instant expected = story.place() == null ? null : story.place().expectedSendAt();
+        if (expected != null) {
+            return say("summary.send_expected", reader.time(expected));
+        }
         return time == null ? say("summary.send_soon") : say("summary.send_on", time);
     }
 

@@ -6,6 +6,7 @@ import dev.refundfence.rules.Hold;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.store.job.LowBalances.LowBalance;
+import dev.refundfence.store.operations.Standstills.Standstill;
 import dev.refundfence.store.query.RefundDetails.Refund;
 import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.review.Approvals.Waiting;
@@ -151,6 +152,13 @@ final class Words {
         return has("brand", name) ? of("brand", name) : StringUtils.capitalize(name);
     }
 
+    /** {@code Stripe, Adyen}. */
+    public String providers(List<Standstill> standstills) {
+        return list(standstills.stream()
+                .map(standstill -> provider(standstill.provider()))
+                .distinct());
+    }
+
     /** A refund's state, as its badge shows it. */
     public static String badge(Refund refund) {
         if (Cause.PAID_ANOTHER_WAY.word().equals(refund.failureCode())) {
@@ -174,10 +182,11 @@ final class Words {
     }
 
     public String roles(List<String> roles) {
-        return roles.stream()
-                .map(role -> of("role", role))
-                .reduce((some, next) -> say("format.list", some, next))
-                .orElse("");
+        return list(roles.stream().map(role -> of("role", role)));
+    }
+
+    private static String list(Stream<String> items) {
+        return items.reduce((some, next) -> say("format.list", some, next)).orElse("");
     }
 
     /** The value by which a form names a refund that waits for approval. */

@@ -26,8 +26,15 @@ import java.util.stream.Stream;
 final class CallersDocument {
 
     // What an event's data lacks.
-    private static final List<String> NOT_IN_EVENTS =
-            List.of("reason", "metadata", "bulk", "bank_reference", "replayed", "workflow_id");
+    private static final List<String> NOT_IN_EVENTS = List.of(
+            "reason",
+            "metadata",
+            "bulk",
+            "bank_reference",
+            "queue_position",
+            "expected_send_at",
+            "replayed",
+            "workflow_id");
 
     private CallersDocument() {}
 

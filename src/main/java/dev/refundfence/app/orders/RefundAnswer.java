@@ -7,6 +7,7 @@ import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
+import dev.refundfence.store.query.QueuePlaces;
 import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.workflow.contract.WorkflowIds;
@@ -40,11 +41,13 @@ import org.jspecify.annotations.Nullable;
  * @param bankReference The bank's reference, for cards the ARN, once the provider has reported it.
  * @param firstSentAt When its first send began.
  * @param nextRunAt When an open refund is due next.
+ * @param queuePosition Its place among your single or your bulk refunds that wait for a send to this provider; 1 is next. Above 1,000 it is an estimate. Only the GET of one refund has it.
+ * @param expectedSendAt An estimate of when a queued refund is sent, from its place and its queue's recent pace. It is missing while that queue sends nothing.
  * @param createdAt When it was accepted.
  * @param updatedAt When it last changed.
  * @param closedAt When it ended.
  * @param replayed Whether this request repeated one that was already accepted.
- * @param workflowId The id of its workflow in Temporal.
+ * @param workflowId The id that its workflow has in Temporal. A refund that is queued or held may have no workflow yet.
  */
 record RefundAnswer(
         String operationKey,
@@ -69,6 +72,8 @@ record RefundAnswer(
         @Nullable String bankReference,
         @Nullable Instant firstSentAt,
         @Nullable Instant nextRunAt,
+        @Nullable Long queuePosition,
+        @Nullable Instant expectedSendAt,
         Instant createdAt,
         Instant updatedAt,
         @Nullable Instant closedAt,
@@ -77,6 +82,11 @@ record RefundAnswer(
 
     /** {@code replayed}: whether the request repeats one that was already accepted. */
     static RefundAnswer of(RefundQueries.Ordered ordered, boolean replayed) {
+        return of(ordered, replayed, null);
+    }
+
+    /** The same, with the place of a queued refund; {@code place} is null for any other. */
+    static RefundAnswer of(RefundQueries.Ordered ordered, boolean replayed, QueuePlaces.@Nullable Place place) {
         RefundDetails.Refund refund = ordered.refund();
         boolean closed = RefundState.of(refund.state()).isClosed();
         return new RefundAnswer(
@@ -102,6 +112,8 @@ record RefundAnswer(
                 refund.bankReference(),
                 refund.firstSentAt(),
                 closed ? null : refund.nextRunAt(),
+                place == null ? null : place.position(),
+                place == null ? null : place.expectedSendAt(),
                 refund.createdAt(),
                 refund.updatedAt(),
                 refund.closedAt(),
@@ -136,6 +148,8 @@ record RefundAnswer(
                 null,
                 null,
                 refund.dueIn() == null ? null : accepted.at(),
+                null,
+                null,
                 accepted.at(),
                 accepted.at(),
                 null,

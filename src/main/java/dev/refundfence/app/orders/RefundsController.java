@@ -17,6 +17,7 @@ import dev.refundfence.refund.RefundState;
 import dev.refundfence.sql.SeenNonces;
 import dev.refundfence.store.intake.Cancellations;
 import dev.refundfence.store.intake.RefundIntake;
+import dev.refundfence.store.query.QueuePlaces;
 import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.workflow.contract.RefundOrder;
@@ -58,11 +59,13 @@ class RefundsController {
     private final RefundIntake intake;
     private final Cancellations cancellations;
     private final RefundQueries refunds;
+    private final QueuePlaces places;
 
-    RefundsController(RefundIntake intake, Cancellations cancellations, RefundQueries refunds) {
+    RefundsController(RefundIntake intake, Cancellations cancellations, RefundQueries refunds, QueuePlaces places) {
         this.intake = intake;
         this.cancellations = cancellations;
         this.refunds = refunds;
+        this.places = places;
     }
 
     /**
@@ -135,12 +138,13 @@ class RefundsController {
         };
     }
 
-    /** Shows a refund. */
+    /** Shows a refund, and the place of one that is queued. */
     @GetMapping("/{operationKey}")
     @Operation(operationId = "getRefund", summary = "Get a refund")
     RefundAnswer show(@RequestAttribute(CLIENT) String client, @PathVariable String operationKey) {
         RefundKey key = key(client, operationKey);
-        return RefundAnswer.of(found(refunds.findOrdered(key), operationKey), false);
+        RefundQueries.Ordered found = found(refunds.findOrdered(key), operationKey);
+        return RefundAnswer.of(found, false, places.of(found.refund()));
     }
 
     /** Shows a refund's changes of state, its calls to the provider, and the evidence. */

@@ -54,7 +54,8 @@ class RunsController {
     record Unwedged(String operationKey, boolean ended) {}
 
     /**
-     * Terminates a refund's workflow run, if it has one, and starts a new one. That is safe at any time.
+     * Terminates a refund's workflow run, if it has one, and starts a new one. That is safe at any time. A queued refund
+     * needs no run, and this does not move it up its queue.
      *
      * @return 200 with {@link Unwedged}. The latter says whether there was a run.
      */

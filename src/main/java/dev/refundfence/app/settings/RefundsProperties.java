@@ -212,7 +212,7 @@ public record RefundsProperties(
      * The desk's pages.
      *
      * @param idleTimeout How long a session at the desk lasts without use.
-     * @param temporalUi The address of Temporal's UI. With it, each refund links to its workflow.
+     * @param temporalUi The address of Temporal's UI. With it, each refund that has left the queue links to its workflow.
      * @param dashboards The address of a payment in the provider's dashboard, with {@code {payment}} for the provider's
      *     id of it. The default is that of the provider's type, if it has one.
      */

@@ -24,15 +24,18 @@ import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
 import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.LowBalances;
+import dev.refundfence.store.operations.DatabaseWatch;
 import dev.refundfence.store.operations.DeskSessions;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.operations.SsoAccounts;
+import dev.refundfence.store.operations.Standstills;
 import dev.refundfence.store.outbox.Outbox;
 import dev.refundfence.store.outbox.UndeliveredEvents;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.payment.Registrations;
 import dev.refundfence.store.query.AuditLog;
 import dev.refundfence.store.query.PaymentQueries;
+import dev.refundfence.store.query.QueuePlaces;
 import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.store.query.RefundSearch;
 import dev.refundfence.store.review.Approvals;
@@ -61,6 +64,7 @@ import org.springframework.context.annotation.Import;
 @Import({
     RefundQueries.class,
     RefundSearch.class,
+    QueuePlaces.class,
     PaymentQueries.class,
     AuditLog.class,
     OperatorActions.class,
@@ -187,6 +191,11 @@ class StoreConfiguration {
     @Bean
     DeskSessions deskSessions(RequestPools pools) {
         return new DeskSessions(new Transactions(pools.reads()), new Transactions(pools.writes()));
+    }
+
+    @Bean
+    Standstills standstills(Transactions transactions, Providers providers, DatabaseWatch database) {
+        return new Standstills(transactions, accounts(providers), database::obstacle);
     }
 
     private static Function<String, @Nullable ProviderContract> contracts(Providers providers) {

@@ -61,7 +61,8 @@ class ArchitectureTest {
             "job.LockedRefund",
             "job.LostCommits",
             "job.RefundHistory",
-            "job.Transitions");
+            "job.Transitions",
+            "job.WorkQueue");
 
     private static final Pattern WRITES_REFUND_JOBS = Pattern.compile(
             "(update|insertInto|mergeInto|deleteFrom|delete|truncate)\\s*\\(\\s*(Tables\\.)?REFUND_JOBS\\b"

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.rules.Hold;
 import dev.refundfence.services.Folders;
+import dev.refundfence.store.operations.Standstills;
 import dev.refundfence.store.query.WorkList;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -59,6 +60,13 @@ class BundlesTest {
                 .allSatisfy(key -> assertThat(ENGLISH).containsKey(key));
         assertThat(kindsOfCodes())
                 .isSubsetOf(ENGLISH.keySet().stream().map(BundlesTest::kind).toList());
+    }
+
+    @Test
+    void every_cause_of_a_standstill_has_its_sentence_and_its_next_step() {
+        assertThat(Standstills.Cause.values())
+                .allSatisfy(cause -> assertThat(ENGLISH)
+                        .containsKeys("standstill." + cause.word(), "standstill_step." + cause.word()));
     }
 
     /** A key is named as a whole, or it is a kind that is looked up with a code which the application has. */

@@ -1,6 +1,7 @@
 package dev.refundfence.app.desk;
 
 import dev.refundfence.app.limits.Bulkhead;
+import dev.refundfence.app.metrics.StandstillMonitor;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.startup.Problems;
 import dev.refundfence.core.Money;
@@ -16,14 +17,17 @@ import dev.refundfence.store.operations.DatabaseWatch;
 import dev.refundfence.store.operations.DeskSessions;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.operations.SsoAccounts;
+import dev.refundfence.store.operations.Standstills;
 import dev.refundfence.store.outbox.UndeliveredEvents;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.query.PaymentQueries;
+import dev.refundfence.store.query.QueuePlaces;
 import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.store.query.RefundSearch;
 import dev.refundfence.store.review.Approvals;
 import dev.refundfence.store.review.Resolutions;
 import dev.refundfence.store.review.Reviews;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -95,12 +99,18 @@ final class DeskFixture {
         beans.registerBean(Payments.class, () -> store.payments);
         beans.registerBean(
                 Approvals.class, () -> new Approvals(transactions, new DailyLimits(Map.of()), StoreFixture.STAFF));
+        beans.registerBean(
+                "standstillMonitor",
+                StandstillMonitor.class,
+                () -> new StandstillMonitor(
+                        new Standstills(transactions, StoreFixture::account, () -> null), new SimpleMeterRegistry()));
         beans.registerBean(SsoAccounts.class, () -> new SsoAccounts(transactions, transactions, ""));
         beans.registerBean(DatabaseWatch.class, () -> store.watch());
         List.of(
                         Reviews.class,
                         PaymentQueries.class,
                         RefundSearch.class,
+                        QueuePlaces.class,
                         DeskSessions.class,
                         UndeliveredEvents.class,
                         ProviderControls.class)

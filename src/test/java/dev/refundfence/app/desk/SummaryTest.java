@@ -9,6 +9,7 @@ import dev.refundfence.rules.DifferenceRules;
 import dev.refundfence.rules.Hold;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.PaymentBooks.Entry;
+import dev.refundfence.store.query.QueuePlaces.Place;
 import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.query.RefundDetails.Observation;
 import dev.refundfence.store.query.RefundQueries.Background;
@@ -42,6 +43,16 @@ class SummaryTest {
     void after_a_restore_of_the_database_nobody_is_told_that_it_is_unpaid() {
         assertThat(Summary.of(story("ready", null, false), READER).known()).contains("not been paid");
         assertThat(Summary.of(story("ready", null, true), READER).known()).doesNotContain("not been paid");
+    }
+
+    @Test
+    void expected_time_of_a_queued_refund_is_called_an_estimate() {
+        Story ready = story("ready", null, false);
+        var place = new Place(3_000, NOW.plusSeconds(120));
+        var queued = new Story(
+                ready.details(), ready.standing(), ready.background(), null, false, place, false, List.of(), List.of());
+
+        assertThat(Summary.of(queued, READER).next()).contains("around 1 Jan 1970, 00:02", "an estimate");
     }
 
     @Test
@@ -209,6 +220,7 @@ class SummaryTest {
                 new Background(null, null, null, null, null),
                 null,
                 false,
+                null,
                 mayHaveLostSend,
                 List.of(),
                 List.of());

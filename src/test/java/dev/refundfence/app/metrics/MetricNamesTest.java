@@ -3,6 +3,9 @@ package dev.refundfence.app.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.NextAction;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Scope;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.AcceptAnswer;
@@ -14,6 +17,7 @@ import dev.refundfence.services.Folders;
 import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.job.LowBalances.LowBalance;
 import dev.refundfence.store.operations.BacklogCounts.Backlog;
+import dev.refundfence.store.operations.Standstills;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -73,6 +77,11 @@ class MetricNamesTest {
                                 List.of(new LowBalance("ledger", "EUR", 2, 9_000, Instant.EPOCH))),
                         REGISTRY)
                 .read();
+        var example = new RefundKey(new Scope("shop"), new OperationKey("r-1"));
+        var report = new Standstills.Report(
+                List.of(new Standstills.Standstill("ledger", Standstills.Cause.PAUSED, example)),
+                Map.of("ledger", Duration.ofMinutes(2)));
+        new StandstillMonitor(() -> report, REGISTRY).check();
     }
 
     @Test

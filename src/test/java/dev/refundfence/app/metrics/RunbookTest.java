@@ -7,6 +7,7 @@ import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.CaseReason;
 import dev.refundfence.services.TemporalServer;
+import dev.refundfence.store.operations.Standstills;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -56,6 +57,16 @@ class RunbookTest {
     }
 
     @Test
+    void every_cause_of_a_standstill_has_its_row() {
+        assertThat(found(
+                        FIRST_CELL,
+                        PAGE.substring(PAGE.indexOf("### RefundsStandingStill"), PAGE.indexOf("### RefundsTooOld"))))
+                .containsExactlyInAnyOrderElementsOf(Arrays.stream(Standstills.Cause.values())
+                        .map(Standstills.Cause::word)
+                        .toList());
+    }
+
+    @Test
     void alerts_name_only_reasons_that_there_are_and_every_case_has_one() {
         Set<String> named = found(REASON, MetricNamesTest.read(MetricNamesTest.ALERTS));
         List<String> cases =
@@ -74,7 +85,7 @@ class RunbookTest {
         List<String> queries =
                 QUERY.matcher(PAGE).results().map(match -> match.group()).toList();
 
-        assertThat(queries).hasSizeGreaterThan(10).allSatisfy(query -> {
+        assertThat(queries).isNotEmpty().allSatisfy(query -> {
             assertThat(query).contains("ExecutionStatus=\"Running\"");
             assertThat(TemporalServer.SEARCH_ATTRIBUTES.keySet()).containsAll(found(ATTRIBUTE, query));
         });

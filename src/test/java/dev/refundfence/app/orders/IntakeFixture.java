@@ -20,6 +20,7 @@ import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.payment.Registrations;
+import dev.refundfence.store.query.QueuePlaces;
 import dev.refundfence.store.query.RefundQueries;
 import java.time.Duration;
 import java.util.List;
@@ -91,6 +92,7 @@ final class IntakeFixture implements AutoCloseable {
         RefundQueries refunds = new RefundQueries(transactions);
         Payments payments = new Payments(transactions);
         put(beans, RefundQueries.class, () -> refunds);
+        put(beans, QueuePlaces.class, () -> new QueuePlaces(transactions));
         put(beans, Payments.class, () -> payments);
         put(
                 beans,

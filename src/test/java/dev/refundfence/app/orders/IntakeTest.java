@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The intake's HTTP responses to a caller. */
 @Tag("service")
@@ -52,12 +53,14 @@ class IntakeTest {
     }
 
     @Test
-    void answer_to_a_new_refund_is_what_a_get_shows() {
+    void answer_to_a_new_refund_is_what_a_get_shows_without_its_place_in_the_queue() {
         shop.pay(pay, 100);
         Response created = shop.refund(name, pay, 60);
 
         assertThat(created.status()).isEqualTo(201);
-        assertThat(created.body()).isEqualTo(shop.get("/v1/refunds/" + name).body());
+        ObjectNode shown = (ObjectNode) shop.get("/v1/refunds/" + name).body();
+        assertThat(shown.remove("queue_position").asLong()).isPositive();
+        assertThat(created.body()).isEqualTo(shown);
     }
 
     @Test

@@ -80,6 +80,7 @@ final class SharedStack {
                                         "web-shop",
                                         "review-shop",
                                         "victim",
+                                        "standstill",
                                         "boutique",
                                         "cases",
                                         "by-hand",

@@ -18,7 +18,7 @@ import org.jooq.DSLContext;
  * @param scope the caller; empty for outflows
  * @param firstDueAt when its first entry is due, by the database's clock
  */
-record WorkQueue(String provider, String account, Lane lane, String scope, Instant firstDueAt) {
+public record WorkQueue(String provider, String account, Lane lane, String scope, Instant firstDueAt) {
 
     // Each group costs one step in its index, however long the queue is.
     private static final String HEADS = """
@@ -28,7 +28,7 @@ record WorkQueue(String provider, String account, Lane lane, String scope, Insta
             FROM outflows FORCE INDEX (ix_outflows_due) GROUP BY provider, provider_account""";
 
     /** All queues that are not empty. */
-    static List<WorkQueue> readAll(DSLContext sql) {
+    public static List<WorkQueue> readAll(DSLContext sql) {
         return Objects.requireNonNullElse(PlainSql.query(sql, HEADS, WorkQueue::readAll), List.of());
     }
 
@@ -48,7 +48,7 @@ record WorkQueue(String provider, String account, Lane lane, String scope, Insta
         return queues;
     }
 
-    boolean isOfOutflows() {
+    public boolean isOfOutflows() {
         return scope.isEmpty();
     }
 

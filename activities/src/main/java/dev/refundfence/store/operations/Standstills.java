@@ -1,0 +1,294 @@
+package dev.refundfence.store.operations;
+
+import static dev.refundfence.schema.Tables.PROVIDER_CONTROLS;
+import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
+import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
+import static dev.refundfence.schema.Tables.REFUND_JOBS;
+
+import dev.refundfence.core.NextAction;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.StopReason;
+import dev.refundfence.schema.tables.records.ProviderControlsRecord;
+import dev.refundfence.schema.tables.records.RefundAttemptsRecord;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.sql.DatabaseFailedException;
+import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.job.Jobs;
+import dev.refundfence.store.job.Lane;
+import dev.refundfence.store.job.WorkQueue;
+import dev.refundfence.store.operations.DatabaseWatch.Obstacle;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the provider accounts whose refunds stand still. The desk's banner, the metric and the alert all rest on this definition.
+ *
+ * <p>An account stands still if one of its refunds has waited for {@link #PATIENCE}, and the provider has answered no send in that time.
+ * For example, 10,000 refunds that leave at 25 a second are no standstill, however long the last one waits. One refund behind a pause is. The
+ * cause is determined only afterwards, so a fault that nobody has foreseen is reported too.
+ *
+ * <p>A check reads both ends of each queue, and at most the providers' replies of the last {@link #PATIENCE}. Thread-safe.
+ */
+public final class Standstills {
+
+    /** Longer than a restart or a takeover, and short enough for an alert within five minutes. */
+    public static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    // The front of a queue has the refunds that have waited longest, and its back has those that were just tried.
+    private static final int ROWS_AT_EACH_END = 10;
+    private static final int FRUITLESS_TRIES = 3;
+    private static final List<String> NO_ANSWER = List.of("unknown", "not_sent");
+
+    private final Transactions transactions;
+    private final Function<String, @Nullable String> accounts;
+    private final Supplier<@Nullable Obstacle> obstacle;
+
+    /**
+     * {@code accounts}: the merchant account that this process is configured for, by provider; null where it has none.
+     *
+     * @param obstacle see {@link DatabaseWatch#obstacle}
+     */
+    public Standstills(
+            Transactions transactions,
+            Function<String, @Nullable String> accounts,
+            Supplier<@Nullable Obstacle> obstacle) {
+        this.transactions = transactions;
+        this.accounts = accounts;
+        this.obstacle = obstacle;
+    }
+
+    /** Why refunds stand still. The first five are this instance's {@link Obstacle}s, and the first that applies is reported. */
+    public enum Cause {
+        DATABASE_UNREACHABLE,
+        TEMPORAL_UNREACHABLE,
+        DATABASE_RESTARTED,
+        RESTORE_QUESTION_OPEN,
+        DATABASE_NOT_ADOPTED,
+        /** An operator or the application has paused the provider's sends. */
+        PAUSED,
+        /** The provider takes no call of the account for a time that it has named. */
+        LOCKED_OUT,
+        /** This instance is not configured for the refunds' provider or account. */
+        NOT_CONFIGURED,
+        /** Calls are made, and get no usable answer. */
+        PROVIDER_UNREACHABLE,
+        /** The dispatcher admits refunds, and no workflow claims them. */
+        WORKFLOWS_NOT_RUNNING,
+        /** None of the above. */
+        UNKNOWN;
+
+        /** The value of the metric's label. */
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** One account's standstill. {@code example}: one of the refunds that wait. */
+    public record Standstill(String provider, Cause cause, RefundKey example) {}
+
+    /**
+     * The result of a check.
+     *
+     * @param standstills empty if all is well
+     * @param queueWaits by provider, for how long the refund at the front of its queues has been due for a send; missing if none is due
+     */
+    public record Report(List<Standstill> standstills, Map<String, Duration> queueWaits) {
+
+        /** Nothing waits. */
+        public static final Report EMPTY = new Report(List.of(), Map.of());
+    }
+
+    /**
+     * Checks all accounts that have open refunds, configured here or not.
+     *
+     * @throws DatabaseFailedException if the database is unavailable
+     */
+    public Report check() {
+        return transactions.read(sql -> {
+            Instant now = DatabaseClock.read(sql);
+            Map<Account, List<Waiting>> samples = new LinkedHashMap<>();
+            Map<String, Duration> queueWaits = new HashMap<>();
+            for (WorkQueue queue : WorkQueue.readAll(sql)) {
+                if (!queue.isOfOutflows() && queue.lane() != Lane.POLL && queue.lane() != Lane.NO_CALL) {
+                    samples.computeIfAbsent(
+                                    new Account(queue.provider(), queue.account()), account -> new ArrayList<>())
+                            .addAll(bothEnds(sql, queue));
+                }
+                if (queue.lane().sends() && queue.firstDueAt().isBefore(now)) {
+                    queueWaits.merge(
+                            queue.provider(),
+                            Duration.between(queue.firstDueAt(), now),
+                            (one, other) -> one.compareTo(other) > 0 ? one : other);
+                }
+            }
+            List<Standstill> standstills = new ArrayList<>();
+            samples.forEach((account, sample) -> {
+                Waiting stuck = stuck(sql, account, sample, now.minus(PATIENCE));
+                if (stuck != null) {
+                    standstills.add(new Standstill(
+                            account.provider(), cause(sql, account, sample, now), Jobs.key(stuck.row())));
+                }
+            });
+            return new Report(standstills, queueWaits);
+        });
+    }
+
+    /** A refund that has waited since then, while the provider has answered no call of the kind that it waits for; null if there is none. */
+    private static @Nullable Waiting stuck(DSLContext sql, Account account, List<Waiting> sample, Instant since) {
+        for (NextAction action : NextAction.values()) {
+            Waiting refund = sample.stream()
+                    .filter(waiting -> waiting.row().getNextAction().equals(action.word()))
+                    .filter(waiting -> waiting.isDueSince(since) || waiting.isTriedInVainSince(since))
+                    .findFirst()
+                    .orElse(null);
+            // Look-ups go on during a pause, so their answers do not show that sends move.
+            List<String> kinds = action == NextAction.SEND ? List.of("send") : List.of("send", "lookup");
+            if (refund != null && !hasAnswered(sql, account, kinds, since)) {
+                return refund;
+            }
+        }
+        return null;
+    }
+
+    // Reads backwards, and stops at the first answer or at the first observation that is too old.
+    private static boolean hasAnswered(DSLContext sql, Account account, List<String> kinds, Instant since) {
+        Condition isAnswer = DSL.and(
+                PROVIDER_OBSERVATIONS.PROVIDER.eq(account.provider()),
+                PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT.eq(account.name()),
+                PROVIDER_OBSERVATIONS.KIND.in(kinds),
+                PROVIDER_OBSERVATIONS.OUTCOME.notIn(NO_ANSWER));
+        return sql.select(PROVIDER_OBSERVATIONS.RECEIVED_AT)
+                .from(PROVIDER_OBSERVATIONS)
+                .where(isAnswer.or(PROVIDER_OBSERVATIONS.RECEIVED_AT.le(since)))
+                .orderBy(PROVIDER_OBSERVATIONS.ID.desc())
+                .limit(1)
+                .fetchOptional(PROVIDER_OBSERVATIONS.RECEIVED_AT)
+                .filter(since::isBefore)
+                .isPresent();
+    }
+
+    private Cause cause(DSLContext sql, Account account, List<Waiting> sample, Instant now) {
+        Obstacle found = obstacle.get();
+        if (found != null) {
+            return switch (found) {
+                case DATABASE_UNREACHABLE -> Cause.DATABASE_UNREACHABLE;
+                case TEMPORAL_UNREACHABLE -> Cause.TEMPORAL_UNREACHABLE;
+                case DATABASE_RESTARTED -> Cause.DATABASE_RESTARTED;
+                case RESTORE_QUESTION_OPEN -> Cause.RESTORE_QUESTION_OPEN;
+                case DATABASE_NOT_ADOPTED -> Cause.DATABASE_NOT_ADOPTED;
+            };
+        }
+        ProviderControlsRecord controls =
+                sql.fetchOne(PROVIDER_CONTROLS, PROVIDER_CONTROLS.PROVIDER.eq(account.provider()));
+        if (controls != null && controls.getSendsPaused()) {
+            return Cause.PAUSED;
+        }
+        if (controls != null
+                && DatabaseClock.between(now, controls.getLockedUntil()).isPositive()) {
+            return Cause.LOCKED_OUT;
+        }
+        if (!account.name().equals(accounts.apply(account.provider()))) {
+            return Cause.NOT_CONFIGURED;
+        }
+        Instant since = now.minus(PATIENCE);
+        // A refund that is long due was not tried lately, so its old failures say nothing about the provider now.
+        if (sample.stream().anyMatch(waiting -> !waiting.isDueSince(since) && waiting.wasUnanswered())) {
+            return Cause.PROVIDER_UNREACHABLE;
+        }
+        boolean admitted = sample.stream().anyMatch(waiting -> waiting.lane() == Lane.ADMITTED);
+        boolean claimed = sample.stream()
+                .flatMap(waiting -> waiting.lastTries().stream())
+                .anyMatch(attempt -> attempt.getClaimedAt().isAfter(since));
+        return admitted && !claimed ? Cause.WORKFLOWS_NOT_RUNNING : Cause.UNKNOWN;
+    }
+
+    private record Account(String provider, String name) {}
+
+    /** A refund in a queue, with its last {@link #FRUITLESS_TRIES} claims or as many as it has. */
+    private record Waiting(RefundJobsRecord row, List<RefundAttemptsRecord> lastTries) {
+
+        Lane lane() {
+            return Lane.of(row.getLane());
+        }
+
+        // Not by due_at, which every admission moves on.
+        boolean isDueSince(Instant time) {
+            Instant due = Jobs.dueAt(row);
+            return due != null && due.isBefore(time);
+        }
+
+        // A refund that is retried is never due for long, because each try gives it a new due time.
+        boolean isTriedInVainSince(Instant time) {
+            return Jobs.dueAt(row) != null
+                    && row.getCreatedAt().isBefore(time)
+                    && lastTries.size() == FRUITLESS_TRIES
+                    && lastTries.stream().allMatch(Waiting::wasInVain);
+        }
+
+        boolean wasUnanswered() {
+            return lastTries.stream()
+                    .filter(Waiting::wasInVain)
+                    .anyMatch(attempt -> "unknown".equals(attempt.getOutcome())
+                            || StopReason.UNREACHABLE.word().equals(attempt.getStopReason()));
+        }
+
+        private static boolean wasInVain(RefundAttemptsRecord attempt) {
+            // A provider without keys has answered if it showed the payment's total, even one that does not tell the
+            // outcome yet.
+            if (attempt.getKind().equals(NextAction.RECONCILE.word()) && attempt.getRefundedMinor() != null) {
+                return false;
+            }
+            if (attempt.getStopReason() == null) {
+                return NO_ANSWER.contains(Objects.requireNonNullElse(attempt.getOutcome(), "unknown"));
+            }
+            // A wait that concerns this refund alone, such as for its payment's capture, has another review reason.
+            StopReason stop = StopReason.of(attempt.getStopReason());
+            return stop.effect() == StopReason.Effect.WAIT && stop.reviewReason() == ReviewReason.PROVIDER_UNREACHABLE;
+        }
+    }
+
+    private static List<Waiting> bothEnds(DSLContext sql, WorkQueue queue) {
+        Map<Long, RefundJobsRecord> rows = new LinkedHashMap<>();
+        for (var order : List.of(REFUND_JOBS.DUE_AT.asc(), REFUND_JOBS.DUE_AT.desc())) {
+            sql.select(REFUND_JOBS.fields())
+                    .from(REFUND_JOBS.forceIndex("ix_refund_jobs_queue"))
+                    .where(
+                            REFUND_JOBS.PROVIDER.eq(queue.provider()),
+                            REFUND_JOBS.PROVIDER_ACCOUNT.eq(queue.account()),
+                            REFUND_JOBS.LANE.eq(queue.lane().word()),
+                            REFUND_JOBS.SCOPE.eq(queue.scope()),
+                            REFUND_JOBS.DUE_AT.isNotNull())
+                    .orderBy(order)
+                    .limit(ROWS_AT_EACH_END)
+                    .fetchInto(REFUND_JOBS)
+                    .forEach(row -> rows.put(row.getId(), row));
+        }
+        Map<Long, List<RefundAttemptsRecord>> tries = sql.selectFrom(REFUND_ATTEMPTS)
+                .where(rows.values().stream()
+                        .map(row -> REFUND_ATTEMPTS
+                                .JOB_ID
+                                .eq(row.getId())
+                                .and(REFUND_ATTEMPTS.ATTEMPT.between(
+                                        row.getAttempt() - FRUITLESS_TRIES + 1, row.getAttempt())))
+                        .reduce(DSL.falseCondition(), Condition::or))
+                .fetchGroups(REFUND_ATTEMPTS.JOB_ID, attempt -> attempt);
+        return rows.values().stream()
+                .map(row -> new Waiting(row, tries.getOrDefault(row.getId(), List.of())))
+                .toList();
+    }
+}

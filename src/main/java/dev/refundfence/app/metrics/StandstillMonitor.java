@@ -1,0 +1,79 @@
+package dev.refundfence.app.metrics;
+
+import dev.refundfence.sql.DatabaseFailedException;
+import dev.refundfence.store.operations.Standstills;
+import dev.refundfence.store.operations.Standstills.Cause;
+import dev.refundfence.store.operations.Standstills.Report;
+import dev.refundfence.store.operations.Standstills.Standstill;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.MultiGauge.Row;
+import io.micrometer.core.instrument.Tags;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+
+/** Looks for {@link Standstills} on a timer. The metrics and the desk's banner show the same last result. Thread-safe. */
+@Component
+public final class StandstillMonitor {
+
+    private static final Logger LOG = LoggerFactory.getLogger(StandstillMonitor.class);
+
+    private final Supplier<Report> standstills;
+    private final MultiGauge standstillGauge;
+    private final MultiGauge queueWaitGauge;
+    private volatile Report last = Report.EMPTY;
+
+    @Autowired
+    public StandstillMonitor(Standstills standstills, MeterRegistry registry) {
+        this(standstills::check, registry);
+    }
+
+    StandstillMonitor(Supplier<Report> standstills, MeterRegistry registry) {
+        this.standstills = standstills;
+        standstillGauge = MultiGauge.builder("refund.standstill").register(registry);
+        queueWaitGauge =
+                MultiGauge.builder("refund.queue.wait").baseUnit("seconds").register(registry);
+    }
+
+    /** Checks now. Without a database nothing is reported here, because {@code refund.database.up} has its own alert. */
+    @Scheduled(fixedRate = 15_000)
+    public synchronized void check() {
+        try {
+            last = standstills.get();
+        } catch (DatabaseFailedException unavailable) {
+            LOG.debug("cannot look for a standstill: {}", unavailable.getMessage());
+            last = Report.EMPTY;
+        }
+        standstillGauge.register(last.standstills().stream()
+                .map(standstill -> Tags.of(
+                        "provider",
+                        standstill.provider(),
+                        "cause",
+                        standstill.cause().word()))
+                .distinct()
+                .<Row<?>>map(tags -> Row.of(tags, 1))
+                .toList());
+        queueWaitGauge.register(last.queueWaits().keySet().stream()
+                .<Row<?>>map(provider -> Row.of(
+                        Tags.of("provider", provider),
+                        () -> last.queueWaits()
+                                .getOrDefault(provider, Duration.ZERO)
+                                .toSeconds()))
+                .toList());
+    }
+
+    /** The standstills of the last check. Reads only memory. */
+    public Map<Cause, List<Standstill>> byCause() {
+        return last.standstills().stream()
+                .collect(Collectors.groupingBy(Standstill::cause, TreeMap::new, Collectors.toList()));
+    }
+}
