@@ -4,7 +4,7 @@
 GRANT SELECT, INSERT, UPDATE (reserved_minor, refunded_minor, outside_minor, excess_minor, disputed, dispute_open, dispute_cleared_at, first_refused_at, reported_minor, irregular_outflows, turn_job_id) ON `${schema}`.payments TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (state, next_action, attempt, claim_id, lease_until, next_run_at, first_sent_at, sent_request,
     provider_refund_id, pending_reason, review_reason, failure_code, moved_minor, moved_currency, refused, ended_unpaid,
-    lane, wake_at, permits, provider_key, key_renewed_after, low_balance_since,
+    lane, wake_at, permits, provider_key, key_renewed_after, low_balance_since, return_handled,
     not_before, hold, cleared_epoch, cancel_requested, updated_at, closed_at) ON `${schema}`.refund_jobs TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.refund_attempts TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.refund_transitions TO ${accounts};

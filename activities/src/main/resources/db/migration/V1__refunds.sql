@@ -81,9 +81,24 @@ CREATE TABLE refund_jobs (
     -- Refused at acceptance; or accepted, and its caller has once heard that the provider did not pay it.
     refused            BOOLEAN      NOT NULL DEFAULT FALSE,
     ended_unpaid       BOOLEAN      NOT NULL DEFAULT FALSE,
+    -- It has a row in handled_returns.
+    return_handled     BOOLEAN      NOT NULL DEFAULT FALSE,
     created_at         DATETIME(6)  NOT NULL,
     updated_at         DATETIME(6)  NOT NULL,
     closed_at          DATETIME(6)  NULL,
+
+    -- What it waits for, and since when (WaitingRefunds). waits_for is null if nothing is left to do.
+    -- Neither changes between an ordinary refund's acceptance and its end, so their index is not written meanwhile.
+    waits_for          VARCHAR(72) /* [jooq ignore start] */ GENERATED ALWAYS AS (CASE
+        WHEN review_reason IS NOT NULL THEN CONCAT('review_', review_reason)
+        WHEN hold IS NOT NULL THEN CONCAT('held_', hold)
+        WHEN low_balance_since IS NOT NULL THEN 'top_up'
+        WHEN closed_at IS NULL THEN 'provider'
+        WHEN state = 'returned' AND NOT return_handled AND NOT (failure_code <=> 'paid_another_way') THEN 'returned'
+        END) STORED /* [jooq ignore stop] */,
+    waiting_since      DATETIME(6) /* [jooq ignore start] */ GENERATED ALWAYS AS (
+        IF(state IN ('manual_review', 'returned') OR hold IN ('disputed', 'turn'), updated_at, created_at)
+        ) STORED /* [jooq ignore stop] */,
     CONSTRAINT pk_refund_jobs PRIMARY KEY (id),
     CONSTRAINT uk_refund_jobs_scope_operation_key UNIQUE (scope, operation_key),
     CONSTRAINT uk_refund_jobs_provider_key UNIQUE (provider, provider_account, provider_key),
@@ -114,8 +129,7 @@ CREATE INDEX ix_refund_jobs_scope_state ON refund_jobs (scope, state, id);
 CREATE INDEX ix_refund_jobs_scope ON refund_jobs (scope, id);
 -- Operators' lists and searches. Whoever searches by the provider's id may not know the account.
 CREATE INDEX ix_refund_jobs_provider_state ON refund_jobs (provider, state, id);
-CREATE INDEX ix_refund_jobs_hold ON refund_jobs (hold);
-CREATE INDEX ix_refund_jobs_low_balance ON refund_jobs (low_balance_since);
+CREATE INDEX ix_refund_jobs_waiting ON refund_jobs (waits_for, provider, waiting_since, id);
 CREATE INDEX ix_refund_jobs_find_by_provider_id ON refund_jobs (provider_refund_id, scope);
 CREATE INDEX ix_refund_jobs_amount ON refund_jobs (amount_minor);
 
@@ -150,8 +164,8 @@ CREATE TABLE refund_attempts (
     CONSTRAINT ck_refund_attempts_end CHECK ((ended_at IS NULL) = (ended_as IS NULL))
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
--- The claims that have not ended.
-CREATE INDEX ix_refund_attempts_ended_as ON refund_attempts (ended_as, job_id, attempt);
+-- The claims that have not ended, and the newest of the others.
+CREATE INDEX ix_refund_attempts_ended ON refund_attempts (ended_at);
 
 -- Who moved a refund, from which state to which, and why. Append-only.
 CREATE TABLE refund_transitions (
@@ -210,7 +224,7 @@ CREATE TABLE payments (
     CONSTRAINT ck_payments_not_over_refunded CHECK
         (outside_minor >= 0 AND reserved_minor + refunded_minor + outside_minor - excess_minor <= captured_minor)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
-CREATE INDEX ix_payments_disputed ON payments (disputed, dispute_open, provider);
+CREATE INDEX ix_payments_disputed ON payments (provider, disputed, dispute_open);
 
 -- One movement of money to a customer, whoever caused it (docs/explanation/outflows.md). This is a refund's business row: it is
 -- booked in the transaction that ends the refund. Whoever changes a row then recounts its payment under that one's lock.
@@ -292,7 +306,7 @@ CREATE TABLE cases (
     CONSTRAINT uk_cases_once UNIQUE (scope, payment_id, digest)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
-CREATE INDEX ix_cases_open ON cases (accepted);
+CREATE INDEX ix_cases_open ON cases (accepted, reason, opened_at, job_id);
 
 -- What two operators said about a refund and an outflow or another refund that may have paid the same debt:
 -- that it has paid it, or that both are owed. other_job_id is the other refund that the answer is about, or that they
@@ -425,6 +439,8 @@ CREATE TABLE settlement_files (
     CONSTRAINT pk_settlement_files PRIMARY KEY (id),
     CONSTRAINT uk_settlement_files_content UNIQUE (provider, provider_account, sha256)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+CREATE INDEX ix_settlement_files_compared ON settlement_files (compared_at);
 
 -- A file's lines about refunds; payments, fees and payouts are not kept. Append-only.
 -- provider_payment_ids has a blank between the ids.

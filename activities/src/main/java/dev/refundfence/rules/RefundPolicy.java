@@ -99,7 +99,7 @@ public final class RefundPolicy {
         if (!pending.awaitsFunds() && hasExpired(contract.timeLimits().pendingFor(), facts.underWaySince())) {
             return new Review(ReviewReason.PENDING_TOO_LONG, why);
         }
-        return new Reschedule(NextAction.RECONCILE, contract.timeLimits().pollAfter(facts.lookUps()), why);
+        return new Reschedule(NextAction.RECONCILE, contract.timeLimits().pollPendingAfter(facts.lookUps()), why);
     }
 
     private Decision onFailed(Failed failed) {

@@ -321,7 +321,7 @@ class OutsideRefundsTest {
 
     private long orphans() {
         return new Reviews(store.transactions)
-                .orphans(0, 100).stream()
+                .orphans(0, 100).items().stream()
                         .filter(orphan -> orphan.account().equals(provider.name))
                         .count();
     }

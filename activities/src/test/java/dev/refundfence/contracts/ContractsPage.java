@@ -65,6 +65,7 @@ public final class ContractsPage {
 
             **An unknown outcome is polled for `unknown-for`**, counted from the first send, with a backoff from one second to five
             minutes. A pending refund is polled at the `polling` delays for `pending-for`. After either limit the refund goes to review.
+            While `webhook-secrets` is set, a webhook ends the wait, and the longer delays of `polling-with-webhooks` only make up for a lost one.
             Look-ups that confirm absence lead to a resend or a review instead, as the second table shows. So does a key that allows a resend where there is no look-up.
 
             %s
@@ -138,6 +139,9 @@ public final class ContractsPage {
         all.put("max-requests-per-lookup", contract.lookup().maxRequests() + "");
         all.put("max-in-flight", Durations.time(contract.timeLimits().maxInFlight()));
         all.put("polling", words(contract.timeLimits().polling().stream().map(Durations::time)));
+        all.put(
+                "polling-with-webhooks",
+                words(contract.timeLimits().pollingWithWebhooks().stream().map(Durations::time)));
         all.put("pending-for", Durations.time(contract.timeLimits().pendingFor()));
         all.put("unknown-for", Durations.time(contract.timeLimits().unknownFor()));
         all.put("connect-timeout", Durations.time(contract.wire().connect()));

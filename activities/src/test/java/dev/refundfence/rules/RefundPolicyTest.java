@@ -67,6 +67,16 @@ class RefundPolicyTest {
         assertThat(((Reschedule) decision).why().providerRefundId()).isEqualTo("re_1");
     }
 
+    @Test
+    void a_pending_refund_waits_for_its_webhook_where_one_can_arrive() {
+        var contract = Contracts.USUAL.with(Contracts.TIME_LIMITS.withWebhooks(List.of(Duration.ofHours(7))));
+
+        Decision decision = RefundPolicy.decide(
+                CallHistory.of("send 0 pending").facts(), outcome("pending"), contract, CallHistory.at(1));
+
+        assertThat(((Reschedule) decision).after()).isEqualTo(Duration.ofHours(7));
+    }
+
     private static String decide(Given given) {
         return brief(RefundPolicy.decide(
                 CallHistory.of(given.history()).facts(),

@@ -1,178 +1,277 @@
 package dev.refundfence.store;
 
-import static dev.refundfence.schema.Tables.REFUND_JOBS;
+import static dev.refundfence.store.StoreFixture.ACCOUNT;
+import static dev.refundfence.store.StoreFixture.LEDGER;
+import static dev.refundfence.store.StoreFixture.SHOP;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.core.NextAction;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
 import dev.refundfence.provider.ProviderEvent;
-import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.RefundRequest;
-import dev.refundfence.rules.CallResult;
-import dev.refundfence.schema.DefaultSchema;
+import dev.refundfence.refund.RefundState;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.store.database.DatabaseChecks;
-import dev.refundfence.store.database.DatabaseLogin;
-import dev.refundfence.store.database.Databases;
+import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.OrphanMatcher;
-import dev.refundfence.store.job.Admissions;
+import dev.refundfence.store.inbox.OutflowLookUps;
+import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.LowBalances;
 import dev.refundfence.store.job.PermitBalances;
 import dev.refundfence.store.operations.BacklogCounts;
 import dev.refundfence.store.outbox.Outbox;
+import dev.refundfence.store.outbox.UndeliveredEvents;
+import dev.refundfence.store.query.AuditLog;
+import dev.refundfence.store.query.PaymentQueries;
+import dev.refundfence.store.query.RefundFilter;
 import dev.refundfence.store.query.RefundQueries;
+import dev.refundfence.store.query.RefundSearch;
+import dev.refundfence.store.query.WorkList;
+import dev.refundfence.store.review.Approvals;
+import dev.refundfence.store.review.Reviews;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.UUID;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.jooq.Field;
-import org.jooq.Record;
-import org.jooq.Table;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.IntSupplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
-/** What one refund costs does not grow with the number of refunds that the database has seen. */
+/**
+ * No page, gauge, periodic task or step of a refund reads more rows because more refunds wait or have ended. The first size already
+ * reaches every limit at which counting stops. {@code -Dscale.more=10000} makes the second size more than 100,000 open refunds.
+ */
 @Tag("service")
 @Tag("slow")
 class ScaleTest {
-    /** Far fewer than all, and more than one refund has rows. */
-    private static final long FEW = 100;
 
-    private static final Pattern QUESTION = Pattern.compile("(?i)^(SELECT|UPDATE|DELETE|INSERT)\\b.*", Pattern.DOTALL);
-    private static final List<String> NUMBERS = List.of("id", "job_id", "observation_id");
-    private static final List<String> NAMES = List.of(
-            "payment_id",
-            "provider_payment_id",
-            "operation_key",
-            "provider_key",
-            "provider_refund_id",
-            "dedup_key",
-            "reference");
-    private static final List<String> RANDOMS = List.of("claim_id", "event_id");
+    private static final int MORE_OF_EACH_KIND = Integer.getInteger("scale.more", 1_000);
+
+    // The measured steps of a refund leave a few rows behind, which later reads meet.
+    private static final int TOLERATED_ROWS = 100;
+
+    private static final int PAGE = 50;
 
     static StoreFixture store;
     static MysqlLine line;
-    static StoreFixture far;
+
+    /** Has one connection, whose counters tell how many rows were read. */
+    static StoreFixture counted;
+
+    static Map<String, Long> first;
+    static Map<String, Long> second;
 
     @BeforeAll
-    static void fill() {
+    @Timeout(400)
+    static void measureAtTwoSizes() {
         store = StoreFixture.on(DatabaseServer.shared());
         new DatabaseChecks(store.transactions, store.login()).run();
-        Fence fence = store.sending();
-        store.answered(fence, NextAction.SEND, StoreFixture.succeeded(fence));
-        store.writes.write(fence);
-        DatabaseLogin owner =
-                new DatabaseLogin(store.access.url(), store.access.migrationUser(), store.access.migrationPassword());
-        try (HikariDataSource pool = Databases.pool(owner, "many", 1)) {
-            Rows rows = new Rows(new Transactions(pool));
-            for (Table<?> table : DefaultSchema.DEFAULT_SCHEMA.getTables()) {
-                if (table.field("job_id") != null
-                        || List.of("payments", "refund_jobs").contains(table.getName())) {
-                    rows.execute(copies(table));
-                    rows.execute("ANALYZE TABLE " + table.getName());
-                }
-            }
-        }
         line = new MysqlLine(store.server.where());
-        far = store.over(line);
+        counted = store.over(line);
+        new ManyRows(store).add("a", 10_100, 1_100);
+        first = rowsRead();
+        new ManyRows(store).add("b", MORE_OF_EACH_KIND, MORE_OF_EACH_KIND);
+        second = rowsRead();
     }
 
     @AfterAll
     static void close() {
-        far.close();
+        counted.close();
         line.close();
         store.close();
     }
 
-    /** One row again and again, as if of other refunds. */
-    private static String copies(Table<?> table) {
-        String columns = given(table).map(Field::getName).collect(Collectors.joining(", "));
-        String values = given(table).map(ScaleTest::another).collect(Collectors.joining(", "));
-        return "INSERT INTO " + table.getName() + " (" + columns
-                + ") WITH RECURSIVE numbers AS (SELECT 1 AS n UNION ALL"
-                + " SELECT n + 1 FROM numbers WHERE n < 1000) SELECT " + values + " FROM (SELECT * FROM "
-                + table.getName() + " LIMIT 1) one JOIN numbers JOIN (SELECT 0 AS k UNION SELECT 1) twice";
+    private static Map<String, Long> rowsRead() {
+        // So that the dispatcher has as much room as the first time.
+        store.asOwner("UPDATE refund_jobs SET lane = 'single', wake_at = NULL WHERE lane = 'admitted'");
+        store.asOwner("DELETE FROM provider_rate_limits");
+        Map<String, Runnable> all = new LinkedHashMap<>();
+        all.putAll(deskPages(counted.transactions));
+        all.putAll(apiLists(counted.transactions));
+        all.putAll(periodicTasks(counted.transactions));
+        all.put("one refund", ScaleTest::oneRefund);
+        Map<String, Long> rows = new LinkedHashMap<>();
+        all.forEach((name, reader) -> {
+            long before = counted.rows.rowsRead();
+            reader.run();
+            rows.put(name, counted.rows.rowsRead() - before);
+        });
+        return rows;
     }
 
-    /** Without what the database computes. */
-    private static Stream<Field<?>> given(Table<?> table) {
-        return table.fieldStream().filter(field -> !field.getName().equals(REFUND_JOBS.DUE_AT.getName()));
-    }
-
-    private static String another(Field<?> field) {
-        String name = field.getName();
-        if (NUMBERS.contains(name)) {
-            return name + " + 1000 * (k + 1) + n";
+    private static Map<String, Runnable> deskPages(Transactions transactions) {
+        var work = new WorkList(transactions);
+        var counts = new BacklogCounts(transactions);
+        var search = new RefundSearch(transactions);
+        var key = new RefundKey(SHOP, new OperationKey("unknown-a-7"));
+        Map<String, Runnable> pages = new LinkedHashMap<>();
+        pages.put("work list", () -> work.page(null, WorkList.Order.MONEY, 0, PAGE));
+        pages.put("work list's totals", work::totals);
+        pages.put("alerts", counts::alerts);
+        pages.put("providers' calls", counts::recentCalls);
+        pages.put("providers' plot", counts::sendsByHour);
+        pages.put("a refund's entry in the work list", () -> work.find(key));
+        pages.put("a refund", () -> new RefundQueries(transactions).details(key));
+        pages.put("a payment", () -> new PaymentQueries(transactions).details("shop", "unknown-a-7"));
+        pages.put(
+                "audit log",
+                () -> new AuditLog(transactions).page(new AuditLog.Filter(null, null, null, null, null), null, PAGE));
+        for (RefundFilter filter : List.of(
+                new RefundFilter("queued-a-7", Set.of(), null, null, null, false, null, null),
+                new RefundFilter("15.00", Set.of(), null, null, null, false, null, null),
+                new RefundFilter(null, Set.of(RefundState.READY), null, null, null, false, null, null),
+                new RefundFilter(null, Set.of(), null, null, "CHF", false, null, null),
+                new RefundFilter(null, Set.of(), null, null, "CHF", true, null, null))) {
+            pages.put("search " + filter, () -> search.page(filter, null, PAGE));
         }
-        if (NAMES.contains(name)) {
-            return "CONCAT(" + name + ", '-', k, '-', n)";
-        }
-        return RANDOMS.contains(name) ? "IF(" + name + " IS NULL, NULL, UUID())" : name;
+        return pages;
     }
 
-    @Test
-    void no_statement_reads_more_because_there_are_thousands_of_other_refunds() {
-        assertThat(store.rows.job(1_500).getState()).as("there are others").isEqualTo("succeeded");
-        line.forget();
-        oneRefund();
-        new Holds(far.transactions).liftLeftOver(50);
-        new LowBalances(far.transactions).releaseToppedUp(50);
-        new OrphanMatcher(far.transactions).matchNext(50);
-        new RefundQueries(far.transactions).inReview(0, 50);
-        new BacklogCounts(far.transactions).read();
-        new Outbox(far.transactions).take(StoreFixture.SHOP, 50, Duration.ofSeconds(30));
-        List<String> asked = line.said().stream()
-                .filter(QUESTION.asMatchPredicate())
-                .distinct()
-                .toList();
-        assertThat(asked).hasSizeGreaterThan(30);
-        assertThat(asked.stream().flatMap(statement -> longWays(statement).stream()))
-                .isEmpty();
+    private static Map<String, Runnable> apiLists(Transactions transactions) {
+        var reviews = new Reviews(transactions);
+        var events = new UndeliveredEvents(transactions);
+        Map<String, Runnable> lists = new LinkedHashMap<>();
+        lists.put("approvals", () -> approvals(transactions).waiting(0, PAGE));
+        lists.put("reviews", () -> reviews.open(new Reviews.Page(null, null, null, PAGE)));
+        lists.put(
+                "reviews of a rare reason", () -> reviews.open(new Reviews.Page("request_altered", null, null, PAGE)));
+        lists.put("orphans", () -> reviews.orphans(0, PAGE));
+        lists.put("low balances", new LowBalances(transactions)::list);
+        lists.put("waiting events", () -> events.waiting(null, PAGE));
+        lists.put("dead events", () -> events.dead(null, PAGE));
+        Map.of(
+                        "all", new RefundQueries.Page(SHOP, null, null, null, null, null, null, PAGE),
+                        "state", new RefundQueries.Page(SHOP, RefundState.FAILED, null, null, null, null, null, PAGE),
+                        "payment", new RefundQueries.Page(SHOP, null, "queued-a-7", null, null, null, null, PAGE),
+                        "provider", new RefundQueries.Page(SHOP, null, null, "other", null, null, null, PAGE),
+                        "provider's id",
+                                new RefundQueries.Page(SHOP, null, null, null, "pending-a-7", null, null, PAGE),
+                        "bank reference", new RefundQueries.Page(SHOP, null, null, null, null, "74", null, PAGE))
+                .forEach((filter, page) ->
+                        lists.put("a caller's refunds: " + filter, () -> new RefundQueries(transactions).list(page)));
+        return lists;
+    }
+
+    private static Map<String, Runnable> periodicTasks(Transactions transactions) {
+        var lookUps = new OutflowLookUps(transactions, Duration.ofSeconds(30));
+        var outbox = new Outbox(transactions);
+        Map<String, Runnable> tasks = new LinkedHashMap<>();
+        tasks.put("gauges", new BacklogCounts(transactions)::read);
+        tasks.put("left-over holds", () -> new Holds(transactions).liftLeftOver(PAGE));
+        tasks.put("top-ups", () -> new LowBalances(transactions).releaseToppedUp(PAGE));
+        tasks.put("orphan matching", () -> new OrphanMatcher(transactions).matchNext(PAGE));
+        tasks.put("runs of reviews", () -> new RefundQueries(transactions).inReview(0, PAGE));
+        tasks.put(
+                "dispatcher",
+                () -> StoreFixture.admissions(transactions, new PermitBalances())
+                        .admitDueWork());
+        tasks.put("dispute rechecks", () -> lookUps.recheckDisputes(LEDGER, ACCOUNT, Duration.ofHours(6)));
+        tasks.put("event relay", () -> outbox.take(SHOP, PAGE, Duration.ofHours(1)));
+        tasks.put("event pruning", () -> outbox.prune(Duration.ofDays(30)));
+        return tasks;
+    }
+
+    private static Approvals approvals(Transactions transactions) {
+        return new Approvals(transactions, new DailyLimits(Map.of()), StoreFixture.STAFF);
     }
 
     private static void oneRefund() {
-        RefundRequest request = StoreFixture.request(store.payment(), 1_500);
-        far.acceptances.accept(request);
-        long job = store.rows.jobId(request.key());
-        UUID claimId = UUID.randomUUID();
-        Admissions admissions = StoreFixture.admissions(far.transactions, new PermitBalances());
-        admissions.admitDueWork();
-        far.claims.claim(request.key(), claimId, admissions);
-        Fence fence = new Fence(job, new Attempt(1), claimId);
-        far.begin(fence, NextAction.SEND);
-        CallResult receipt = store.callResult(fence, NextAction.SEND, StoreFixture.succeeded(fence));
-        far.calls.store(receipt);
-        far.evidenceArrived(job, ProviderEvent.CHANGED, false);
-        new RefundQueries(far.transactions).details(request.key());
-        far.writes.write(fence);
+        Fence fence = counted.sending();
+        counted.answered(fence, NextAction.SEND, StoreFixture.succeeded(fence));
+        counted.evidenceArrived(fence.jobId(), ProviderEvent.CHANGED, false);
+        counted.writes.write(fence);
+        counted.claims.held();
     }
 
-    /** MySQL 9.6 estimates a range without regard to LIMIT, so such a query is run and its reads are counted. */
-    private static boolean stopsAtItsLimit(String statement) {
-        if (!statement.matches("(?is)select .* limit .*")) {
-            return false;
-        }
-        long before = far.rows.rowsRead();
-        far.transactions.read(sql -> sql.fetch(statement));
-        return far.rows.rowsRead() - before <= FEW;
-    }
-
-    private static List<String> longWays(String statement) {
-        List<String> ways = new ArrayList<>();
-        for (Record step : store.transactions.read(sql -> sql.fetch("EXPLAIN FORMAT=TRADITIONAL " + statement))) {
-            Long rows = step.get("rows", Long.class);
-            if (rows != null && rows > FEW && !stopsAtItsLimit(statement)) {
-                ways.add("%d rows of %s (%s) for %s".formatted(rows, step.get("table"), step.get("type"), statement));
+    @Test
+    void nothing_reads_more_rows_because_there_are_more_refunds() {
+        List<String> growing = new ArrayList<>();
+        first.forEach((name, rows) -> {
+            String text = String.format(Locale.ROOT, "%,9d rows, then %,9d: %s", rows, second.get(name), name);
+            System.out.println(text);
+            if (second.get(name) > rows + TOLERATED_ROWS) {
+                growing.add(text);
             }
+        });
+        assertThat(growing).isEmpty();
+    }
+
+    @Test
+    void sends_are_counted_behind_a_backlog() {
+        assertThat(new BacklogCounts(store.transactions)
+                        .sendsByHour().stream()
+                                .mapToInt(BacklogCounts.Sends::sent)
+                                .sum())
+                .isGreaterThan(9_900);
+    }
+
+    @Test
+    void rare_reason_is_not_hidden_by_thousands_of_older_entries() {
+        store.asOwner("UPDATE refund_jobs SET review_reason = 'request_altered' WHERE operation_key = 'unknown-b-999'");
+
+        assertThat(new BacklogCounts(store.transactions).read().reviews()).containsEntry("request_altered", 1L);
+        assertThat(new WorkList(store.transactions).page("request_altered", WorkList.Order.AGE, 0, PAGE))
+                .hasSize(1);
+    }
+
+    @Test
+    void pages_of_the_api_go_on_beyond_what_is_counted() {
+        var reviews = new Reviews(store.transactions);
+        int inReview = 0;
+        List<Reviews.OpenReview> page = reviews.open(new Reviews.Page("insufficient_balance", null, null, 500));
+        while (!page.isEmpty()) {
+            inReview += page.size();
+            var after = new PageCursor(page.getLast().since(), page.getLast().id());
+            page = reviews.open(new Reviews.Page("insufficient_balance", null, after, 500));
         }
-        return ways;
+        int held = 0;
+        List<Approvals.Waiting> waiting = approvals(store.transactions).waiting(0, 500);
+        while (!waiting.isEmpty()) {
+            held += waiting.size();
+            waiting = approvals(store.transactions).waiting(waiting.getLast().id(), 500);
+        }
+
+        assertThat(List.of(inReview, held)).containsOnly(1_100 + MORE_OF_EACH_KIND);
+    }
+
+    @Test
+    void periodic_tasks_reach_the_far_end_of_a_backlog() {
+        store.asOwner("UPDATE payments SET turn_job_id = NULL WHERE payment_id = 'turn-b-999'");
+        store.asOwner(
+                "UPDATE payments SET created_at = created_at - INTERVAL 1 DAY WHERE payment_id = 'disputed-b-999'");
+        store.asOwner(
+                "UPDATE refund_jobs SET provider_refund_id = (SELECT provider_refund_id FROM provider_observations"
+                        + " WHERE dedup_key = 'succeeded-a-0') WHERE operation_key = 'pending-a-0'");
+        var holds = new Holds(store.transactions);
+        var orphans = new OrphanMatcher(store.transactions);
+        var lookUps = new OutflowLookUps(store.transactions, Duration.ofSeconds(30));
+
+        assertThat(findsInOneRound(() -> holds.liftLeftOver(PAGE).size()))
+                .as("hold")
+                .isTrue();
+        assertThat(findsInOneRound(() -> orphans.matchNext(PAGE))).as("orphan").isTrue();
+        assertThat(findsInOneRound(() -> {
+                    lookUps.recheckDisputes(LEDGER, ACCOUNT, Duration.ofHours(6));
+                    return store.transactions.read(
+                            sql -> sql.fetch("SELECT id FROM outflows WHERE reference = 'disputed-b-999'")
+                                    .size());
+                }))
+                .as("dispute")
+                .isTrue();
+    }
+
+    private static boolean findsInOneRound(IntSupplier pass) {
+        int passes = (10_100 + MORE_OF_EACH_KIND) / 500 + 2;
+        return IntStream.range(0, passes).anyMatch(any -> pass.getAsInt() == 1);
     }
 }

@@ -266,7 +266,7 @@ final class Batches {
     }
 
     private List<Row> orphans() {
-        return reviews.orphans(0, MOST_ROWS).stream()
+        return reviews.recentOrphans(MOST_ROWS).stream()
                 .map(orphan -> new Row(
                         "" + orphan.id(),
                         Objects.requireNonNullElse(orphan.providerRefundId(), say("many.report", orphan.id())),

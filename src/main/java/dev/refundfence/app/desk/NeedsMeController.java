@@ -4,6 +4,7 @@ import static dev.refundfence.app.desk.Words.say;
 
 import dev.refundfence.rules.Hold;
 import dev.refundfence.store.job.LowBalances.LowBalance;
+import dev.refundfence.store.job.WaitingRefunds;
 import dev.refundfence.store.operations.BacklogCounts;
 import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.query.WorkList.Total;
@@ -62,6 +63,7 @@ class NeedsMeController {
                 .addAttribute("cause", cause)
                 .addAttribute("order", order.name())
                 .addAttribute("count", count)
+                .addAttribute("most", WaitingRefunds.MOST)
                 .addAttribute("sums", sums(chosen, reader))
                 .addAttribute("from", first)
                 .addAttribute("size", PAGE_SIZE)
@@ -128,7 +130,7 @@ class NeedsMeController {
         if (now.deadEvents() > 0) {
             alerts.add(new Alert(
                     Words.of("cause", Batches.EVENTS),
-                    say("needs_me.to_deliver", now.deadEvents()),
+                    say("needs_me.to_deliver", reader.count(now.deadEvents(), WaitingRefunds.MOST)),
                     "/desk/many?cause=" + Batches.EVENTS));
         }
         return alerts;

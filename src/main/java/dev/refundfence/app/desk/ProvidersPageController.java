@@ -16,7 +16,6 @@ import dev.refundfence.store.operations.ProviderControls.ProviderControl;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -100,7 +99,8 @@ class ProvidersPageController {
                         .collect(Collectors.groupingBy(
                                 BacklogCounts.Sends::provider,
                                 Collectors.collectingAndThen(Collectors.toList(), Plot::new))));
-        model.addAttribute("sample", BacklogCounts.SAMPLED_REFUNDS);
+        model.addAttribute("sample", BacklogCounts.SAMPLED_CALLS);
+        model.addAttribute("most", BacklogCounts.MOST_JOBS);
         model.addAttribute("question", service.restoreQuestion());
         return "providers";
     }
@@ -119,10 +119,7 @@ class ProvidersPageController {
                         .findFirst()
                         .orElse(new Calls(name, 0, 0, 0)),
                 open.stream().mapToLong(Backlog.Jobs::count).sum(),
-                open.stream()
-                        .map(Backlog.Jobs::oldest)
-                        .max(Comparator.naturalOrder())
-                        .orElse(Duration.ZERO),
+                Duration.ofSeconds(now.oldest().getOrDefault(name, 0L)),
                 byReview.getOrDefault(true, List.of()).stream()
                         .mapToLong(Backlog.Jobs::count)
                         .sum(),

@@ -69,6 +69,11 @@ record Reader(String name, List<String> roles, ZoneId zone, Instant now) {
         return String.format(Locale.UK, "%,d", number);
     }
 
+    /** A count that may have stopped at {@code most}: {@code 1,000+}. */
+    public String count(long number, long most) {
+        return number < most ? count(number) : count(number) + "+";
+    }
+
     public String time(Instant time) {
         return Words.format("format.time").format(time.atZone(zone));
     }

@@ -6,6 +6,7 @@ import dev.refundfence.rules.Hold;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.store.job.LowBalances.LowBalance;
+import dev.refundfence.store.job.WaitingRefunds;
 import dev.refundfence.store.operations.Standstills.Standstill;
 import dev.refundfence.store.query.RefundDetails.Refund;
 import dev.refundfence.store.query.WorkList;
@@ -82,9 +83,10 @@ final class Words {
 
     /** {@code 5 refunds wait for €225.00}. */
     public static String missing(List<LowBalance> balances, Reader reader) {
+        int refunds = balances.stream().mapToInt(LowBalance::refunds).sum();
         return say(
-                "low_balance.missing",
-                balances.stream().mapToInt(LowBalance::refunds).sum(),
+                refunds < WaitingRefunds.MOST ? "low_balance.missing" : "low_balance.missing_at_least",
+                refunds,
                 sums(balances, LowBalance::currency, low -> BigInteger.valueOf(low.missingMinor()), reader));
     }
 

@@ -46,8 +46,8 @@ final class Sweep {
     @Scheduled(fixedDelayString = "${refunds.sweep-every:5s}", initialDelayString = "${refunds.sweep-every:5s}")
     void pass() {
         try {
-            while (holds.liftLeftOver(PAGE).size() == PAGE
-                    || lowBalances.releaseToppedUp(PAGE).size() == PAGE) {
+            while (holds.liftLeftOver(PAGE).size() >= PAGE
+                    || lowBalances.releaseToppedUp(PAGE).size() >= PAGE) {
                 LOG.debug("a whole page of refunds is no longer held, so the next page follows at once");
             }
             outflows.recheckDisputes();

@@ -2,7 +2,6 @@ package dev.refundfence.app.metrics;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.ReviewReason;
-import dev.refundfence.refund.RefundState;
 import dev.refundfence.sql.DatabaseFailedException;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.LowBalances.LowBalance;
@@ -73,7 +72,7 @@ class BacklogGauges {
 
     private void show(Backlog open) {
         show("refund.jobs.open", open.jobs().stream().collect(Collectors.toMap(BacklogGauges::tags, Jobs::count)));
-        show("refund.oldest.open.age", rows("provider", oldestAges(open.jobs())));
+        show("refund.oldest.open.age", rows("provider", open.oldest()));
         show("refund.review.open", rows("reason", withEveryReason(open.reviews())));
         show("refund.held", rows("reason", open.held()));
         show("refund.oldest.held.age", rows("reason", open.longestHeld()));
@@ -115,13 +114,6 @@ class BacklogGauges {
                 .collect(Collectors.toMap(
                         low -> Tags.of("provider", low.provider(), "currency", low.currency()),
                         low -> BigDecimal.valueOf(low.missingMinor(), Money.decimals(low.currency()))));
-    }
-
-    // Refunds in review wait for an operator, and have their own gauge.
-    private static Map<String, Long> oldestAges(List<Jobs> open) {
-        return open.stream()
-                .filter(jobs -> jobs.state() != RefundState.MANUAL_REVIEW)
-                .collect(Collectors.toMap(Jobs::provider, jobs -> jobs.oldest().toSeconds(), Math::max));
     }
 
     // Reports zero for unused reasons, so that alerts and dashboards see a value instead of a gap.

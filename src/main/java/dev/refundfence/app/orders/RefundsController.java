@@ -231,7 +231,8 @@ class RefundsController {
      * A page of refunds.
      *
      * @param items The refunds, the newest first.
-     * @param nextCursor The {@code cursor} of the next page. The last page has none.
+     * @param nextCursor The {@code cursor} of the next page. The last page has none. With the filter {@code provider},
+     *     a page may be short or empty and still have one.
      */
     record PageAnswer(List<RefundAnswer> items, @Nullable String nextCursor) {}
 

@@ -12,6 +12,7 @@ import dev.refundfence.http.StrictJson;
 import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.query.RefundQueries;
+import dev.refundfence.store.review.Orphans;
 import dev.refundfence.store.review.Orphans.Orphan;
 import dev.refundfence.store.review.Reviews;
 import dev.refundfence.store.review.Reviews.OpenReview;
@@ -107,13 +108,15 @@ class ReviewController {
      *
      * @param limit The size of the page, from 1 to 500.
      * @param cursor The {@code next_cursor} of the page before.
-     * @return 200 with {@code {items, next_cursor}}. Each item is {@link Orphan}.
+     * @return 200 with {@code {items, next_cursor}}. Each item is {@link Orphan}. A page may be short or empty
+     *     and still have a {@code next_cursor}.
      */
     @GetMapping("/orphans")
     String orphans(@RequestParam(defaultValue = "50") String limit, @RequestParam(defaultValue = "0") String cursor) {
         int pageSize = OperatorPage.limit(limit);
-        List<Orphan> items = reviews.orphans(OperatorPage.number("cursor", cursor), pageSize);
-        return OperatorJson.write(OperatorPage.of(items, pageSize, last -> "" + last.id()));
+        Orphans.Page page = reviews.orphans(OperatorPage.number("cursor", cursor), pageSize);
+        return OperatorJson.write(new OperatorPage<>(
+                page.items(), page.next() == null ? null : page.next().toString()));
     }
 
     /**

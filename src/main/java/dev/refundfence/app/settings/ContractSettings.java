@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param notFoundSpan The least time that those empty look-ups must span.
  * @param maxRequestsPerLookup how many requests one look-up may make
  * @param polling The delays between look-ups of a pending refund, such as {@code 1s,5s,1m}. The last one repeats.
+ * @param pollingWithWebhooks The same while {@code webhook-secrets} is set, so that a look-up only makes up for a lost
+ *     webhook. If you set only {@code polling}, that applies with webhooks too.
  * @param pendingFor how long a refund may be pending before it goes to review
  * @param unknownFor how long an outcome may be unknown before the refund goes to review
  * @param maxInFlight the longest time after which an accepted request may still execute
@@ -41,6 +43,7 @@ record ContractSettings(
         @Nullable Duration notFoundSpan,
         @Nullable Integer maxRequestsPerLookup,
         @Nullable List<Duration> polling,
+        @Nullable List<Duration> pollingWithWebhooks,
         @Nullable Duration pendingFor,
         @Nullable Duration unknownFor,
         @Nullable Duration maxInFlight,
@@ -66,6 +69,7 @@ record ContractSettings(
                 .with(new TimeLimits(
                         or(maxInFlight, timeLimits.maxInFlight()),
                         or(polling, timeLimits.polling()),
+                        or(pollingWithWebhooks, polling == null ? timeLimits.pollingWithWebhooks() : List.of()),
                         or(pendingFor, timeLimits.pendingFor()),
                         or(unknownFor, timeLimits.unknownFor())))
                 .with(new Terms(

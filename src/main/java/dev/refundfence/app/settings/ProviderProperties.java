@@ -86,7 +86,11 @@ public record ProviderProperties(
                 Objects.requireNonNullElse(connectTimeout, usual.wire().connect()),
                 Objects.requireNonNullElse(readTimeout, usual.wire().read()),
                 Objects.requireNonNullElse(callsPerSecond, usual.wire().callsPerSecond()));
-        return new ProviderSettings(address, account, contract.on(usual.with(wire)), webhookSecrets, values);
+        ProviderContract agreed = contract.on(usual.with(wire));
+        if (webhookSecrets.isEmpty()) {
+            agreed = agreed.with(agreed.timeLimits().withWebhooks(List.of()));
+        }
+        return new ProviderSettings(address, account, agreed, webhookSecrets, values);
     }
 
     /** The report that it takes besides the plain form. */

@@ -64,10 +64,11 @@ class MetricNamesTest {
     static void count() {
         RefundMetrics metrics = new RefundMetrics(REGISTRY);
         EVERYTHING.forEach(metrics::onEvent);
-        Backlog.Jobs jobs = new Backlog.Jobs("ledger", RefundState.READY, 3, Duration.ofMinutes(2));
+        Backlog.Jobs jobs = new Backlog.Jobs("ledger", RefundState.READY, 3);
         new BacklogGauges(
                         () -> new Backlog(
                                 List.of(jobs),
+                                Map.of("ledger", 120L),
                                 Map.of(),
                                 Map.of("approval", 0L),
                                 Map.of("approval", 0L),

@@ -271,6 +271,38 @@ class RefundsPropertiesTest {
         assertThat(bind(Map.of()).toString()).contains("type=ledger").doesNotContain("sss");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        // With webhooks, the operator's own polling, the look-ups of a refund that is pending for five days.
+        "true, , 5",
+        "false, , 22",
+        "true, 12h, 10"
+    })
+    void pending_refund_is_polled_rarely_only_if_webhooks_can_arrive(boolean webhooks, String polling, int expected) {
+        Map<String, String> settings = new HashMap<>(Map.of("p.type", "stripe"));
+        if (webhooks) {
+            settings.put("p.webhook-secrets", "whsec_test");
+        }
+        if (polling != null) {
+            settings.put("p.contract.polling", polling);
+        }
+        var limits = new Binder(new MapConfigurationPropertySource(settings))
+                .bind("p", ProviderProperties.class)
+                .get()
+                .settings()
+                .contract()
+                .timeLimits();
+
+        int lookUps = 0;
+        Duration next = limits.pollPendingAfter(0);
+        while (next.compareTo(Duration.ofDays(5)) <= 0) {
+            lookUps++;
+            next = next.plus(limits.pollPendingAfter(lookUps));
+        }
+
+        assertThat(lookUps).isEqualTo(expected);
+    }
+
     @Test
     void agreement_changes_what_it_names_and_nothing_else() {
         var usual = bind(Map.of()).providers().get("ledger").contract().on(LedgerContract.USUAL);

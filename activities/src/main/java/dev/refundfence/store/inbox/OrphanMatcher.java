@@ -10,6 +10,7 @@ import dev.refundfence.schema.tables.records.OutflowsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.sql.DuplicateKeyException;
 import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.RollingScan;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.evidence.Observation;
 import dev.refundfence.store.job.EvidenceRule;
@@ -17,12 +18,10 @@ import dev.refundfence.store.job.LockedRefund;
 import dev.refundfence.store.payment.Origin;
 import dev.refundfence.store.payment.Outflows;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
-import org.jooq.Record3;
+import org.jooq.Field;
 import org.jooq.Records;
-import org.jooq.SelectConditionStep;
 import org.jooq.impl.DSL;
 
 /**
@@ -31,82 +30,63 @@ import org.jooq.impl.DSL;
  */
 public final class OrphanMatcher {
 
+    // An orphan that names a key is never matched by id.
+    private static final Field<Long> MATCHING_REFUND = DSL.when(
+                    PROVIDER_OBSERVATIONS.PROVIDER_KEY.isNull(),
+                    refundWith(REFUND_JOBS.PROVIDER_REFUND_ID.eq(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID)))
+            .otherwise(refundWith(REFUND_JOBS.PROVIDER_KEY.eq(PROVIDER_OBSERVATIONS.PROVIDER_KEY)));
+
+    private static final Condition IS_NEW_MATCH = MATCHING_REFUND
+            .isNotNull()
+            .andNotExists(DSL.selectOne()
+                    .from(OBSERVATION_MATCHES)
+                    .where(OBSERVATION_MATCHES.OBSERVATION_ID.eq(PROVIDER_OBSERVATIONS.ID)));
+
     private final Transactions transactions;
-    private final AtomicLong scannedUpTo = new AtomicLong();
+    private final RollingScan all = newestFirst();
 
     public OrphanMatcher(Transactions transactions) {
         this.transactions = transactions;
     }
 
     /**
-     * Matches at most {@code limit} orphans and returns how many. Each call scans the next range of ids, because orphans grow without limit
-     * where other systems refund through the same account.
+     * Matches orphans and returns how many. Orphans grow without limit where other systems refund through the same account. So each call
+     * examines the newest ones, which are the likeliest to match, and the next window of all others, and matches at most {@code limit}
+     * of each.
      */
     public int matchNext(int limit) {
-        IdRange range = transactions.read(sql -> IdRange.after(sql, scannedUpTo.get()));
-        List<Match> found = transactions.read(sql -> findMatches(sql, range, limit));
-        if (found.size() < limit) {
-            scannedUpTo.set(range.isLast() ? 0 : range.to());
-        }
+        List<Match> found = transactions.read(sql -> {
+            List<Long> ids = Stream.of(newestFirst(), all)
+                    .flatMap(scan -> scan.next(sql, IS_NEW_MATCH, limit).stream())
+                    .map(row -> row.get(PROVIDER_OBSERVATIONS.ID))
+                    .toList();
+            return sql.select(
+                            PROVIDER_OBSERVATIONS.ID,
+                            MATCHING_REFUND,
+                            DSL.nvl2(PROVIDER_OBSERVATIONS.PROVIDER_KEY, "provider_key", "provider_refund_id"))
+                    .from(PROVIDER_OBSERVATIONS)
+                    .where(PROVIDER_OBSERVATIONS.ID.in(ids), IS_NEW_MATCH)
+                    .orderBy(PROVIDER_OBSERVATIONS.ID)
+                    .fetch(Records.mapping(Match::new));
+        });
         return (int) found.stream().filter(this::store).count();
     }
 
     private record Match(long observationId, long jobId, String byWhat) {}
 
-    /** The observations without a refund whose ids are above {@code from} and at most {@code to}. */
-    private record IdRange(long from, long to) {
-
-        private static final int LENGTH = 10_000;
-
-        static IdRange after(DSLContext sql, long from) {
-            Long to = sql.select(PROVIDER_OBSERVATIONS.ID)
-                    .from(PROVIDER_OBSERVATIONS)
-                    .where(PROVIDER_OBSERVATIONS.JOB_ID.isNull())
-                    .and(PROVIDER_OBSERVATIONS.ID.gt(from))
-                    .orderBy(PROVIDER_OBSERVATIONS.ID)
-                    .offset(LENGTH - 1)
-                    .limit(1)
-                    .fetchOne(PROVIDER_OBSERVATIONS.ID);
-            return new IdRange(from, to == null ? Long.MAX_VALUE : to);
-        }
-
-        boolean isLast() {
-            return to == Long.MAX_VALUE;
-        }
-
-        private Condition condition() {
-            return PROVIDER_OBSERVATIONS
-                    .JOB_ID
-                    .isNull()
-                    .and(PROVIDER_OBSERVATIONS.ID.gt(from))
-                    .and(PROVIDER_OBSERVATIONS.ID.le(to));
-        }
+    private static RollingScan newestFirst() {
+        return new RollingScan(
+                PROVIDER_OBSERVATIONS.forceIndex("ix_provider_observations_job"),
+                PROVIDER_OBSERVATIONS.JOB_ID.isNull(),
+                List.of(PROVIDER_OBSERVATIONS.ID.desc()));
     }
 
-    /** At most {@code limit} new matches in that range, the oldest first. */
-    private static List<Match> findMatches(DSLContext sql, IdRange range, int limit) {
-        Condition byKey = REFUND_JOBS.PROVIDER_KEY.eq(PROVIDER_OBSERVATIONS.PROVIDER_KEY);
-        Condition byId = REFUND_JOBS.PROVIDER_REFUND_ID.eq(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID);
-        // UNION instead of OR, so that each half uses its own index. An orphan that names a key is never matched by id.
-        return sql.fetch(matched(range, byKey, "provider_key")
-                        .union(matched(
-                                range, byId.and(PROVIDER_OBSERVATIONS.PROVIDER_KEY.isNull()), "provider_refund_id"))
-                        .orderBy(1)
-                        .limit(limit))
-                .map(Records.mapping(Match::new));
-    }
-
-    private static SelectConditionStep<Record3<Long, Long, String>> matched(
-            IdRange range, Condition same, String byWhat) {
-        return DSL.select(PROVIDER_OBSERVATIONS.ID, REFUND_JOBS.ID, DSL.inline(byWhat))
-                .from(PROVIDER_OBSERVATIONS)
-                .join(REFUND_JOBS)
-                .on(REFUND_JOBS.PROVIDER.eq(PROVIDER_OBSERVATIONS.PROVIDER))
+    private static Field<Long> refundWith(Condition same) {
+        return DSL.field(DSL.select(REFUND_JOBS.ID)
+                .from(REFUND_JOBS)
+                .where(REFUND_JOBS.PROVIDER.eq(PROVIDER_OBSERVATIONS.PROVIDER))
                 .and(REFUND_JOBS.PROVIDER_ACCOUNT.eq(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT))
-                .and(same)
-                .leftAntiJoin(OBSERVATION_MATCHES)
-                .on(OBSERVATION_MATCHES.OBSERVATION_ID.eq(PROVIDER_OBSERVATIONS.ID))
-                .where(range.condition());
+                .and(same));
     }
 
     /** Returns false if another instance stored the match first. */

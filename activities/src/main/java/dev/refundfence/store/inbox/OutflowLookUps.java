@@ -25,6 +25,7 @@ import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.RollingScan;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.EvidenceRule;
 import dev.refundfence.store.job.Jobs;
@@ -39,12 +40,16 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
+import org.jooq.Record;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -60,6 +65,7 @@ public final class OutflowLookUps {
 
     private final Transactions transactions;
     private final Duration lease;
+    private final Map<String, RollingScan> disputedByProvider = new ConcurrentHashMap<>();
 
     /** {@code lease}: how long no other claim is given, by the database's clock. */
     public OutflowLookUps(Transactions transactions, Duration lease) {
@@ -83,17 +89,12 @@ public final class OutflowLookUps {
     /**
      * Makes a read due of each payment that has been disputed for {@code interval} without a report or a read, because the event
      * that ends the dispute may be lost. Only for a provider whose payments can be read.
+     * Each call examines the next window of disputed payments.
      */
     public void recheckDisputes(String provider, String account, Duration interval) {
         Field<Instant> longAgo = DatabaseClock.in(interval.negated());
-        List<PaymentsRecord> payments = transactions.read(sql -> sql.selectFrom(
-                        PAYMENTS.forceIndex("ix_payments_disputed"))
-                .where(
-                        PAYMENTS.DISPUTED
-                                .isTrue()
-                                .or(PAYMENTS.DISPUTED.isFalse().and(PAYMENTS.DISPUTE_OPEN.isTrue())),
-                        PAYMENTS.PROVIDER.eq(provider),
-                        PAYMENTS.PROVIDER_ACCOUNT.eq(account))
+        Condition isDue = PAYMENTS.PROVIDER_ACCOUNT
+                .eq(account)
                 .and(DSL.select(DSL.coalesce(DSL.max(DISPUTE_REPORTS.RECEIVED_AT), PAYMENTS.CREATED_AT))
                         .from(DISPUTE_REPORTS)
                         .where(DISPUTE_REPORTS.PROVIDER.eq(provider), DISPUTE_REPORTS.PROVIDER_ACCOUNT.eq(account))
@@ -104,14 +105,32 @@ public final class OutflowLookUps {
                         .from(OUTFLOWS)
                         .where(Outflows.ofAccount(provider, account, Outflow.Kind.UNEXPLAINED))
                         .and(OUTFLOWS.REFERENCE.eq(PAYMENTS.PROVIDER_PAYMENT_ID))
-                        .and(OUTFLOWS.NEXT_LOOK_UP_AT.isNotNull().or(OUTFLOWS.NOT_BEFORE.ge(longAgo))))
-                .fetch());
-        for (PaymentsRecord payment : payments) {
+                        .and(OUTFLOWS.NEXT_LOOK_UP_AT.isNotNull().or(OUTFLOWS.NOT_BEFORE.ge(longAgo))));
+        RollingScan disputed = disputedByProvider.computeIfAbsent(provider, OutflowLookUps::disputedPayments);
+        for (Record payment : transactions.read(sql -> disputed.next(sql, isDue, RollingScan.WINDOW))) {
             transactions.write(sql -> {
-                Outflows.readAgain(sql, payment);
+                Outflows.readAgain(
+                        sql,
+                        sql.fetchSingle(
+                                PAYMENTS, Balances.is(payment.get(PAYMENTS.SCOPE), payment.get(PAYMENTS.PAYMENT_ID))));
                 return true;
             });
         }
+    }
+
+    private static RollingScan disputedPayments(String provider) {
+        return new RollingScan(
+                PAYMENTS.forceIndex("ix_payments_disputed"),
+                PAYMENTS.PROVIDER
+                        .eq(provider)
+                        .and(PAYMENTS.DISPUTED
+                                .isTrue()
+                                .or(PAYMENTS.DISPUTED.isFalse().and(PAYMENTS.DISPUTE_OPEN.isTrue()))),
+                List.of(
+                        PAYMENTS.DISPUTED.asc(),
+                        PAYMENTS.DISPUTE_OPEN.asc(),
+                        PAYMENTS.SCOPE.asc(),
+                        PAYMENTS.PAYMENT_ID.asc()));
     }
 
     /** Claims a look-up that the dispatcher has admitted. Empty if it is no longer due, or if an open refund's own claims poll it. */

@@ -20,8 +20,8 @@ import dev.refundfence.store.database.Transactions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
-import java.util.function.Predicate;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -92,8 +92,7 @@ public final class Claims {
         return answer;
     }
 
-    private TransactionResult<ClaimAnswer> claim(
-            LockedRefund refund, UUID claimId, boolean isItsTurn) {
+    private TransactionResult<ClaimAnswer> claim(LockedRefund refund, UUID claimId, boolean isItsTurn) {
         if (isForAnotherAccount(refund)) {
             // Its admission stays and runs out, and then the dispatcher replaces the run, which may give it another
             // worker.
@@ -111,7 +110,9 @@ public final class Claims {
             // Otherwise every round would send the refund to the same stopping or lagging worker again.
             refund.row.setWakeAt(refund.now().plus(AFTER_AN_UNUSED_ADMISSION));
         }
-        return changed || refund.updateQueue() ? TransactionResult.commit(refusal) : TransactionResult.rollBack(refusal);
+        return changed || refund.updateQueue()
+                ? TransactionResult.commit(refusal)
+                : TransactionResult.rollBack(refusal);
     }
 
     /** What a claim checks in the refund and at its provider, in order. Null if nothing stops the claim. */
@@ -199,6 +200,6 @@ public final class Claims {
     /** The number of this process's claims that have not ended. */
     public int held() {
         return transactions.read(sql -> sql.fetchCount(
-                REFUND_ATTEMPTS, REFUND_ATTEMPTS.ENDED_AS.isNull(), REFUND_ATTEMPTS.WORKER.eq(holder.worker())));
+                REFUND_ATTEMPTS, REFUND_ATTEMPTS.ENDED_AT.isNull(), REFUND_ATTEMPTS.WORKER.eq(holder.worker())));
     }
 }

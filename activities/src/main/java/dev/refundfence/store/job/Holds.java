@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
+import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +31,12 @@ public final class Holds {
     /** The {@code decision} in {@code refund_approvals} that allows a send. */
     public static final String APPROVED = "approved";
 
+    private static final Condition IS_PAYMENT_OF_REFUND =
+            PAYMENTS.SCOPE.eq(REFUND_JOBS.SCOPE).and(PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID));
+
     private final Transactions transactions;
+    private final WaitingRefunds.Scan held =
+            new WaitingRefunds.Scan(group -> group.waitsFor().startsWith(WaitingRefunds.HELD));
 
     public Holds(Transactions transactions) {
         this.transactions = transactions;
@@ -128,34 +134,42 @@ public final class Holds {
      * refunds that changed.
      */
     public List<Long> recheck(Scope scope, String paymentId) {
-        return recheck(Balances.is(scope.value(), paymentId), Integer.MAX_VALUE);
+        return recheck(Balances.is(scope.value(), paymentId));
     }
 
     /** As {@link #recheck(Scope, String)}, by the provider's id of the payment. */
     public List<Long> recheck(Payment.At payment) {
-        return recheck(Balances.is(payment), Integer.MAX_VALUE);
+        return recheck(Balances.is(payment));
     }
 
     /**
-     * Lifts at most {@code limit} holds: those whose payment's turn is free, those that outlived their dispute, because a process died between the two commits, and those whose
-     * end and send may be among lost commits.
+     * Lifts the holds whose payment's turn is free, those that outlived their dispute because a process died between the two commits,
+     * and those whose end and send may be among lost commits. Each call goes on where this object's last call ended, and lifts at most
+     * {@code limit} holds of each kind and provider. Returns the refunds' ids.
      */
     public List<Long> liftLeftOver(int limit) {
-        Condition outlived = REFUND_JOBS.HOLD.eq(Hold.DISPUTED.word()).and(PAYMENTS.DISPUTED.isFalse());
-        Condition free = REFUND_JOBS.HOLD.eq(Hold.TURN.word()).and(PAYMENTS.TURN_JOB_ID.isNull());
-        return recheck(REFUND_JOBS.HOLD.isNotNull().and(outlived.or(free).or(LostCommits.IS_IN_DOUBT)), limit);
+        Condition outlived = REFUND_JOBS.HOLD.eq(Hold.DISPUTED.word()).and(hasPayment(PAYMENTS.DISPUTED.isFalse()));
+        Condition free = REFUND_JOBS.HOLD.eq(Hold.TURN.word()).and(hasPayment(PAYMENTS.TURN_JOB_ID.isNull()));
+        return updateEach(
+                transactions.read(sql -> held.next(sql, outlived.or(free).or(LostCommits.IS_IN_DOUBT), limit)));
+    }
+
+    private static Condition hasPayment(Condition which) {
+        return DSL.exists(DSL.selectOne().from(PAYMENTS).where(IS_PAYMENT_OF_REFUND, which));
+    }
+
+    private List<Long> recheck(Condition payment) {
+        return updateEach(transactions.read(sql -> sql.select(REFUND_JOBS.ID)
+                .from(PAYMENTS)
+                .straightJoin(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
+                .on(IS_PAYMENT_OF_REFUND)
+                .where(payment, REFUND_JOBS.STATE.eq(RefundState.READY.word()))
+                .fetch(REFUND_JOBS.ID)));
     }
 
     // Each refund has a transaction of its own, because a refund is locked before its payment and never after.
-    private List<Long> recheck(Condition which, int limit) {
-        List<Long> ready = transactions.read(sql -> sql.select(REFUND_JOBS.ID)
-                .from(REFUND_JOBS)
-                .join(PAYMENTS)
-                .on(PAYMENTS.SCOPE.eq(REFUND_JOBS.SCOPE), PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))
-                .where(which, REFUND_JOBS.STATE.eq(RefundState.READY.word()))
-                .limit(limit)
-                .fetch(REFUND_JOBS.ID));
-        return ready.stream()
+    private List<Long> updateEach(List<Long> ids) {
+        return ids.stream()
                 .filter(id -> transactions.write(sql -> update(LockedRefund.lock(sql, id))))
                 .toList();
     }

@@ -26,7 +26,8 @@ import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads {@code refund_jobs} without a lock and converts rows to domain types. Changes go through {@link LockedRefund}.
+ * Reads {@code refund_jobs} without a lock and converts rows to domain types. Changes go through {@link LockedRefund};
+ * {@link #markReturnHandled} is the one write here.
  */
 public final class Jobs {
     private static final ObjectReader METADATA = new ObjectMapper().readerForMapOf(String.class);
@@ -42,6 +43,14 @@ public final class Jobs {
 
     public static @Nullable RefundJobsRecord find(DSLContext sql, RefundKey key) {
         return sql.fetchOne(REFUND_JOBS, is(key));
+    }
+
+    /** Takes a returned refund off the operators' list. Not fenced, because no decision reads {@code return_handled}. */
+    public static void markReturnHandled(DSLContext sql, long id) {
+        sql.update(REFUND_JOBS)
+                .set(REFUND_JOBS.RETURN_HANDLED, true)
+                .where(REFUND_JOBS.ID.eq(id))
+                .execute();
     }
 
     public static RefundKey key(RefundJobsRecord row) {

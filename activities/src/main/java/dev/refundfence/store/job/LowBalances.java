@@ -16,9 +16,9 @@ import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.review.Resolutions;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
+import org.jooq.Field;
 import org.jooq.impl.DSL;
 
 /**
@@ -49,14 +49,22 @@ public final class LowBalances {
             .and(REFUND_JOBS.NEXT_RUN_AT.gt(DatabaseClock.NOW))
             .and(REFUND_JOBS.UPDATED_AT.lt(PROVIDER_CONTROLS.TOPPED_UP_AT));
 
+    /** The operator who has reported the top-up that releases the refund; null if none does. */
+    private static final Field<String> RELEASED_BY = DSL.field(DSL.select(PROVIDER_CONTROLS.TOPPED_UP_BY)
+            .from(PROVIDER_CONTROLS)
+            .where(PROVIDER_CONTROLS.PROVIDER.eq(REFUND_JOBS.PROVIDER))
+            .and(REFUND_JOBS.LOW_BALANCE_SINCE.le(PROVIDER_CONTROLS.TOPPED_UP_AT))
+            .and(IS_REFUSED.or(IS_QUEUED_AND_UNPOLLED)));
+
     private final Transactions transactions;
+    private final WaitingRefunds.Scan waiting = new WaitingRefunds.Scan(LowBalances::waitsForTopUp);
 
     public LowBalances(Transactions transactions) {
         this.transactions = transactions;
     }
 
     /**
-     * What waits for a top-up at one provider in one currency.
+     * What waits for a top-up at one provider in one currency. Only the 1,000 oldest refunds of a provider are counted.
      *
      * @param missingMinor the sum of the waiting refunds, in minor units. No provider tells us the balance, so a little less may do
      * @param since when the oldest of them was sent, in UTC
@@ -76,12 +84,17 @@ public final class LowBalances {
                         DSL.count(),
                         DSL.sum(REFUND_JOBS.AMOUNT_MINOR),
                         DSL.min(REFUND_JOBS.LOW_BALANCE_SINCE))
-                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_low_balance"))
+                .from(WaitingRefunds.rows(WaitingRefunds.oldest(sql, LowBalances::waitsForTopUp)))
                 .where(REFUND_JOBS.LOW_BALANCE_SINCE.isNotNull())
                 .groupBy(REFUND_JOBS.PROVIDER, REFUND_JOBS.CURRENCY)
                 .orderBy(REFUND_JOBS.PROVIDER, REFUND_JOBS.CURRENCY)
                 .fetch(row -> new LowBalance(
                         row.value1(), row.value2(), row.value3(), row.value4().longValue(), row.value5()));
+    }
+
+    private static boolean waitsForTopUp(WaitingRefunds.Group group) {
+        return group.waitsFor().equals(WaitingRefunds.TOP_UP)
+                || group.waitsFor().equals(WaitingRefunds.REVIEW + ReviewReason.INSUFFICIENT_BALANCE.word());
     }
 
     /**
@@ -106,35 +119,24 @@ public final class LowBalances {
     }
 
     /**
-     * Makes at most {@code limit} refunds due that were sent before their provider's last top-up, the oldest first: a refused one for a
-     * send, and a queued one for a look-up. Returns their ids.
+     * Makes refunds due that were sent before their provider's last top-up: a refused one for a send, and a queued one for a look-up.
+     * Each call goes on where this object's last call ended, and releases at most {@code limit} of each kind and provider. Returns their
+     * ids.
      */
     public List<Long> releaseToppedUp(int limit) {
-        Map<Long, String> page = transactions.read(sql -> toppedUp(sql, DSL.noCondition(), limit));
-        return page.keySet().stream()
+        return transactions.read(sql -> waiting.next(sql, RELEASED_BY.isNotNull(), limit)).stream()
                 .filter(id -> transactions.write(sql -> release(LockedRefund.lock(sql, id))))
                 .toList();
-    }
-
-    /** The refunds that a top-up releases: each one's id, and the operator who has reported that top-up. */
-    private static Map<Long, String> toppedUp(DSLContext sql, Condition which, int limit) {
-        return sql.select(REFUND_JOBS.ID, PROVIDER_CONTROLS.TOPPED_UP_BY)
-                .from(REFUND_JOBS)
-                .straightJoin(PROVIDER_CONTROLS)
-                .on(PROVIDER_CONTROLS.PROVIDER.eq(REFUND_JOBS.PROVIDER))
-                .where(which, REFUND_JOBS.LOW_BALANCE_SINCE.isNotNull())
-                .and(REFUND_JOBS.LOW_BALANCE_SINCE.le(PROVIDER_CONTROLS.TOPPED_UP_AT))
-                .and(IS_REFUSED.or(IS_QUEUED_AND_UNPOLLED))
-                .orderBy(REFUND_JOBS.LOW_BALANCE_SINCE)
-                .limit(limit)
-                .fetchMap(REFUND_JOBS.ID, PROVIDER_CONTROLS.TOPPED_UP_BY);
     }
 
     private static boolean release(LockedRefund refund) {
         RefundJobsRecord row = refund.row;
         // Asked again under the lock, because another instance or an operator may have been faster.
-        String operator =
-                toppedUp(refund.sql, REFUND_JOBS.ID.eq(row.getId()), 1).get(row.getId());
+        String operator = refund.sql
+                .select(RELEASED_BY)
+                .from(REFUND_JOBS)
+                .where(REFUND_JOBS.ID.eq(row.getId()))
+                .fetchOne(RELEASED_BY);
         if (operator == null) {
             return false;
         }

@@ -2,7 +2,6 @@ package dev.refundfence.store.operations;
 
 import static dev.refundfence.schema.Tables.OUTBOX_EVENTS;
 import static dev.refundfence.schema.Tables.PROVIDER_CONTROLS;
-import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
@@ -10,53 +9,47 @@ import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.CaseReason;
 import dev.refundfence.rules.Hold;
 import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.SkipScan;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.LowBalances;
 import dev.refundfence.store.job.LowBalances.LowBalance;
+import dev.refundfence.store.job.WaitingRefunds;
 import dev.refundfence.store.operations.BacklogCounts.Backlog.Jobs;
 import dev.refundfence.store.review.Orphans;
 import dev.refundfence.store.review.Reviews;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
-import org.jooq.Record1;
 import org.jooq.Records;
 import org.jooq.Table;
 import org.jooq.impl.DSL;
 
 /**
- * Counts open work for the metrics. Each query uses an index, so its cost does not grow with the number of closed
- * refunds. Thread-safe.
+ * Counts open work for the metrics and the desk. Each count stops at a limit, so its cost grows neither with the backlog nor with the
+ * number of closed refunds. Thread-safe.
  */
 public final class BacklogCounts {
 
-    /** Counting stops here for each provider and state, so that a backlog of millions is still counted quickly. */
-    public static final int MOST_JOBS = 100_000;
+    /** Counting stops here for each provider and state. Other counts stop at {@link WaitingRefunds#MOST}. */
+    public static final int MOST_JOBS = 10_000;
 
-    /** Counting stops here: orphans grow without limit where other systems refund through the same account. */
-    public static final int MOST_ORPHANS = 10_000;
-
-    /** How many refunds {@link #recentCalls} looks at. */
-    public static final int SAMPLED_REFUNDS = 5_000;
-
-    private static final Table<?> CALLS =
-            REFUND_ATTEMPTS.straightJoin(REFUND_JOBS).on(REFUND_JOBS.ID.eq(REFUND_ATTEMPTS.JOB_ID));
+    /** How many claims, of all providers together, {@link #recentCalls} looks at. */
+    public static final int SAMPLED_CALLS = 10_000;
 
     private static final List<RefundState> OPEN = Arrays.stream(RefundState.values())
             .filter(state -> !state.isClosed())
             .toList();
 
-    // Setting the hold is the last change of a held row.
-    private static final Field<Long> LONGEST_HELD = DSL.field(
-            "COALESCE(TIMESTAMPDIFF(SECOND, MIN({0}), {1}), 0)", Long.class, REFUND_JOBS.UPDATED_AT, DatabaseClock.NOW);
+    private static final Field<Long> LONGEST_WAIT =
+            DSL.field("TIMESTAMPDIFF(SECOND, MIN({0}), {1})", Long.class, REFUND_JOBS.WAITING_SINCE, DatabaseClock.NOW);
 
     private final Transactions transactions;
 
@@ -68,16 +61,19 @@ public final class BacklogCounts {
      * A snapshot of open work.
      *
      * @param jobs open refunds; for each provider that ever had one, every open state is there, with zero if need be
+     * @param oldest for each of those providers, how many seconds ago its oldest open refund was accepted that is not held, in review or
+     *     waiting for a top-up; zero if there is none
      * @param reviews how many refunds wait for an operator, by review reason; a reason with no refunds may be missing
      * @param held how many refunds are held, for every cause
      * @param longestHeld for how many seconds the refund that is held longest has been, for every cause; zero if there is none
      * @param paused for each provider whose controls were ever changed, whether its sends are paused
-     * @param orphans the open orphans among the newest {@link BacklogCounts#MOST_ORPHANS} observations without a refund
+     * @param orphans the open orphans among the newest {@link Orphans#WINDOW} observations without a refund
      * @param deadEvents how many outgoing events were given up
      * @param lowBalances what waits for a top-up
      */
     public record Backlog(
             List<Jobs> jobs,
+            Map<String, Long> oldest,
             Map<String, Long> reviews,
             Map<String, Long> held,
             Map<String, Long> longestHeld,
@@ -89,6 +85,7 @@ public final class BacklogCounts {
         public Backlog {
             lowBalances = List.copyOf(lowBalances);
             jobs = List.copyOf(jobs);
+            oldest = Map.copyOf(oldest);
             reviews = Map.copyOf(reviews);
             held = Map.copyOf(held);
             longestHeld = Map.copyOf(longestHeld);
@@ -99,9 +96,8 @@ public final class BacklogCounts {
          * The open refunds of one provider in one state.
          *
          * @param count how many; {@link BacklogCounts#MOST_JOBS} stands for that many or more
-         * @param oldest how long ago the first of them that is not held and waits for no top-up was accepted; zero if there is none
          */
-        public record Jobs(String provider, RefundState state, long count, Duration oldest) {}
+        public record Jobs(String provider, RefundState state, long count) {}
     }
 
     /**
@@ -112,11 +108,12 @@ public final class BacklogCounts {
     public Backlog read() {
         return transactions.read(sql -> new Backlog(
                 jobs(sql),
+                oldest(sql),
                 reviews(sql),
-                ofHeld(sql, DSL.count()),
-                ofHeld(sql, LONGEST_HELD),
+                ofHeld(sql, DSL.count().coerce(Long.class), WaitingRefunds.MOST),
+                ofHeld(sql, LONGEST_WAIT, 1),
                 paused(sql),
-                orphans(sql),
+                Orphans.countRecent(sql),
                 deadEvents(sql),
                 LowBalances.list(sql)));
     }
@@ -126,7 +123,8 @@ public final class BacklogCounts {
 
     /** As {@link #read}, for these parts only. */
     public Alerts alerts() {
-        return transactions.read(sql -> new Alerts(paused(sql), orphans(sql), deadEvents(sql), LowBalances.list(sql)));
+        return transactions.read(
+                sql -> new Alerts(paused(sql), Orphans.countRecent(sql), deadEvents(sql), LowBalances.list(sql)));
     }
 
     /**
@@ -134,7 +132,7 @@ public final class BacklogCounts {
      * an index range.
      */
     static List<String> providers(DSLContext sql) {
-        return sql.selectDistinct(REFUND_JOBS.PROVIDER).from(REFUND_JOBS).fetch(REFUND_JOBS.PROVIDER);
+        return SkipScan.distinct(sql, REFUND_JOBS.forceIndex("ix_refund_jobs_provider_state"), REFUND_JOBS.PROVIDER);
     }
 
     /**
@@ -144,18 +142,14 @@ public final class BacklogCounts {
      */
     public record Calls(String provider, int lastMinute, int lastHour, int errors) {}
 
-    /**
-     * Counts recent calls, for the newest {@link #SAMPLED_REFUNDS} refunds only: an index by time would slow every
-     * call down. Providers without calls are missing.
-     */
+    /** Counts the calls of the last hour among the newest {@link #SAMPLED_CALLS} claims. Providers without any are missing. */
     public List<Calls> recentCalls() {
         return transactions.read(sql -> sql.select(
                         REFUND_JOBS.PROVIDER,
                         DSL.count().filterWhere(REFUND_ATTEMPTS.CALLED_AT.gt(DatabaseClock.in(Duration.ofMinutes(-1)))),
                         DSL.count(),
                         DSL.count().filterWhere(REFUND_ATTEMPTS.OUTCOME.in("unknown", "not_sent")))
-                .from(CALLS)
-                .where(sampledWithin(sql, Duration.ofHours(1)))
+                .from(callsWithin(Duration.ofHours(1)))
                 .groupBy(REFUND_JOBS.PROVIDER)
                 .fetch(Records.mapping(Calls::new)));
     }
@@ -170,7 +164,7 @@ public final class BacklogCounts {
      */
     public record Sends(String provider, int hoursAgo, int sent, int unknown, int failed) {}
 
-    /** The sends of the last day, for the same refunds as {@link #recentCalls}. Hours without any are missing. */
+    /** The sends of the last day, among the same claims as {@link #recentCalls}. Hours without any are missing. */
     public List<Sends> sendsByHour() {
         Field<Integer> hoursAgo = DSL.field(
                         "TIMESTAMPDIFF(HOUR, {0}, {1})", Integer.class, REFUND_ATTEMPTS.CALLED_AT, DatabaseClock.NOW)
@@ -184,21 +178,28 @@ public final class BacklogCounts {
                                 .filterWhere(
                                         REFUND_ATTEMPTS.OUTCOME.eq("unknown").or(abandoned)),
                         DSL.count().filterWhere(REFUND_ATTEMPTS.OUTCOME.in("declined", "failed", "not_sent")))
-                .from(CALLS)
-                .where(sampledWithin(sql, Duration.ofDays(1)), REFUND_ATTEMPTS.KIND.eq("send"))
+                .from(callsWithin(Duration.ofDays(1)))
+                .where(REFUND_ATTEMPTS.KIND.eq("send"))
                 .groupBy(REFUND_JOBS.PROVIDER, hoursAgo)
                 .fetch(Records.mapping(Sends::new)));
     }
 
-    private static Condition sampledWithin(DSLContext sql, Duration time) {
-        Long newest = sql.select(DSL.max(REFUND_JOBS.ID))
-                .from(REFUND_JOBS)
-                .fetchSingle()
-                .value1();
-        return REFUND_ATTEMPTS
-                .JOB_ID
-                .gt(newest == null ? 0 : newest - SAMPLED_REFUNDS)
-                .and(REFUND_ATTEMPTS.CALLED_AT.gt(DatabaseClock.in(time.negated())));
+    /** The newest claims under the name {@code refund_attempts}, joined with their refunds. */
+    private static Table<?> callsWithin(Duration time) {
+        Field<Instant> start = DatabaseClock.in(time.negated());
+        return DSL.select(
+                        REFUND_ATTEMPTS.JOB_ID,
+                        REFUND_ATTEMPTS.KIND,
+                        REFUND_ATTEMPTS.CALLED_AT,
+                        REFUND_ATTEMPTS.OUTCOME,
+                        REFUND_ATTEMPTS.ENDED_AS)
+                .from(REFUND_ATTEMPTS.forceIndex("ix_refund_attempts_ended"))
+                .where(REFUND_ATTEMPTS.ENDED_AT.isNull().or(REFUND_ATTEMPTS.ENDED_AT.gt(start)))
+                .orderBy(REFUND_ATTEMPTS.ENDED_AT.desc())
+                .limit(SAMPLED_CALLS)
+                .asTable(REFUND_ATTEMPTS.getName())
+                .straightJoin(REFUND_JOBS)
+                .on(REFUND_JOBS.ID.eq(REFUND_ATTEMPTS.JOB_ID), REFUND_ATTEMPTS.CALLED_AT.gt(start));
     }
 
     private static List<Jobs> jobs(DSLContext sql) {
@@ -209,26 +210,33 @@ public final class BacklogCounts {
 
     private static Jobs jobs(DSLContext sql, String provider, RefundState state) {
         Condition these = REFUND_JOBS.PROVIDER.eq(provider).and(REFUND_JOBS.STATE.eq(state.word()));
-        int count = sql.fetchCount(DSL.select(REFUND_JOBS.ID)
-                .from(REFUND_JOBS)
-                .where(these)
-                .limit(MOST_JOBS)
-                .asTable("counted"));
-        // Ids are given in the order of acceptance. Without the hint, MySQL may read the whole table for this order.
-        Long oldest = sql.select(DSL.field(
-                        "TIMESTAMPDIFF(SECOND, {0}, {1})", Long.class, REFUND_JOBS.CREATED_AT, DatabaseClock.NOW))
-                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_provider_state"))
-                .where(these, REFUND_JOBS.HOLD.isNull(), REFUND_JOBS.LOW_BALANCE_SINCE.isNull())
-                .orderBy(REFUND_JOBS.ID)
-                .limit(1)
-                .fetchOne(Record1::value1);
-        return new Jobs(provider, state, count, Duration.ofSeconds(oldest == null ? 0 : oldest));
+        return new Jobs(
+                provider,
+                state,
+                countUpTo(sql, MOST_JOBS, REFUND_JOBS.forceIndex("ix_refund_jobs_provider_state"), these));
+    }
+
+    private static int countUpTo(DSLContext sql, int most, Table<?> index, Condition range) {
+        return sql.fetchCount(
+                DSL.selectOne().from(index).where(range).limit(most).asTable("counted"));
+    }
+
+    private static Map<String, Long> oldest(DSLContext sql) {
+        Map<String, Long> oldest = new HashMap<>();
+        providers(sql).forEach(provider -> oldest.put(provider, 0L));
+        var first = WaitingRefunds.oldest(
+                sql, group -> group.waitsFor().equals(WaitingRefunds.PROVIDER), DSL.noCondition(), 1);
+        oldest.putAll(sql.select(REFUND_JOBS.PROVIDER, LONGEST_WAIT)
+                .from(WaitingRefunds.rows(first))
+                .groupBy(REFUND_JOBS.PROVIDER)
+                .fetchMap(REFUND_JOBS.PROVIDER, LONGEST_WAIT));
+        return oldest;
     }
 
     private static Map<String, Long> reviews(DSLContext sql) {
         Map<String, Long> reviews = new HashMap<>();
         Stream.of(CaseReason.values()).forEach(reason -> reviews.put(reason.word(), 0L));
-        Table<?> open = Reviews.table();
+        Table<?> open = Reviews.oldest(sql);
         Field<String> reason = Objects.requireNonNull(open.field("reason", String.class));
         sql.select(reason, DSL.count())
                 .from(open)
@@ -237,17 +245,18 @@ public final class BacklogCounts {
         return reviews;
     }
 
-    private static Map<String, Long> ofHeld(DSLContext sql, Field<? extends Number> aggregate) {
-        return Arrays.stream(Hold.values())
-                .map(Hold::word)
-                .collect(Collectors.toMap(
-                        hold -> hold,
-                        hold -> sql.select(aggregate)
-                                .from(REFUND_JOBS)
-                                .where(REFUND_JOBS.HOLD.eq(hold))
-                                .fetchSingle()
-                                .value1()
-                                .longValue()));
+    /** The aggregate over the {@code limit} oldest refunds of each hold and provider. */
+    private static Map<String, Long> ofHeld(DSLContext sql, Field<Long> aggregate, int limit) {
+        Map<String, Long> byHold = new HashMap<>();
+        Stream.of(Hold.values()).forEach(hold -> byHold.put(hold.word(), 0L));
+        var held = WaitingRefunds.oldest(
+                sql, group -> group.waitsFor().startsWith(WaitingRefunds.HELD), DSL.noCondition(), limit);
+        byHold.putAll(sql.select(REFUND_JOBS.HOLD, aggregate)
+                .from(WaitingRefunds.rows(held))
+                .where(REFUND_JOBS.HOLD.isNotNull())
+                .groupBy(REFUND_JOBS.HOLD)
+                .fetchMap(REFUND_JOBS.HOLD, aggregate));
+        return byHold;
     }
 
     private static Map<String, Boolean> paused(DSLContext sql) {
@@ -256,20 +265,11 @@ public final class BacklogCounts {
                 .fetchMap(PROVIDER_CONTROLS.PROVIDER, PROVIDER_CONTROLS.SENDS_PAUSED);
     }
 
-    // Only the newest, because explained orphans stay in the log for ever.
-    private static long orphans(DSLContext sql) {
-        long from = sql.select(PROVIDER_OBSERVATIONS.ID)
-                .from(PROVIDER_OBSERVATIONS)
-                .where(PROVIDER_OBSERVATIONS.JOB_ID.isNull())
-                .orderBy(PROVIDER_OBSERVATIONS.JOB_ID.desc(), PROVIDER_OBSERVATIONS.ID.desc())
-                .offset(MOST_ORPHANS - 1)
-                .limit(1)
-                .fetchOptional(PROVIDER_OBSERVATIONS.ID)
-                .orElse(0L);
-        return sql.fetchCount(PROVIDER_OBSERVATIONS, PROVIDER_OBSERVATIONS.ID.ge(from), Orphans.IS_OPEN);
-    }
-
     private static long deadEvents(DSLContext sql) {
-        return sql.fetchCount(OUTBOX_EVENTS, OUTBOX_EVENTS.DEAD_AT.isNotNull());
+        return countUpTo(
+                sql,
+                WaitingRefunds.MOST,
+                OUTBOX_EVENTS.forceIndex("ix_outbox_events_dead"),
+                OUTBOX_EVENTS.DEAD_AT.isNotNull());
     }
 }

@@ -67,7 +67,7 @@ public final class AuditLog {
     /** At most {@code limit} entries. {@code after} is null for the first page. */
     public List<Entry> page(Filter filter, @Nullable PageCursor after, int limit) {
         Field<Instant> at = OPERATOR_ACTIONS.AT;
-        return transactions.read(sql -> sql.selectFrom(OPERATOR_ACTIONS)
+        return transactions.read(sql -> sql.selectFrom(OPERATOR_ACTIONS.forceIndex(index(filter)))
                 .where(RefundSearch.within(at, filter.from(), filter.until()))
                 .and(RefundSearch.equalIfGiven(OPERATOR_ACTIONS.OPERATOR, filter.operator()))
                 .and(RefundSearch.equalIfGiven(OPERATOR_ACTIONS.ACTION, filter.action()))
@@ -79,6 +79,17 @@ public final class AuditLog {
                 .orderBy(at.desc(), OPERATOR_ACTIONS.ID.desc())
                 .limit(limit)
                 .fetch(AuditLog::entry));
+    }
+
+    // Left to itself, the server may read and sort the whole log.
+    private static String index(Filter filter) {
+        if (filter.operationKey() != null) {
+            return "ix_operator_actions_refund";
+        }
+        if (filter.operator() != null) {
+            return "ix_operator_actions_operator";
+        }
+        return filter.action() == null ? "ix_operator_actions_at" : "ix_operator_actions_action";
     }
 
     private static Entry entry(OperatorActionsRecord row) {

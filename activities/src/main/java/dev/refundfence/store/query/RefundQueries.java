@@ -34,6 +34,7 @@ import org.jooq.Record1;
 import org.jooq.Record2;
 import org.jooq.Records;
 import org.jooq.SelectField;
+import org.jooq.Table;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
@@ -186,11 +187,12 @@ public final class RefundQueries {
 
     /** At most {@code limit} refunds in review whose id is above {@code afterId}, by id. */
     public SortedMap<Long, RefundRequest> inReview(long afterId, int limit) {
-        Map<Long, RefundRequest> page = transactions.read(sql -> sql.selectFrom(REFUND_JOBS)
-                .where(REFUND_JOBS.STATE.eq(RefundState.MANUAL_REVIEW.word()), REFUND_JOBS.ID.gt(afterId))
-                .orderBy(REFUND_JOBS.ID)
-                .limit(limit)
-                .fetchMap(REFUND_JOBS.ID, Jobs::request));
+        Map<Long, RefundRequest> page =
+                transactions.read(sql -> sql.selectFrom(REFUND_JOBS.forceIndex("ix_refund_jobs_state"))
+                        .where(REFUND_JOBS.STATE.eq(RefundState.MANUAL_REVIEW.word()), REFUND_JOBS.ID.gt(afterId))
+                        .orderBy(REFUND_JOBS.ID)
+                        .limit(limit)
+                        .fetchMap(REFUND_JOBS.ID, Jobs::request));
         return new TreeMap<>(page);
     }
 
@@ -202,15 +204,45 @@ public final class RefundQueries {
 
     /** A page of a caller's refunds. */
     public Listing list(Page page) {
-        // One extra row shows whether another page follows.
-        Map<Long, Ordered> found = transactions.read(sql -> sql.select(REFUND_JOBS.ID, ORDERED)
-                .from(REFUND_JOBS)
-                .where(which(page))
-                .orderBy(REFUND_JOBS.ID.desc())
-                .limit(page.limit() + 1)
-                .fetchMap(Record2::value1, Record2::value2));
-        List<Long> ids = found.keySet().stream().limit(page.limit()).toList();
-        return new Listing(ids.stream().map(found::get).toList(), found.size() > page.limit() ? ids.getLast() : null);
+        return transactions.read(sql -> {
+            Long lowest = lowestIdToRead(sql, page);
+            // One extra row shows whether another page follows.
+            Map<Long, Ordered> found = sql.select(REFUND_JOBS.ID, ORDERED)
+                    .from(index(page))
+                    .where(which(page), RefundSearch.equalIfGiven(REFUND_JOBS.PROVIDER, page.provider()))
+                    .and(lowest == null ? DSL.noCondition() : REFUND_JOBS.ID.ge(lowest))
+                    .orderBy(REFUND_JOBS.ID.desc())
+                    .limit(page.limit() + 1)
+                    .fetchMap(Record2::value1, Record2::value2);
+            List<Long> ids = found.keySet().stream().limit(page.limit()).toList();
+            return new Listing(
+                    ids.stream().map(found::get).toList(), found.size() > page.limit() ? ids.getLast() : lowest);
+        });
+    }
+
+    // No index has a caller's refunds by provider, so one page searches only a window of them. Null if the page may
+    // read to the end.
+    private static @Nullable Long lowestIdToRead(DSLContext sql, Page page) {
+        return page.provider() == null
+                ? null
+                : sql.select(REFUND_JOBS.ID)
+                        .from(index(page))
+                        .where(which(page))
+                        .orderBy(REFUND_JOBS.ID.desc())
+                        .offset(Candidates.ADJACENT)
+                        .limit(1)
+                        .fetchOne(REFUND_JOBS.ID);
+    }
+
+    // Left to itself, the server may read all of the caller's refunds because that saves it a sort.
+    private static Table<?> index(Page page) {
+        if (page.paymentId() != null) {
+            return REFUND_JOBS.forceIndex("ix_refund_jobs_payment");
+        }
+        if (page.providerRefundId() != null || page.bankReference() != null) {
+            return REFUND_JOBS.forceIndex("ix_refund_jobs_find_by_provider_id");
+        }
+        return REFUND_JOBS.forceIndex(page.state() == null ? "ix_refund_jobs_scope" : "ix_refund_jobs_scope_state");
     }
 
     /** The payment's refunds that are paid or may be: those of {@code firstMinor}, then closed ones, then the largest. */
@@ -235,9 +267,6 @@ public final class RefundQueries {
         }
         if (page.paymentId() != null) {
             which = which.and(REFUND_JOBS.PAYMENT_ID.eq(page.paymentId()));
-        }
-        if (page.provider() != null) {
-            which = which.and(REFUND_JOBS.PROVIDER.eq(page.provider()));
         }
         if (page.providerRefundId() != null) {
             which = which.and(REFUND_JOBS.PROVIDER_REFUND_ID.eq(page.providerRefundId()));

@@ -6,6 +6,7 @@ import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
+import dev.refundfence.store.database.SkipScan;
 import dev.refundfence.store.query.Candidates.Range;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -119,10 +120,10 @@ record SearchText(List<Range> ranges, Condition matches) {
                 .fetch();
     }
 
-    // The unique keys begin with the scope, or with provider and account. There are few of those, and the server skips
-    // through an index to list them, so no further index is needed.
+    // The unique keys begin with the scope, or with provider and account. There are few of those, so no further
+    // index is needed.
     static List<String> scopes(DSLContext sql) {
-        return sql.selectDistinct(PAYMENTS.SCOPE).from(PAYMENTS).fetch(PAYMENTS.SCOPE);
+        return SkipScan.distinct(sql, PAYMENTS.forceIndex("PRIMARY"), PAYMENTS.SCOPE);
     }
 
     static List<String> providers(DSLContext sql) {
@@ -132,9 +133,13 @@ record SearchText(List<Range> ranges, Condition matches) {
     private record Account(String provider, String name) {}
 
     private static List<Account> accounts(DSLContext sql) {
-        return sql.selectDistinct(PAYMENTS.PROVIDER, PAYMENTS.PROVIDER_ACCOUNT)
-                .from(PAYMENTS)
-                .fetch(row -> new Account(row.value1(), row.value2()));
+        return SkipScan.distinct(
+                        sql,
+                        PAYMENTS.forceIndex("uk_payments_one_owner"),
+                        List.of(PAYMENTS.PROVIDER, PAYMENTS.PROVIDER_ACCOUNT))
+                .stream()
+                .map(row -> new Account(row.get(PAYMENTS.PROVIDER), row.get(PAYMENTS.PROVIDER_ACCOUNT)))
+                .toList();
     }
 
     private static List<Long> named(DSLContext sql, String text, Set<String> keys) {

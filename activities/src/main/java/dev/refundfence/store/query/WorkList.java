@@ -7,7 +7,6 @@ import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.provider.ReviewReason;
-import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Hold;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
@@ -16,41 +15,50 @@ import dev.refundfence.store.database.OperatorActions.About;
 import dev.refundfence.store.database.OperatorActions.Action;
 import dev.refundfence.store.database.OperatorActions.Kind;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.job.Jobs;
+import dev.refundfence.store.job.WaitingRefunds;
 import dev.refundfence.store.review.OtherRefunds;
-import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.Reviews;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.OrderField;
+import org.jooq.Record1;
 import org.jooq.Record12;
 import org.jooq.Records;
+import org.jooq.Select;
 import org.jooq.SelectJoinStep;
 import org.jooq.Table;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
-/** What waits for a person: reviews, cases, proposals, returns, holds and low balances. Thread-safe. */
+/**
+ * What waits for a person: reviews, cases, proposals, returns, holds and low balances. The list has the {@link WaitingRefunds#MOST} oldest
+ * entries of each cause and provider, and later ones move up as these are dealt with. Thread-safe.
+ */
 public final class WorkList {
 
     /** The cause of a review whose proposal waits for a second operator. */
     public static final String PROPOSED = Reviews.OpenReview.PROPOSED;
 
     /** The cause of a returned refund that nobody has dealt with. */
-    public static final String RETURNED = "returned";
+    public static final String RETURNED = WaitingRefunds.RETURNED;
 
     /** The cause of a refund that waits for a top-up, whether the provider has refused it or queued it. */
     public static final String LOW_BALANCE = ReviewReason.INSUFFICIENT_BALANCE.word();
 
     /** The cause of a held refund is this and its hold: {@code held_disputed}. */
-    public static final String HELD = "held_";
+    public static final String HELD = WaitingRefunds.HELD;
+
+    private static final Set<String> BESIDES_REVIEWS =
+            Set.of(RETURNED, HELD + Hold.APPROVAL.word(), HELD + Hold.DISPUTED.word(), WaitingRefunds.TOP_UP);
 
     private static final Field<String> CAUSE = DSL.field(DSL.name("cause"), String.class);
     private static final Field<String> REASON = DSL.field(DSL.name("reason"), String.class);
@@ -112,7 +120,7 @@ public final class WorkList {
             case MONEY -> List.of(CURRENCY, AMOUNT.desc(), SINCE, ID);
             case CAUSE -> List.of(CAUSE, SINCE, ID);
         };
-        return transactions.read(sql -> items(sql)
+        return transactions.read(sql -> items(sql, table(sql))
                 .where(cause == null ? DSL.noCondition() : CAUSE.eq(cause))
                 .orderBy(fields)
                 .limit(limit)
@@ -123,12 +131,9 @@ public final class WorkList {
     /** The refund's entry; null if it waits for nobody. */
     public @Nullable Item find(RefundKey key) {
         return transactions
-                .read(sql -> items(sql)
-                        .where(
-                                SCOPE.eq(key.scope().value()),
-                                KEY.eq(key.operationKey().value()))
-                        .limit(1)
-                        .fetchOptional(Records.mapping(Item::new)))
+                .read(sql -> Optional.ofNullable(Jobs.find(sql, key))
+                        .map(refund -> table(Reviews.of(refund), WaitingRefunds.ids(Jobs.is(key))))
+                        .flatMap(entries -> items(sql, entries).limit(1).fetchOptional(Records.mapping(Item::new))))
                 .orElse(null);
     }
 
@@ -177,7 +182,7 @@ public final class WorkList {
     /** The whole list, summed by cause and currency. */
     public List<Total> totals() {
         return transactions.read(sql -> sql.select(CAUSE, CURRENCY, DSL.count(), DSL.sum(AMOUNT))
-                .from(table())
+                .from(table(sql))
                 .groupBy(CAUSE, CURRENCY)
                 .orderBy(CAUSE, CURRENCY)
                 .fetch(Records.mapping(Total::new)));
@@ -187,7 +192,7 @@ public final class WorkList {
     public int markHandled(List<Long> ids, String operator, String reason) {
         return transactions.write(sql -> {
             List<RefundJobsRecord> open = sql.selectFrom(REFUND_JOBS)
-                    .where(REFUND_JOBS.ID.in(ids), isOpenReturn())
+                    .where(REFUND_JOBS.ID.in(ids), REFUND_JOBS.WAITS_FOR.eq(RETURNED))
                     .orderBy(REFUND_JOBS.ID)
                     .fetch();
             int handled = 0;
@@ -200,6 +205,7 @@ public final class WorkList {
                         .onDuplicateKeyIgnore()
                         .execute();
                 if (inserted > 0) {
+                    Jobs.markReturnHandled(sql, row.getId());
                     OperatorActions.record(
                             sql, new Action(operator, Kind.HANDLE_RETURN, About.refund(row), null, reason));
                     handled++;
@@ -211,12 +217,19 @@ public final class WorkList {
 
     private static SelectJoinStep<
                     Record12<Long, String, String, String, String, Long, String, Long, Instant, String, Long, String>>
-            items(DSLContext sql) {
+            items(DSLContext sql, Table<?> entries) {
         return sql.select(ID, SCOPE, KEY, PAYMENT, PROVIDER, AMOUNT, CURRENCY, ATTEMPT, SINCE, REASON, PROPOSAL, CAUSE)
-                .from(table());
+                .from(entries);
     }
 
-    private static Table<?> table() {
+    private static Table<?> table(DSLContext sql) {
+        return table(
+                Reviews.oldest(sql), WaitingRefunds.oldest(sql, group -> BESIDES_REVIEWS.contains(group.waitsFor())));
+    }
+
+    private static Table<?> table(Table<?> reviews, Select<Record1<Long>> otherRefunds) {
+        Field<String> cause = DSL.when(REFUND_JOBS.WAITS_FOR.eq(WaitingRefunds.TOP_UP), DSL.inline(LOW_BALANCE))
+                .otherwise(REFUND_JOBS.WAITS_FOR);
         return DSL.select(
                         ID,
                         SCOPE,
@@ -232,41 +245,23 @@ public final class WorkList {
                         DSL.when(PROPOSAL.isNull(), REASON)
                                 .otherwise(DSL.inline(PROPOSED))
                                 .as(CAUSE))
-                .from(Reviews.table())
-                .unionAll(refunds(DSL.inline(RETURNED)).where(isOpenReturn()))
-                .unionAll(refunds(DSL.concat(DSL.inline(HELD), REFUND_JOBS.HOLD))
-                        .where(REFUND_JOBS.HOLD.in(Hold.APPROVAL.word(), Hold.DISPUTED.word())))
-                .unionAll(refunds(DSL.inline(LOW_BALANCE))
-                        .where(REFUND_JOBS.LOW_BALANCE_SINCE.isNotNull())
-                        .and(REFUND_JOBS.STATE.ne(RefundState.MANUAL_REVIEW.word())))
+                .from(reviews)
+                .unionAll(DSL.select(
+                                ID,
+                                SCOPE,
+                                KEY,
+                                PAYMENT,
+                                PROVIDER,
+                                AMOUNT,
+                                CURRENCY,
+                                ATTEMPT,
+                                SINCE,
+                                cause,
+                                DSL.inline((Long) null),
+                                cause)
+                        .from(WaitingRefunds.rows(otherRefunds))
+                        .where(REFUND_JOBS.WAITS_FOR.in(BESIDES_REVIEWS)))
                 .asTable("work");
-    }
-
-    private static SelectJoinStep<
-                    Record12<Long, String, String, String, String, Long, String, Long, Instant, String, Long, String>>
-            refunds(Field<String> cause) {
-        return DSL.select(
-                        ID,
-                        SCOPE,
-                        KEY,
-                        PAYMENT,
-                        PROVIDER,
-                        AMOUNT,
-                        CURRENCY,
-                        ATTEMPT,
-                        SINCE,
-                        cause,
-                        DSL.inline((Long) null),
-                        cause)
-                .from(REFUND_JOBS);
-    }
-
-    private static Condition isOpenReturn() {
-        return REFUND_JOBS
-                .STATE
-                .eq(RefundState.RETURNED.word())
-                .and(REFUND_JOBS.FAILURE_CODE.isDistinctFrom(Resolution.PAID_ANOTHER_WAY.word()))
-                .andNotExists(DSL.selectOne().from(HANDLED_RETURNS).where(HANDLED_RETURNS.JOB_ID.eq(REFUND_JOBS.ID)));
     }
 
     /** Without its table's name, so that it can be selected from the union too. */

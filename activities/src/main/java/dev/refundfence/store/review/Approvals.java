@@ -15,6 +15,7 @@ import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.database.OperatorActions.About;
 import dev.refundfence.store.database.OperatorActions.Action;
 import dev.refundfence.store.database.OperatorActions.Kind;
+import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.job.CancelRule;
@@ -22,6 +23,7 @@ import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.LockedRefund;
 import dev.refundfence.store.job.Transitions;
+import dev.refundfence.store.job.WaitingRefunds;
 import dev.refundfence.store.payment.Balances;
 import java.time.Instant;
 import java.util.List;
@@ -29,7 +31,10 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
+import org.jooq.Record1;
 import org.jooq.Records;
+import org.jooq.Select;
+import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -130,22 +135,35 @@ public final class Approvals {
 
     /** A page of the refunds that are held for an approval, the oldest first. {@code after}: the last id of the page before, or 0. */
     public List<Waiting> waiting(long after, int limit) {
-        return held(REFUND_JOBS.ID.gt(after), limit);
+        return held(limit, sql -> {
+            Condition later = sql.select(REFUND_JOBS.CREATED_AT)
+                    .from(REFUND_JOBS)
+                    .where(REFUND_JOBS.ID.le(after))
+                    .orderBy(REFUND_JOBS.ID.desc())
+                    .limit(1)
+                    .fetchOptional(last ->
+                            new PageCursor(last.value1(), after).precedes(REFUND_JOBS.WAITING_SINCE, REFUND_JOBS.ID))
+                    .orElse(DSL.noCondition());
+            return WaitingRefunds.oldest(
+                    sql, group -> group.waitsFor().equals(WaitingRefunds.HELD + Hold.APPROVAL.word()), later, limit);
+        });
     }
 
     /** Null unless that refund is held for an approval. */
     public @Nullable Waiting waiting(RefundKey key) {
-        return held(Jobs.is(key), 1).stream().findAny().orElse(null);
+        return held(1, sql -> WaitingRefunds.ids(Jobs.is(key))).stream()
+                .findAny()
+                .orElse(null);
     }
 
-    private List<Waiting> held(Condition which, int limit) {
+    private List<Waiting> held(int limit, Function<DSLContext, Select<Record1<Long>>> ids) {
         return transactions.read(sql -> {
             var rows = sql.select(REFUND_JOBS, PAYMENTS.PROVIDER_PAYMENT_ID, PAYMENTS.OUTSIDE_MINOR)
-                    .from(REFUND_JOBS)
-                    .join(PAYMENTS)
+                    .from(WaitingRefunds.rows(ids.apply(sql)))
+                    .straightJoin(PAYMENTS)
                     .on(PAYMENTS.SCOPE.eq(REFUND_JOBS.SCOPE), PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))
-                    .where(REFUND_JOBS.HOLD.eq(Hold.APPROVAL.word()), which)
-                    .orderBy(REFUND_JOBS.ID)
+                    .where(REFUND_JOBS.HOLD.eq(Hold.APPROVAL.word()))
+                    .orderBy(REFUND_JOBS.WAITING_SINCE, REFUND_JOBS.ID)
                     .limit(limit)
                     .fetch();
             Map<Long, OtherRefunds> others =

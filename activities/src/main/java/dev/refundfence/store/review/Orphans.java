@@ -12,14 +12,22 @@ import dev.refundfence.store.database.OperatorActions.Action;
 import dev.refundfence.store.database.OperatorActions.Kind;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Records;
+import org.jooq.SortOrder;
+import org.jooq.Table;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /** Orphans: evidence that matches none of our refunds or payments and is not yet explained. */
 public final class Orphans {
+
+    /** How many observations without a refund one statement examines. Explained orphans stay in the log for ever. */
+    public static final int WINDOW = 10_000;
+
+    private static final Table<?> BY_REFUND = PROVIDER_OBSERVATIONS.forceIndex("ix_provider_observations_job");
     private static final ProviderObservations SAME = PROVIDER_OBSERVATIONS.as("same_refund");
 
     // Another system's refund that moved no money in the end.
@@ -33,22 +41,20 @@ public final class Orphans {
     public static final Condition IS_OPEN = PROVIDER_OBSERVATIONS
             .JOB_ID
             .isNull()
-            .andNotExists(DSL.selectOne()
-                    .from(OBSERVATION_MATCHES)
-                    .where(OBSERVATION_MATCHES.OBSERVATION_ID.eq(PROVIDER_OBSERVATIONS.ID)))
-            .andNot(isDismissed(PROVIDER_OBSERVATIONS))
-            .andNotExists(DSL.selectOne()
-                    .from(OUTFLOWS)
-                    .where(OUTFLOWS.REFERENCE.eq(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID))
-                    .and(OUTFLOWS.PROVIDER.eq(PROVIDER_OBSERVATIONS.PROVIDER))
-                    .and(OUTFLOWS.PROVIDER_ACCOUNT.eq(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT))
-                    .and(OUTFLOWS.SCOPE.isNotNull()))
-            .andNotExists(DSL.selectOne()
-                    .from(SAME)
-                    .where(SAME.PROVIDER.eq(PROVIDER_OBSERVATIONS.PROVIDER))
-                    .and(SAME.PROVIDER_ACCOUNT.eq(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT))
-                    .and(SAME.PROVIDER_REFUND_ID.eq(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID))
-                    .and(MOVED_NO_MONEY.or(isDismissed(SAME))));
+            .and(isUndismissed(PROVIDER_OBSERVATIONS))
+            .and(noRow(OBSERVATION_MATCHES, OBSERVATION_MATCHES.OBSERVATION_ID.eq(PROVIDER_OBSERVATIONS.ID)))
+            .and(noRow(
+                    OUTFLOWS,
+                    OUTFLOWS.REFERENCE.eq(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID),
+                    OUTFLOWS.PROVIDER.eq(PROVIDER_OBSERVATIONS.PROVIDER),
+                    OUTFLOWS.PROVIDER_ACCOUNT.eq(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT),
+                    OUTFLOWS.SCOPE.isNotNull()))
+            .and(noRow(
+                    SAME,
+                    SAME.PROVIDER.eq(PROVIDER_OBSERVATIONS.PROVIDER),
+                    SAME.PROVIDER_ACCOUNT.eq(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT),
+                    SAME.PROVIDER_REFUND_ID.eq(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID),
+                    MOVED_NO_MONEY.orNot(isUndismissed(SAME))));
 
     private Orphans() {}
 
@@ -80,8 +86,31 @@ public final class Orphans {
             Instant receivedAt,
             String payload) {}
 
-    static List<Orphan> page(DSLContext sql, long after, int limit) {
-        return sql.select(
+    /** {@code next}: where the list goes on; null at its end. A page that is not full has one if later observations were not examined yet. */
+    public record Page(List<Orphan> items, @Nullable Long next) {}
+
+    /** How many of the newest {@link #WINDOW} observations without a refund are open orphans. */
+    public static int countRecent(DSLContext sql) {
+        return sql.fetchCount(BY_REFUND, PROVIDER_OBSERVATIONS.ID.gt(beforeRecent(sql)), IS_OPEN);
+    }
+
+    static long beforeRecent(DSLContext sql) {
+        return Objects.requireNonNullElse(beyondWindow(sql, DSL.noCondition(), SortOrder.DESC), 0L);
+    }
+
+    private static @Nullable Long beyondWindow(DSLContext sql, Condition start, SortOrder order) {
+        return sql.select(PROVIDER_OBSERVATIONS.ID)
+                .from(BY_REFUND)
+                .where(PROVIDER_OBSERVATIONS.JOB_ID.isNull(), start)
+                .orderBy(PROVIDER_OBSERVATIONS.ID.sort(order))
+                .offset(WINDOW)
+                .limit(1)
+                .fetchOne(PROVIDER_OBSERVATIONS.ID);
+    }
+
+    static Page page(DSLContext sql, long after, int limit) {
+        Long end = beyondWindow(sql, PROVIDER_OBSERVATIONS.ID.gt(after), SortOrder.ASC);
+        List<Orphan> items = sql.select(
                         PROVIDER_OBSERVATIONS.ID,
                         PROVIDER_OBSERVATIONS.PROVIDER,
                         PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT,
@@ -93,12 +122,15 @@ public final class Orphans {
                         PROVIDER_OBSERVATIONS.CURRENCY,
                         PROVIDER_OBSERVATIONS.RECEIVED_AT,
                         DSL.left(PROVIDER_OBSERVATIONS.PAYLOAD, Reviews.LONGEST_PAYLOAD))
-                .from(PROVIDER_OBSERVATIONS)
+                .from(BY_REFUND)
                 .where(IS_OPEN)
                 .and(PROVIDER_OBSERVATIONS.ID.gt(after))
+                .and(end == null ? DSL.noCondition() : PROVIDER_OBSERVATIONS.ID.le(end))
                 .orderBy(PROVIDER_OBSERVATIONS.ID)
                 .limit(limit)
                 .fetch(Records.mapping(Orphan::new));
+        return new Page(
+                items, items.size() < limit ? end : Long.valueOf(items.getLast().id()));
     }
 
     static int dismiss(DSLContext sql, List<Long> ids, String operator, String reason) {
@@ -128,8 +160,12 @@ public final class Orphans {
         return dismissed;
     }
 
-    private static Condition isDismissed(ProviderObservations observation) {
-        return DSL.exists(
-                DSL.selectOne().from(DISMISSED_ORPHANS).where(DISMISSED_ORPHANS.OBSERVATION_ID.eq(observation.ID)));
+    private static Condition isUndismissed(ProviderObservations observation) {
+        return noRow(DISMISSED_ORPHANS, DISMISSED_ORPHANS.OBSERVATION_ID.eq(observation.ID));
+    }
+
+    /** NOT EXISTS, in a form for which MySQL looks each row up. For NOT EXISTS itself it may first read the whole table. */
+    static Condition noRow(Table<?> table, Condition... which) {
+        return DSL.field(DSL.selectCount().from(table).where(which)).eq(DSL.inline(0));
     }
 }

@@ -11,16 +11,21 @@ import dev.refundfence.core.Scope;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.CaseReason;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.job.WaitingRefunds;
 import dev.refundfence.store.review.Orphans.Orphan;
 import java.time.Instant;
 import java.util.List;
 import org.jooq.Condition;
+import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Record;
+import org.jooq.Record1;
 import org.jooq.Records;
+import org.jooq.Select;
 import org.jooq.SelectSelectStep;
 import org.jooq.Table;
 import org.jooq.impl.DSL;
@@ -36,6 +41,8 @@ public final class Reviews {
 
     /** The maximum number of rows in a page. */
     public static final int LONGEST_PAGE = 500;
+
+    private static final String OPEN_CASES = "ix_cases_open";
 
     private final Transactions transactions;
 
@@ -55,7 +62,15 @@ public final class Reviews {
             @Nullable String reason,
             @Nullable String provider,
             @Nullable PageCursor after,
-            int limit) {}
+            int limit) {
+
+        private boolean includes(WaitingRefunds.Group group) {
+            return (reason == null
+                            ? group.waitsFor().startsWith(WaitingRefunds.REVIEW)
+                            : group.waitsFor().equals(WaitingRefunds.REVIEW + reason))
+                    && (provider == null || provider.equals(group.provider()));
+        }
+    }
 
     /**
      * A refund or a payment that needs an operator.
@@ -92,18 +107,58 @@ public final class Reviews {
         }
     }
 
-    /** Refunds in review, open cases, and the proposals that belong to neither, with the columns of {@link OpenReview}. */
-    public static Table<?> table() {
+    /**
+     * Refunds in review, open cases, and the proposals that belong to neither, with the columns of {@link OpenReview}. Of each reason it
+     * has the {@link WaitingRefunds#MOST} oldest, and besides them the refunds with the newest proposals, which approvers must find.
+     */
+    public static Table<?> oldest(DSLContext sql) {
+        Select<Record1<Long>> refunds = WaitingRefunds.oldest(
+                        sql, group -> group.waitsFor().startsWith(WaitingRefunds.REVIEW))
+                .union(DSL.select(REVIEW_RESOLUTIONS.JOB_ID)
+                        .from(REVIEW_RESOLUTIONS.forceIndex("ix_review_resolutions_status"))
+                        .where(REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.WAITING))
+                        .orderBy(REVIEW_RESOLUTIONS.ID.desc())
+                        .limit(WaitingRefunds.MOST));
+        return table(refunds, OPEN_CASES, DSL.noCondition(), WaitingRefunds.MOST, DSL.noCondition());
+    }
+
+    /** As {@link #oldest}, for one refund. */
+    public static Table<?> of(RefundJobsRecord refund) {
+        return table(
+                WaitingRefunds.ids(REFUND_JOBS.ID.eq(refund.getId())),
+                "uk_cases_once",
+                DSL.and(
+                        CASES.SCOPE.eq(refund.getScope()),
+                        CASES.PAYMENT_ID.eq(refund.getPaymentId()),
+                        CASES.JOB_ID.eq(refund.getId())),
+                WaitingRefunds.MOST,
+                REVIEW_RESOLUTIONS.JOB_ID.eq(refund.getId()));
+    }
+
+    private static Table<?> table(
+            Select<Record1<Long>> refunds,
+            String casesIndex,
+            Condition whichCases,
+            int casesOfEachReason,
+            Condition whichProposals) {
         Condition inReview = REFUND_JOBS.STATE.isNotDistinctFrom(RefundState.MANUAL_REVIEW.word());
-        var reviews = listed(REFUND_JOBS.REVIEW_REASON, REFUND_JOBS.AMOUNT_MINOR, REFUND_JOBS.UPDATED_AT, waiting())
-                .from(REFUND_JOBS.straightJoin(PAYMENTS).on(isPayment(REFUND_JOBS.SCOPE, REFUND_JOBS.PAYMENT_ID)))
-                .where(REFUND_JOBS.STATE.eq(RefundState.MANUAL_REVIEW.word()));
-        var cases = listed(CASES.REASON, CASES.AMOUNT_MINOR, CASES.OPENED_AT, waiting())
-                .from(CASES.straightJoin(PAYMENTS)
-                        .on(isPayment(CASES.SCOPE, CASES.PAYMENT_ID))
-                        .leftJoin(REFUND_JOBS)
-                        .on(REFUND_JOBS.ID.eq(CASES.JOB_ID)))
-                .where(CASES.ACCEPTED.isFalse(), inReview.not());
+        Select<Record> all = listed(
+                        REFUND_JOBS.REVIEW_REASON, REFUND_JOBS.AMOUNT_MINOR, REFUND_JOBS.UPDATED_AT, waiting())
+                .from(WaitingRefunds.rows(refunds)
+                        .straightJoin(PAYMENTS)
+                        .on(isPayment(REFUND_JOBS.SCOPE, REFUND_JOBS.PAYMENT_ID)))
+                .where(inReview);
+        for (CaseReason reason : CaseReason.values()) {
+            all = all.unionAll(listed(CASES.REASON, CASES.AMOUNT_MINOR, CASES.OPENED_AT, waiting())
+                    .from(CASES.forceIndex(casesIndex)
+                            .straightJoin(PAYMENTS)
+                            .on(isPayment(CASES.SCOPE, CASES.PAYMENT_ID))
+                            .leftJoin(REFUND_JOBS)
+                            .on(REFUND_JOBS.ID.eq(CASES.JOB_ID)))
+                    .where(CASES.ACCEPTED.isFalse(), CASES.REASON.eq(reason.word()), inReview.not(), whichCases)
+                    .orderBy(CASES.OPENED_AT, CASES.JOB_ID)
+                    .limit(casesOfEachReason));
+        }
         var proposals = listed(
                         DSL.inline(OpenReview.PROPOSED),
                         DSL.coalesce(REFUND_JOBS.AMOUNT_MINOR, PAYMENTS.CAPTURED_MINOR),
@@ -114,28 +169,35 @@ public final class Reviews {
                         .on(isPayment(REVIEW_RESOLUTIONS.SCOPE, REVIEW_RESOLUTIONS.PAYMENT_ID))
                         .leftJoin(REFUND_JOBS)
                         .on(REFUND_JOBS.ID.eq(REVIEW_RESOLUTIONS.JOB_ID)))
-                .where(REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.WAITING), inReview.not())
+                .where(REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.WAITING), inReview.not(), whichProposals)
                 .and(REVIEW_RESOLUTIONS.ATTEMPT.isNotDistinctFrom(REFUND_JOBS.ATTEMPT))
-                .andNotExists(DSL.selectOne()
-                        .from(CASES)
-                        .where(isPayment(CASES.SCOPE, CASES.PAYMENT_ID), CASES.ACCEPTED.isFalse())
-                        .and(CASES.JOB_ID.isNotDistinctFrom(REVIEW_RESOLUTIONS.JOB_ID)));
-        return reviews.unionAll(cases).unionAll(proposals).asTable("reviews");
+                .and(Orphans.noRow(
+                        CASES,
+                        isPayment(CASES.SCOPE, CASES.PAYMENT_ID),
+                        CASES.ACCEPTED.isFalse(),
+                        CASES.JOB_ID.isNotDistinctFrom(REVIEW_RESOLUTIONS.JOB_ID)));
+        return all.unionAll(proposals).asTable("reviews");
     }
 
     /** A page of what needs an operator's attention, the oldest first. */
     public List<OpenReview> open(Page page) {
         return transactions.read(sql -> {
-            var reviews = table();
+            PageCursor after = page.after();
+            Select<Record1<Long>> refunds = WaitingRefunds.oldest(
+                    sql, page::includes, follows(after, REFUND_JOBS.WAITING_SINCE, REFUND_JOBS.ID), page.limit());
+            Condition cases = DSL.and(
+                    follows(after, CASES.OPENED_AT, DSL.coalesce(CASES.JOB_ID, DSL.inline(0L))),
+                    equalIfGiven(CASES.REASON, page.reason()),
+                    equalIfGiven(PAYMENTS.PROVIDER, page.provider()));
+            Table<?> reviews = table(refunds, OPEN_CASES, cases, page.limit(), DSL.noCondition());
             Field<Instant> since = reviews.field("updated_at", REFUND_JOBS.UPDATED_AT.getDataType());
             Field<Long> id = reviews.field("id", REFUND_JOBS.ID.getDataType());
             Condition wanted = DSL.and(
                     equalIfGiven(reviews.field("reason", String.class), page.reason()),
                     equalIfGiven(reviews.field("provider", String.class), page.provider()));
-            PageCursor after = page.after();
             return sql.selectFrom(reviews)
                     .where(wanted)
-                    .and(after == null ? DSL.noCondition() : DSL.row(since, id).gt(after.since(), after.id()))
+                    .and(follows(after, since, id))
                     .orderBy(since, id)
                     .limit(page.limit())
                     .fetchInto(OpenReview.class);
@@ -180,9 +242,15 @@ public final class Reviews {
                 .fetch(Records.mapping(ProposalSummary::new)));
     }
 
-    /** A page of open orphans, the oldest first. {@code after} is the last id of the previous page, or 0. */
-    public List<Orphan> orphans(long after, int limit) {
+    /** A page of open orphans, the oldest first. {@code after} is the {@code next} of the previous page, or 0. */
+    public Orphans.Page orphans(long after, int limit) {
         return transactions.read(sql -> Orphans.page(sql, after, limit));
+    }
+
+    /** The first of the open orphans that {@link Orphans#countRecent} counts. */
+    public List<Orphan> recentOrphans(int limit) {
+        return transactions.read(
+                sql -> Orphans.page(sql, Orphans.beforeRecent(sql), limit).items());
     }
 
     /**
@@ -191,6 +259,10 @@ public final class Reviews {
      */
     public int dismissOrphans(List<Long> ids, String operator, String reason) {
         return transactions.write(sql -> Orphans.dismiss(sql, ids, operator, reason));
+    }
+
+    private static Condition follows(@Nullable PageCursor after, Field<Instant> since, Field<Long> id) {
+        return after == null ? DSL.noCondition() : after.precedes(since, id);
     }
 
     private static Condition equalIfGiven(Field<String> field, @Nullable String value) {

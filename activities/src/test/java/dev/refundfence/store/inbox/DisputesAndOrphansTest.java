@@ -89,7 +89,7 @@ class DisputesAndOrphansTest {
         orphan("re_hand", "succeeded");
         orphan("re_void", "failed");
 
-        assertThat(reviews.orphans(0, 10)).extracting(Orphan::id).containsExactly(open);
+        assertThat(reviews.orphans(0, 10).items()).extracting(Orphan::id).containsExactly(open);
         assertThat(new BacklogCounts(store.transactions).read().orphans()).isEqualTo(1);
     }
 

@@ -60,7 +60,7 @@ class OrphanMatcherTest {
         assertThat(orphans.matchNext(10)).isEqualTo(1);
         assertThat(store.rows.unread(fence.jobId())).containsExactly(told);
         assertThat(store.claim(fence.jobId()).result()).isEqualTo(CLAIMED);
-        assertThat(new Reviews(store.transactions).orphans(0, 10)).isEmpty();
+        assertThat(new Reviews(store.transactions).orphans(0, 10).items()).isEmpty();
         assertThat(store.rows.history(fence.jobId()).observations())
                 .singleElement()
                 .satisfies(hint -> assertThat(hint.verified()).isFalse());
@@ -111,7 +111,7 @@ class OrphanMatcherTest {
     }
 
     @Test
-    void what_is_ours_is_found_behind_ten_thousand_orphans() {
+    void new_orphan_is_matched_at_once_behind_ten_thousand_orphans() {
         Fence fence = store.sending();
         String id = "pr-" + fence.jobId();
         long first = told(LEDGER, null, "pr-nobodys");
@@ -124,7 +124,6 @@ class OrphanMatcherTest {
         told(LEDGER, null, id);
         idTurnsUp(fence);
 
-        assertThat(orphans.matchNext(10)).as("the first ten thousand").isZero();
         assertThat(orphans.matchNext(10)).isEqualTo(1);
     }
 

@@ -66,8 +66,7 @@ class HoldsTest {
 
         assertThat(store.rows.job(job).getDueAt()).isNull();
         assertThat(holds.liftLeftOver(10)).isEmpty();
-        assertThat(new BacklogCounts(store.transactions).read().jobs())
-                .allSatisfy(jobs -> assertThat(jobs.oldest()).isZero());
+        assertThat(new BacklogCounts(store.transactions).read().oldest()).containsEntry("ledger", 0L);
     }
 
     @Test

@@ -232,13 +232,13 @@ class ReviewsTest {
                 new Reply("OK", null, words));
         InboxAnswer.Unmatched told = (InboxAnswer.Unmatched) new EvidenceInbox(store.transactions)
                 .store(new EvidenceInbox.EvidenceSource(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false), event);
-        assertThat(reviews.orphans(told.observationId() - 1, 10))
+        assertThat(reviews.orphans(told.observationId() - 1, 10).items())
                 .singleElement()
                 .satisfies(orphan -> {
                     assertThat(orphan.providerKey()).isEqualTo("not-ours");
                     assertThat(orphan.payload()).hasSize(Reviews.LONGEST_PAYLOAD);
                 });
-        assertThat(reviews.orphans(told.observationId(), 10)).isEmpty();
+        assertThat(reviews.orphans(told.observationId(), 10).items()).isEmpty();
     }
 
     private OpenReview listed(long job) {

@@ -45,8 +45,11 @@ public abstract class TransactionRunner {
 
     // After a failure the pool may have closed the connection. Fetching warnings from it throws a
     // NullPointerException in the driver, which would hide the real error.
-    private static final Settings SETTINGS =
-            new Settings().withFetchWarnings(false).withExecuteLogging(false);
+    private static final Settings SETTINGS = new Settings()
+            .withFetchWarnings(false)
+            .withExecuteLogging(false)
+            // MySQL reads an index from its start for (a, b) > (?, ?).
+            .withRenderRowConditionForSeekClause(false);
 
     private record Callbacks(List<Runnable> afterCommit, List<Runnable> afterRollback) {}
 

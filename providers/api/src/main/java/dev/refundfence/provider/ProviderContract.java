@@ -239,25 +239,56 @@ public record ProviderContract(
      *
      * @param maxInFlight how long after it was sent a request may still execute; one hour if undocumented
      * @param polling the delays between look-ups of a pending refund; the last one repeats; not empty, none zero
+     * @param pollingWithWebhooks the same for an account that receives webhooks, where a look-up only makes up for a lost one; empty if
+     *     {@code polling} applies
      * @param pendingFor how long a pending refund is polled, from its first send
      * @param unknownFor how long an unknown outcome is polled (with {@code Backoff}, from the first send), and how long an
      *     unreachable provider is retried
      */
-    public record TimeLimits(Duration maxInFlight, List<Duration> polling, Duration pendingFor, Duration unknownFor) {
+    public record TimeLimits(
+            Duration maxInFlight,
+            List<Duration> polling,
+            List<Duration> pollingWithWebhooks,
+            Duration pendingFor,
+            Duration unknownFor) {
 
-        /** Copies the list. Refuses negative times and a polling delay of zero. */
+        /** The usual {@code pollingWithWebhooks} of a provider that repeats a webhook until it is acknowledged: after an hour, then daily. */
+        public static final List<Duration> DAILY = List.of(Duration.ofHours(1), Duration.ofDays(1));
+
+        /** For a provider without webhooks. */
+        public TimeLimits(Duration maxInFlight, List<Duration> polling, Duration pendingFor, Duration unknownFor) {
+            this(maxInFlight, polling, List.of(), pendingFor, unknownFor);
+        }
+
+        /** Copies the lists. Refuses negative times and a polling delay of zero. */
         public TimeLimits {
             polling = List.copyOf(polling);
+            pollingWithWebhooks = List.copyOf(pollingWithWebhooks);
             ContractValidation.notNegative("max-in-flight", maxInFlight);
             ContractValidation.notEmpty("polling", polling);
             polling.forEach(delay -> ContractValidation.positive("polling", delay));
+            pollingWithWebhooks.forEach(delay -> ContractValidation.positive("polling-with-webhooks", delay));
             ContractValidation.notNegative("pending-for", pendingFor);
             ContractValidation.notNegative("unknown-for", unknownFor);
         }
 
-        /** The wait before the next look-up of a pending refund that has had {@code lookUps} look-ups. */
+        /** A copy with these delays for an account that receives webhooks. */
+        public TimeLimits withWebhooks(List<Duration> delays) {
+            return new TimeLimits(maxInFlight, polling, delays, pendingFor, unknownFor);
+        }
+
+        /** The wait after {@code lookUps} look-ups of something that no webhook reports, such as a capture. */
         public Duration pollAfter(int lookUps) {
-            return polling.get(Math.min(lookUps, polling.size() - 1));
+            return delay(polling, lookUps);
+        }
+
+        /** The wait before the next look-up of a pending refund that has had {@code lookUps} look-ups. */
+        public Duration pollPendingAfter(int lookUps) {
+            return delay(pollingWithWebhooks.isEmpty() ? polling : pollingWithWebhooks, lookUps);
+        }
+
+        private static Duration delay(List<Duration> delays, int lookUps) {
+            return delays.get(Math.min(lookUps, delays.size() - 1));
         }
     }
 

@@ -30,6 +30,7 @@ public final class AdyenProvider implements ProviderType {
             .with(new TimeLimits(
                     Duration.ofHours(1),
                     List.of(Duration.ofMinutes(10), Duration.ofHours(1), Duration.ofHours(6)),
+                    TimeLimits.DAILY,
                     Duration.ofDays(3),
                     Duration.ofDays(1)))
             .with(new Wire(Duration.ofSeconds(3), Duration.ofSeconds(8), 5))

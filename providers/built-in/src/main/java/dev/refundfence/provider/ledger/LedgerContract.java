@@ -13,6 +13,7 @@ import dev.refundfence.provider.ProviderContract.Wire;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** What the ledger guarantees. {@code docs/providers/ledger.md} explains each value. */
 public final class LedgerContract {
@@ -46,6 +47,9 @@ public final class LedgerContract {
             Duration.ofMinutes(1),
             Duration.ofMinutes(5));
 
+    private static final List<Duration> POLLING_WITH_WEBHOOKS =
+            Stream.concat(POLLING.stream(), Stream.of(Duration.ofHours(6))).toList();
+
     // Nothing in the ledger takes a day, and an outage of one night must not send refunds to review.
     private static final Duration UNKNOWN_FOR = Duration.ofDays(1);
     private static final Duration PENDING_FOR = Duration.ofDays(1);
@@ -63,7 +67,7 @@ public final class LedgerContract {
     public static final ProviderContract USUAL = ProviderContract.SILENT
             .with(KEY)
             .with(LOOKUP)
-            .with(new TimeLimits(MAX_IN_FLIGHT, POLLING, PENDING_FOR, UNKNOWN_FOR))
+            .with(new TimeLimits(MAX_IN_FLIGHT, POLLING, POLLING_WITH_WEBHOOKS, PENDING_FOR, UNKNOWN_FOR))
             .with(new Wire(CONNECT_TIMEOUT, READ_TIMEOUT, CALLS_PER_SECOND))
             .with(TERMS);
 }

@@ -32,6 +32,7 @@ public final class MollieProvider implements ProviderType {
             .with(new TimeLimits(
                     Duration.ofHours(1),
                     List.of(Duration.ofMinutes(1), Duration.ofMinutes(10), Duration.ofHours(1), Duration.ofHours(6)),
+                    TimeLimits.DAILY,
                     Duration.ofDays(30),
                     Duration.ofDays(1)))
             .with(new Wire(Duration.ofSeconds(3), Duration.ofSeconds(8), 2))

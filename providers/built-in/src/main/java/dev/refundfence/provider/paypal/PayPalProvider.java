@@ -7,6 +7,7 @@ import dev.refundfence.provider.ProviderContract.KeyPromise;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
 import dev.refundfence.provider.ProviderContract.Resend;
 import dev.refundfence.provider.ProviderContract.Terms;
+import dev.refundfence.provider.ProviderContract.TimeLimits;
 import dev.refundfence.provider.ProviderContract.Way;
 import dev.refundfence.provider.ProviderContract.Wire;
 import dev.refundfence.provider.ProviderGateway;
@@ -33,6 +34,7 @@ public final class PayPalProvider implements ProviderType {
     private static final ProviderContract CONTRACT = ProviderContract.SILENT
             .with(new KeyPromise(Alphabet.UUID, ProviderKey.UUID_LENGTH, Duration.ofHours(6), Resend.REPLAYS_ACCEPTED))
             .with(LookupPromise.by(Way.PROVIDER_ID, Way.LIST_BY_PAYMENT))
+            .with(ProviderContract.SILENT.timeLimits().withWebhooks(TimeLimits.DAILY))
             .with(new Wire(Duration.ofSeconds(3), Duration.ofSeconds(6), 2))
             // Only a read shows a dispute, because a webhook's body can be forged.
             .with(new Terms(false, true, COARSER_THAN_ISO, true));

@@ -30,7 +30,7 @@ public final class StripeContract {
     // applies.
     private static final Duration MAX_IN_FLIGHT = Duration.ofHours(1);
 
-    // A pending refund waits for a bank or for the balance. A webhook reports the end, so polling can be slow.
+    // A pending refund waits for a bank or for the balance. Either takes days, so polling can be slow.
     private static final List<Duration> POLLING =
             List.of(Duration.ofMinutes(1), Duration.ofMinutes(10), Duration.ofHours(1), Duration.ofHours(6));
 
@@ -53,7 +53,7 @@ public final class StripeContract {
     public static final ProviderContract USUAL = ProviderContract.SILENT
             .with(KEY)
             .with(LOOKUP)
-            .with(new TimeLimits(MAX_IN_FLIGHT, POLLING, PENDING_FOR, UNKNOWN_FOR))
+            .with(new TimeLimits(MAX_IN_FLIGHT, POLLING, TimeLimits.DAILY, PENDING_FOR, UNKNOWN_FOR))
             .with(WIRE)
             .with(TERMS);
 }

@@ -1,0 +1,66 @@
+package dev.refundfence.store.database;
+
+import java.util.List;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.Record;
+import org.jooq.SortField;
+import org.jooq.Table;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets a periodic task look at every row of a large index range at a fixed cost per pass. Each call examines the next {@link #WINDOW}
+ * rows, and after the last row the scan starts again. Example: of 100,000 held refunds, each is examined once in 200 passes.
+ *
+ * <p>The position is kept in memory, so the task must keep its scan between passes. Thread-safe; concurrent calls may examine the same
+ * rows.
+ */
+public final class RollingScan {
+
+    /** How many rows one call examines. */
+    public static final int WINDOW = 500;
+
+    private static final String FOUND = "found";
+
+    private final Table<?> index;
+    private final Condition range;
+    private final List<SortField<?>> key;
+    private volatile @Nullable Record last;
+
+    /** {@code key}: the columns by which {@code index} orders the rows of {@code range}. Together they are unique, and none is null. */
+    public RollingScan(Table<?> index, Condition range, List<SortField<?>> key) {
+        this.index = index;
+        this.range = range;
+        this.key = List.copyOf(key);
+    }
+
+    /** The key columns of at most {@code limit} rows of the next window that are {@code wanted}. The next call goes on after them. */
+    public List<Record> next(DSLContext sql, Condition wanted, int limit) {
+        List<Field<?>> columns = key.stream().<Field<?>>map(SortField::$field).toList();
+        var ordered = sql.select(columns)
+                .select(DSL.when(wanted, true).otherwise(false).as(FOUND))
+                .from(index)
+                .where(range)
+                .orderBy(key);
+        Record after = last;
+        List<Record> window = after == null
+                ? ordered.limit(WINDOW).fetch()
+                : ordered.seek(columns.stream()
+                                .map(column -> DSL.val(after.get(column), column))
+                                .toArray(Field<?>[]::new))
+                        .limit(WINDOW)
+                        .fetch();
+        List<Record> found = window.stream()
+                .filter(row -> row.get(FOUND, Boolean.class))
+                .limit(limit)
+                .toList();
+        if (found.size() == limit) {
+            last = found.getLast();
+        } else {
+            last = window.size() == WINDOW ? window.getLast() : null;
+        }
+        return found;
+    }
+}

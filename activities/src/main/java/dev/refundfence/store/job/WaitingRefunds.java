@@ -1,0 +1,117 @@
+package dev.refundfence.store.job;
+
+import static dev.refundfence.schema.Tables.REFUND_JOBS;
+
+import dev.refundfence.store.database.RollingScan;
+import dev.refundfence.store.database.SkipScan;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.Record1;
+import org.jooq.Select;
+import org.jooq.Table;
+import org.jooq.impl.DSL;
+
+/**
+ * Reads the refunds that wait for something, at a cost that does not depend on how many there are. The column {@code waits_for} and the
+ * provider divide them into groups, and each group is one index range, the longest waiting first. Pages and gauges read the start of
+ * each group, so 100,000 refunds that wait for an approval do not hide one that is in review.
+ */
+public final class WaitingRefunds {
+
+    /** How many refunds of each group are listed and counted. */
+    public static final int MOST = 1_000;
+
+    /** The {@code waits_for} of a refund that needs nobody but its provider. */
+    public static final String PROVIDER = "provider";
+
+    /** The {@code waits_for} of a refund that its provider has queued until the balance is topped up. */
+    public static final String TOP_UP = "top_up";
+
+    /** The {@code waits_for} of a returned refund that nobody has dealt with. */
+    public static final String RETURNED = "returned";
+
+    /** The {@code waits_for} of a held refund is this and its hold: {@code held_disputed}. */
+    public static final String HELD = "held_";
+
+    /** The {@code waits_for} of a refund in review is this and its reason: {@code review_outcome_unknown}. */
+    public static final String REVIEW = "review_";
+
+    private static final Table<?> INDEX = REFUND_JOBS.forceIndex("ix_refund_jobs_waiting");
+
+    private WaitingRefunds() {}
+
+    /** The refunds of one provider that wait for the same thing. */
+    public record Group(String waitsFor, String provider) {
+
+        private Condition range() {
+            return REFUND_JOBS.WAITS_FOR.eq(waitsFor).and(REFUND_JOBS.PROVIDER.eq(provider));
+        }
+    }
+
+    /** Selects the ids of the {@link #MOST} longest waiting refunds of each chosen group. */
+    public static Select<Record1<Long>> oldest(DSLContext sql, Predicate<Group> chosen) {
+        return oldest(sql, chosen, DSL.noCondition(), MOST);
+    }
+
+    /** The same for a page of {@code limit} refunds. {@code after} limits {@code waiting_since} and {@code id}. */
+    public static Select<Record1<Long>> oldest(DSLContext sql, Predicate<Group> chosen, Condition after, int limit) {
+        Select<Record1<Long>> ids = ids(DSL.falseCondition());
+        for (Group group : groups(sql, chosen)) {
+            ids = ids.unionAll(DSL.select(REFUND_JOBS.ID)
+                    .from(INDEX)
+                    .where(group.range(), after)
+                    .orderBy(REFUND_JOBS.WAITING_SINCE, REFUND_JOBS.ID)
+                    .limit(limit));
+        }
+        return ids;
+    }
+
+    /** Selects the ids of the refunds that meet the condition, for {@link #rows}. */
+    public static Select<Record1<Long>> ids(Condition which) {
+        return DSL.select(REFUND_JOBS.ID.as("listed_id")).from(REFUND_JOBS).where(which);
+    }
+
+    /** {@code refund_jobs}, limited to the ids that a method of this class has selected. */
+    public static Table<?> rows(Select<Record1<Long>> ids) {
+        Table<?> listed = ids.asTable("listed");
+        Field<Long> id = Objects.requireNonNull(listed.field(0, Long.class));
+        return listed.straightJoin(REFUND_JOBS).on(REFUND_JOBS.ID.eq(id));
+    }
+
+    private static List<Group> groups(DSLContext sql, Predicate<Group> chosen) {
+        return SkipScan.distinct(sql, INDEX, List.of(REFUND_JOBS.WAITS_FOR, REFUND_JOBS.PROVIDER)).stream()
+                .map(row -> new Group(row.get(REFUND_JOBS.WAITS_FOR), row.get(REFUND_JOBS.PROVIDER)))
+                .filter(chosen)
+                .toList();
+    }
+
+    /** A {@link RollingScan} of each chosen group, for a periodic task. Thread-safe. */
+    static final class Scan {
+
+        private final Map<Group, RollingScan> scans = new ConcurrentHashMap<>();
+        private final Predicate<Group> chosen;
+
+        Scan(Predicate<Group> chosen) {
+            this.chosen = chosen;
+        }
+
+        /** The ids of the next refunds that are {@code wanted}, at most {@code limit} of each group. */
+        List<Long> next(DSLContext sql, Condition wanted, int limit) {
+            return groups(sql, chosen).stream()
+                    .flatMap(group -> scans.computeIfAbsent(group, Scan::of).next(sql, wanted, limit).stream())
+                    .map(row -> row.get(REFUND_JOBS.ID))
+                    .toList();
+        }
+
+        private static RollingScan of(Group group) {
+            return new RollingScan(
+                    INDEX, group.range(), List.of(REFUND_JOBS.WAITING_SINCE.asc(), REFUND_JOBS.ID.asc()));
+        }
+    }
+}
