@@ -26,7 +26,8 @@ public record TokenBucket(double perSecond, double permits) {
     /** The bucket whose requests so far are paid for until {@code paidUntil}. */
     public static TokenBucket of(double perSecond, Instant paidUntil, Instant now) {
         double seconds = ChronoUnit.MICROS.between(paidUntil, now) / MICROS_PER_SECOND;
-        return new TokenBucket(perSecond, Math.clamp(seconds * perSecond, -longestDebt(perSecond), BURST_SECONDS * perSecond));
+        return new TokenBucket(
+                perSecond, Math.clamp(seconds * perSecond, -longestDebt(perSecond), BURST_SECONDS * perSecond));
     }
 
     /** Whether one more call may be admitted, however many requests it takes. */

@@ -322,7 +322,11 @@ class LostKeyRenewalTest {
     private void lookUpListedRefunds() {
         var lookUps = new OutflowLookUps(store.transactions, Duration.ofHours(1));
         var providers = new Providers(Map.of(LEDGER, account.gateway()));
-        WithoutTemporal.lookUpDue(new OutflowCalls(lookUps, inbox, providers), store.transactions, LEDGER, account.gateway().account());
+        WithoutTemporal.lookUpDue(
+                new OutflowCalls(lookUps, inbox, providers),
+                store.transactions,
+                LEDGER,
+                account.gateway().account());
     }
 
     /** {@code number}: counted from 1 among all of the fake's events. */

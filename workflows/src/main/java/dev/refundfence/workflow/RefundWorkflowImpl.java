@@ -1,6 +1,5 @@
 package dev.refundfence.workflow;
 
-import io.temporal.workflow.TimerOptions;
 import static dev.refundfence.workflow.RefundSteps.call;
 import static dev.refundfence.workflow.RefundSteps.ordinary;
 import static dev.refundfence.workflow.RefundSteps.step;
@@ -25,6 +24,7 @@ import io.temporal.workflow.CancellationScope;
 import io.temporal.workflow.CompletablePromise;
 import io.temporal.workflow.ContinueAsNewOptions;
 import io.temporal.workflow.Promise;
+import io.temporal.workflow.TimerOptions;
 import io.temporal.workflow.Workflow;
 import io.temporal.workflow.WorkflowInit;
 import java.time.Duration;
@@ -41,7 +41,8 @@ import org.jspecify.annotations.Nullable;
  * only a delay.
  */
 public final class RefundWorkflowImpl implements RefundWorkflow {
-    // The dispatcher wakes only the refunds that the database knows. A run whose row a restore has lost ends by this timer.
+    // The dispatcher wakes only the refunds that the database knows. A run whose row a restore has lost ends by this
+    // timer.
     private static final Duration RECHECK = Duration.ofDays(1);
 
     private final OperatorView view;
@@ -110,7 +111,10 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
             view.waiting(refund);
             if (recheck.isCompleted()) {
                 recheck = Workflow.newTimer(
-                        RECHECK, TimerOptions.newBuilder().setSummary("read the refund again in a day").build());
+                        RECHECK,
+                        TimerOptions.newBuilder()
+                                .setSummary("read the refund again in a day")
+                                .build());
             }
             // Refused updates wake nothing, but they grow the history, and the server limits the updates of one run.
             Workflow.await(() -> requests.isWoken() || recheck.isCompleted() || isHistoryLong());

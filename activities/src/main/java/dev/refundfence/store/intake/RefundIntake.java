@@ -277,7 +277,7 @@ public final class RefundIntake {
         if (needsApproval) {
             Holds.requireApproval(row, operator);
         } else {
-            queueOrStart(sql, request, row, found.payment());
+            queueOrStart(sql, row, found.payment());
         }
         Transitions.insert(sql, row, Cause.ACCEPTED);
         // The reservation has locked the payment, so refunds that come at once see each other here.
@@ -292,7 +292,7 @@ public final class RefundIntake {
                 : TransactionResult.rollBack(overLimit);
     }
 
-    private void queueOrStart(DSLContext sql, RefundRequest request, RefundJobsRecord row, PaymentsRecord payment) {
+    private void queueOrStart(DSLContext sql, RefundJobsRecord row, PaymentsRecord payment) {
         row.setLane((row.getBulk() ? Lane.BULK : Lane.SINGLE).word());
         if (admissions == null) {
             return;

@@ -1,9 +1,5 @@
 package dev.refundfence.store.job;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import dev.refundfence.sql.DatabaseFailedException;
-import dev.refundfence.sql.CommitUnknownException;
 import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.PROVIDER_RATE_LIMITS;
@@ -19,6 +15,8 @@ import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.rules.SendRules;
 import dev.refundfence.rules.TokenBucket;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.sql.CommitUnknownException;
+import dev.refundfence.sql.DatabaseFailedException;
 import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.MetricEvent;
@@ -44,6 +42,8 @@ import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Decides which of the waiting work may go out now (docs/explanation/dispatcher.md). An admission reserves permits of the provider's rate
@@ -278,7 +278,8 @@ public final class Admissions {
             if (!balanceIsRight || !choice.admissible().isEmpty() || shared.isAtLongestDebt()) {
                 choice = transactions.run(sql -> admit(sql, shared, held, reserve));
             }
-            boolean isFree = takesSends && choice.waiting.isEmpty() && !limit.lockedOut() && choice.unclaimed.leaveRoom(shared);
+            boolean isFree =
+                    takesSends && choice.waiting.isEmpty() && !limit.lockedOut() && choice.unclaimed.leaveRoom(shared);
             provider.placesAtOnce.set(isFree ? MOST_UNCLAIMED - choice.unclaimed.count() : 0);
             for (Work work : choice.admitted) {
                 if (work instanceof OutflowLookUp lookUp) {

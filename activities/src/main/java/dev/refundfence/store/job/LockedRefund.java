@@ -175,7 +175,8 @@ public final class LockedRefund {
     /** Ends its admission, or its wait to be woken, because its workflow is reading the row. An update must follow. */
     void answerWakeUp() {
         row.setPermits(isAdmitted() ? row.getPermits() : 0);
-        // The holder may belong to a run that was replaced. This run must then be woken even if that holder closes the refund.
+        // The holder may belong to a run that was replaced. This run must then be woken even if that holder closes the
+        // refund.
         row.setWakeAt(row.getLeaseUntil());
         row.setLane(Lane.next(this).word());
     }
@@ -183,12 +184,13 @@ public final class LockedRefund {
     /** For a claim that has changed nothing else: writes its place in the queue if that has changed, and returns whether it has. */
     boolean updateQueue() {
         return !Objects.equals(row.getWakeAt(), row.original(REFUND_JOBS.WAKE_AT))
-                && 1 == PlainSql.execute(
-                        sql,
-                        "UPDATE refund_jobs SET lane = ?, wake_at = ? WHERE id = ?",
-                        row.getLane(),
-                        row.getWakeAt(),
-                        row.getId());
+                && 1
+                        == PlainSql.execute(
+                                sql,
+                                "UPDATE refund_jobs SET lane = ?, wake_at = ? WHERE id = ?",
+                                row.getLane(),
+                                row.getWakeAt(),
+                                row.getId());
     }
 
     // Every change keeps the refund in the right queue, so nobody has to wake its workflow by hand.

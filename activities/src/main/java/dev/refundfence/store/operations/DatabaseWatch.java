@@ -255,7 +255,7 @@ public final class DatabaseWatch {
         Owner owner = entry == null ? null : entry.owner();
         RollCall others = RollCall.take(sql, heartbeat.instance(), settings, lastRollCall);
         Loss unseen = others.unseenLoss(entry != null && owner == null && witnesses.awaitsChecks(others.serverStart()));
-        Instant silentSince = others.silentSince(lastRollCall != null);
+        Instant silentSince = others.silentSince(lastRollCall != null, entry != null && owner == null);
         // The usual check takes no lock that others need: an instance that froze here would end all their leases.
         Identity identity = unseen == null && silentSince == null ? Identity.readIfSettled(sql) : null;
         boolean isUsual = identity != null && identity.loss(witnesses, heartbeat, owner) == null;

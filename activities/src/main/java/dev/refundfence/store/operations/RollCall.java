@@ -101,17 +101,21 @@ record RollCall(
     }
 
     /**
-     * The {@link #lastBeat}, if the database may have been restored since without any witness to tell; otherwise null.
+     * Since when the database may have been restored or replaced without any witness to tell; null if it cannot have been.
      *
      * @param hasBeaten whether this process has left a heartbeat before. That does not excuse a gap, because the process may have been cut
      *     off while others went on.
      */
     @Nullable
-    Instant silentSince(boolean hasBeaten) {
+    Instant silentSince(boolean hasBeaten, boolean temporalHasNoRecord) {
         if (lastBeat == null || settings.maxHeartbeatGap().isZero()) {
             return null;
         }
         Instant checked = Objects.requireNonNullElse(lastChecked, lastBeat);
+        // This may be an old primary that was cut off for long: the lost record may have named its successor.
+        if (temporalHasNoRecord && checked.plus(settings.maxHeartbeatGap()).isBefore(now)) {
+            return checked;
+        }
         // Heartbeats that Temporal has not seen were known only to the instances, and count only while one of them
         // lives.
         boolean endedWithoutTemporal = !hasBeaten

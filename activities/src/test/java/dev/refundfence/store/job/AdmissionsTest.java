@@ -63,9 +63,7 @@ class AdmissionsTest {
         accept("shop", "bulk", 4, true);
         accept("shop", "single", 12, false);
 
-        assertThat(admitOneByOne(10))
-                .filteredOn(key -> key.startsWith("bulk"))
-                .containsExactly("bulk-0", "bulk-1");
+        assertThat(admitOneByOne(10)).filteredOn(key -> key.startsWith("bulk")).containsExactly("bulk-0", "bulk-1");
     }
 
     @Test
@@ -187,11 +185,15 @@ class AdmissionsTest {
         admitted().forEach(this::claim);
         store.transactions.witnesses().renewLease(System.nanoTime(), Duration.ZERO);
         store.cancels.cancel(request.key());
-        assertThat(store.rows.job(store.rows.jobId(request.key())).getCancelRequested()).isTrue();
+        assertThat(store.rows.job(store.rows.jobId(request.key())).getCancelRequested())
+                .isTrue();
 
         store.transactions.witnesses().renewLease(System.nanoTime(), Duration.ofHours(1));
 
-        assertThat(admitted()).map(this::claim).extracting(ClaimAnswer::result).containsExactly(ClaimAnswer.Result.CLOSED);
+        assertThat(admitted())
+                .map(this::claim)
+                .extracting(ClaimAnswer::result)
+                .containsExactly(ClaimAnswer.Result.CLOSED);
     }
 
     @Test
@@ -233,7 +235,9 @@ class AdmissionsTest {
 
         List<Admissions.Work> work = admissions.admitDueWork();
 
-        assertThat(work).map(this::claim).extracting(ClaimAnswer::result)
+        assertThat(work)
+                .map(this::claim)
+                .extracting(ClaimAnswer::result)
                 .containsExactly(ClaimAnswer.Result.CLOSED, ClaimAnswer.Result.CLAIMED);
         assertThat(store.rows.job(cancelled).getDueAt()).isNull();
     }
@@ -300,7 +304,8 @@ class AdmissionsTest {
         assertThat(claim(store.rows.key(job)).result()).isEqualTo(ClaimAnswer.Result.QUEUED);
         assertThat(store.rows.job(job).getLane()).isEqualTo("single");
         store.rows.changeTime(job, REFUND_JOBS.WAKE_AT, "wake_at - INTERVAL 1 SECOND");
-        assertThat(instance(store.transactions, new PermitBalances()).admitDueWork()).hasSize(1);
+        assertThat(instance(store.transactions, new PermitBalances()).admitDueWork())
+                .hasSize(1);
     }
 
     @Test
@@ -346,7 +351,8 @@ class AdmissionsTest {
             Rows counters = new Rows(new Transactions(one));
             long before = counters.rowsRead();
 
-            List<Admissions.Work> work = instance(new Transactions(one), balances).admitDueWork();
+            List<Admissions.Work> work =
+                    instance(new Transactions(one), balances).admitDueWork();
 
             assertThat(work).anyMatch(each -> ((Admissions.Refund) each).jobId() == like);
             assertThat(counters.rowsRead() - before).isLessThan(300);
@@ -365,14 +371,17 @@ class AdmissionsTest {
     /** Accepts refunds with the keys {@code name-0}, {@code name-1} and so on, and returns their ids. */
     private List<Long> accept(String caller, String name, int count, boolean bulk) {
         Scope scope = new Scope(caller);
-        store.payments.register(new Payment(scope, name, new Payment.At(LEDGER, ACCOUNT, name), new Money(10_000, "EUR")));
+        store.payments.register(
+                new Payment(scope, name, new Payment.At(LEDGER, ACCOUNT, name), new Money(10_000, "EUR")));
         return IntStream.range(0, count)
                 .mapToObj(n -> new RefundRequest(
                         new RefundKey(scope, new OperationKey(name + "-" + n)),
                         name,
                         new Money(100, "EUR"),
                         new RefundRequest.Extras(null, Map.of(), bulk)))
-                .map(request -> ((AcceptAnswer.Accepted) store.acceptances.accept(request)).refund().jobId())
+                .map(request -> ((AcceptAnswer.Accepted) store.acceptances.accept(request))
+                        .refund()
+                        .jobId())
                 .toList();
     }
 
@@ -394,7 +403,9 @@ class AdmissionsTest {
     }
 
     private List<Admissions.Refund> admitted() {
-        return admissions.admitDueWork().stream().map(Admissions.Refund.class::cast).toList();
+        return admissions.admitDueWork().stream()
+                .map(Admissions.Refund.class::cast)
+                .toList();
     }
 
     private ClaimAnswer claim(Admissions.Work work) {
@@ -415,8 +426,9 @@ class AdmissionsTest {
     }
 
     private void limit(double perSecond) {
-        store.rows.execute("INSERT INTO provider_controls (provider, calls_per_second, changed_by, changed_at) VALUES ('ledger', "
-                + perSecond + ", 'test', UTC_TIMESTAMP(6))");
+        store.rows.execute(
+                "INSERT INTO provider_controls (provider, calls_per_second, changed_by, changed_at) VALUES ('ledger', "
+                        + perSecond + ", 'test', UTC_TIMESTAMP(6))");
     }
 
     private void timePasses() {

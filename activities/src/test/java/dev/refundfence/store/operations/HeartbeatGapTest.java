@@ -101,6 +101,14 @@ class HeartbeatGapTest {
     }
 
     @Test
+    void a_long_outage_after_which_temporal_has_lost_its_record_asks_because_this_may_be_an_old_primary() {
+        twoHoursPassWithoutTemporal();
+        temporal.empty();
+
+        assertThat(first.check().state()).isEqualTo(QUESTIONED);
+    }
+
+    @Test
     void question_names_the_last_heartbeat_but_a_loss_begins_with_the_outage_of_temporal() {
         Instant outage = lastHeartbeat().minus(Duration.ofMinutes(135));
         twoHoursPassWithoutTemporal();

@@ -164,11 +164,14 @@ final class RefundRuns {
         return new NoAnswerException("no answer through Temporal: " + what, cause);
     }
 
-    // The server reports this in two ways: the run closed before the update began, or while it waited.
+    // The server reports this in three ways: the run closed before the update began, or while it waited, or a signal
+    // arrived while
+    // the run was closing, so that its task failed.
     private static boolean hitClosingRun(WorkflowException e) {
         boolean closedWhileWaiting = e.getCause() instanceof ApplicationFailure failure
                 && "AcceptedUpdateCompletedWorkflow".equals(failure.getType());
-        return closedWhileWaiting || Status.fromThrowable(e).getCode() == Status.Code.NOT_FOUND;
+        Status.Code code = Status.fromThrowable(e).getCode();
+        return closedWhileWaiting || code == Status.Code.NOT_FOUND || code == Status.Code.FAILED_PRECONDITION;
     }
 
     private static <R> UpdateOptions<R> update(String id) {
