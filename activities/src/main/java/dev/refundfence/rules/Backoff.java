@@ -3,7 +3,7 @@ package dev.refundfence.rules;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Capped exponential backoff. There is no jitter, because the provider's gate already spreads refunds that are due together. */
+/** Capped exponential backoff. There is no jitter, because the dispatcher already spreads refunds that are due together. */
 public final class Backoff {
 
     // About as long as a lost packet or a provider's restart takes.

@@ -25,7 +25,8 @@ public final class SendRules {
     /** After this wait for its refund, a customer may have been paid by hand. */
     public static final Duration LONG_WAIT = Duration.ofMinutes(10);
 
-    // As counted at Stripe, and at the ledger.
+    // Measured: a payment's second refund takes five requests at Stripe. At the ledger, a send after a long wait takes
+    // three, because the payment is read first.
     private static final int REQUESTS_AFTER_EARLIER_REFUNDS = 5;
     private static final int REQUESTS_AFTER_A_LONG_WAIT = 3;
 

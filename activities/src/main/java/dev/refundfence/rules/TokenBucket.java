@@ -13,12 +13,12 @@ import java.time.temporal.ChronoUnit;
  */
 public record TokenBucket(double perSecond, double permits) {
 
-    // Unused time is kept for this long, so that a late round of the dispatcher wastes none. It is also the largest
-    // burst.
+    // The bucket's capacity, in seconds of the limit. A round of the dispatcher that is this late wastes no permit.
     private static final double BURST_SECONDS = 0.3;
 
     // Bounds the wait after operators have raised a very low limit, and after the clock was set back.
     private static final double LONGEST_DEBT_SECONDS = 10;
+    // In permits. At 0.2 requests a second, ten seconds are two permits, which is less than one send can take.
     private static final double LONGEST_DEBT_OF_A_LOW_LIMIT = 5;
 
     private static final double MICROS_PER_SECOND = 1e6;

@@ -118,14 +118,14 @@ abstract class ProviderCommand extends PrintingCommand {
             mixinStandardHelpOptions = true,
             description = "Sets or shows a provider's rate limit, shared by all instances.",
             footer =
-                    "After an idle period, one second may see twice as many calls. Set half of the provider's hard limit.")
+                    "The limit holds within a tenth over ten seconds. One second may see twice as many requests.")
     static final class RateLimit extends ProviderCommand {
 
         @Parameters(
                 index = "1",
                 arity = "0..1",
                 paramLabel = "N",
-                description = "Calls per second, look-ups and sends together; omit it to show the limit.")
+                description = "Requests per second, of every kind; omit it to show the limit.")
         private @Nullable Double callsPerSecond;
 
         @Option(names = "--reason", description = "The reason, for the record; required with N.")

@@ -153,7 +153,7 @@ public final class Dispatcher {
     }
 
     private void lookUp(Admissions.OutflowLookUp lookUp) {
-        // If the database fails, the provider's other look-ups rest too.
+        // An exception, such as a database failure, counts as a refusal, which pauses the provider's other look-ups.
         OutflowCalls.Ending ending = OutflowCalls.Ending.TURNED_AWAY;
         try {
             ending = balances.spend(

@@ -42,7 +42,7 @@ final class Sweep {
         this.client = client;
     }
 
-    /** Makes work due whose cause for waiting is gone. The dispatcher then takes that work. */
+    /** Lifts left-over holds, releases refunds after a top-up, rechecks disputes and matches orphans. The dispatcher takes what becomes due. */
     @Scheduled(fixedDelayString = "${refunds.sweep-every:5s}", initialDelayString = "${refunds.sweep-every:5s}")
     void pass() {
         try {

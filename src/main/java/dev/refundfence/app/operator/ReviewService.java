@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Passes operators' decisions to {@link Resolutions}, which checks them, and wakes the refund's workflow afterwards. Refusals are thrown
- * as {@link ProblemException}. Thread-safe.
+ * Passes operators' decisions to {@link Resolutions}, which checks and applies them. Refusals are thrown as
+ * {@link ProblemException}. Thread-safe.
  */
 public final class ReviewService {
 

@@ -31,7 +31,7 @@ import org.springframework.boot.context.properties.bind.Name;
  * @param connectTimeout How long connecting may take. The default is its contract's.
  * @param readTimeout How long a call may take, from the first byte of the request to the last byte of the reply. The
  *     default is its contract's.
- * @param callsPerSecond The rate limit for sends and look-ups together, across all workers. The default is its
+ * @param callsPerSecond The rate limit for all requests to the provider, across all instances. The default is its
  *     contract's.
  * @param settlementFormat The report that {@code ./refunds reconcile} takes besides the plain form: {@code stripe},
  *     {@code adyen}, {@code paypal}, or one that you have added. The default is the one named like its type, if there

@@ -40,8 +40,7 @@ final class WorkflowRegistry implements Owner.Registry {
     private static final String MEMO = "owner";
     private static final DataConverter JSON = DefaultDataConverter.STANDARD_INSTANCE;
 
-    // Temporal leaves workflows with this attribute out of its lists, counts and batch operations, as it does with its
-    // own schedules.
+    // Temporal leaves workflows with this attribute out of its lists, counts and batch operations.
     private static final SearchAttributes UNLISTED = SearchAttributes.newBuilder()
             .putIndexedFields(
                     "TemporalNamespaceDivision",

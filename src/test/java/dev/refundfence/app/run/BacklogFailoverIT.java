@@ -192,7 +192,7 @@ class BacklogFailoverIT {
         assertThat(lost).as("lost").isZero();
         assertThat(people).as("needed a person").isZero();
         assertThat(count("refund_jobs WHERE state = 'succeeded'")).isEqualTo(REFUNDS);
-        // docs/how-to/operate.md: a call may begin up to five seconds after its claim.
+        // After a stall, the calls of claims that are up to five seconds old go out together.
         assertThat(List.of(1, 10, 60))
                 .allSatisfy(window -> assertThat(mostWithin(times, window)).isLessThanOrEqualTo(LIMIT * (window + 6L)));
     }

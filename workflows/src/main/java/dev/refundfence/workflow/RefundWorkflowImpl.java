@@ -41,8 +41,8 @@ import org.jspecify.annotations.Nullable;
  * only a delay.
  */
 public final class RefundWorkflowImpl implements RefundWorkflow {
-    // The dispatcher wakes only the refunds that the database knows. A run whose row a restore has lost ends by this
-    // timer.
+    // The dispatcher wakes only the refunds that are in the database. If a restore has lost the row, this timer makes
+    // the run claim again, find no refund, and end.
     private static final Duration RECHECK = Duration.ofDays(1);
 
     private final OperatorView view;

@@ -110,7 +110,7 @@ public final class Witnesses {
         }
     }
 
-    // Everything is forgotten, because it may be among the commits that the adoption has given up.
+    // A new epoch forgets all witnesses, because they may be among the lost commits that the adoption has accepted.
     private void advance(long seen) {
         if (seen > epoch) {
             epoch = seen;
@@ -148,7 +148,7 @@ public final class Witnesses {
         return new Heartbeat(instance, ++issued, epoch, Map.copyOf(transitions));
     }
 
-    /** Remembers the confirmed heartbeat of a check. A database loses its newest commits first, so it replaces its transitions. */
+    /** Remembers the confirmed heartbeat of a check. A database loses its newest commits first, so this heartbeat now vouches for its transitions. */
     public synchronized void confirm(Heartbeat heartbeat, long inEpoch) {
         heartbeat.transitions().forEach(transitions::remove);
         rememberBeat(inEpoch, heartbeat.beat());
@@ -156,7 +156,7 @@ public final class Witnesses {
 
     private record Stored(long epoch, long beat) {}
 
-    /** Raises the heartbeat in the transaction of {@code sql}. A heartbeat that is behind stays so, because it shows an earlier loss. */
+    /** Raises the heartbeat in the transaction of {@code sql}. A stored beat below the remembered one is evidence of a loss, and is left for the next check. */
     void raiseHeartbeat(DSLContext sql) {
         Stored remembered;
         synchronized (this) {

@@ -300,7 +300,7 @@ public final class RefundIntake {
         Permits permits = admissions.admitAtOnce(row, payment.getRefundedMinor() + payment.getOutsideMinor() > 0);
         if (permits != null) {
             Transactions.afterCommit(sql, () -> start.accept(Jobs.request(row)));
-            // Repeated requests must not use up the rate limit.
+            // A repeated request rolls back, and must not use up the rate limit.
             Transactions.afterRollback(sql, () -> admissions.giveBack(permits));
         }
     }

@@ -55,16 +55,15 @@ public final class Admissions {
 
     private static final Logger LOG = LoggerFactory.getLogger(Admissions.class);
 
-    // Unclaimed admissions go out together when a stalled Temporal resumes, so they may hold only this much of the
-    // limit.
+    // Unclaimed admissions go out together when a stalled Temporal resumes, so their permits are limited to this many
+    // seconds of the rate limit: 15 permits at 25 requests a second.
     private static final double UNCLAIMED_SECONDS = 0.6;
     // At least two, so that one stuck workflow does not stop a provider with a low limit.
     private static final int FEWEST_UNCLAIMED = 2;
     private static final int MOST_UNCLAIMED = 64;
     private static final int MOST_OUTFLOW_LOOK_UPS = 16;
 
-    // While nothing waits, each instance holds this much of the limit, so that it can admit a new refund without a
-    // statement.
+    // While nothing waits, each instance holds the permits of this many seconds, so that admitAtOnce needs no SQL.
     private static final double RESERVE_SECONDS = 0.2;
 
     // A provider that has refused the look-up of one outflow would refuse the next ones too.
@@ -126,6 +125,7 @@ public final class Admissions {
         final Account account;
         final WorkQueue.RoundRobin turns = new WorkQueue.RoundRobin();
         final Set<Long> outflowsInFlight = ConcurrentHashMap.newKeySet();
+        // How many new refunds may skip the queue until the next round; zero or less while others wait.
         final AtomicInteger placesAtOnce = new AtomicInteger();
         boolean takesNewestOutflows;
         volatile long outflowsRestUntil = System.nanoTime();
@@ -274,7 +274,8 @@ public final class Admissions {
             boolean balanceIsRight = due.isEmpty()
                     ? held >= 0 && held <= 2 * reserve && (held >= reserve * 3 / 4 || !shared.hasRoom())
                     : held == 0;
-            // The longest debt is written too, because the stored one may be longer still.
+            // TokenBucket.of caps a debt. The capped debt must be stored, or a longer stored one would keep it at the
+            // cap until all of that had passed.
             if (!balanceIsRight || !choice.admissible().isEmpty() || shared.isAtLongestDebt()) {
                 choice = transactions.run(sql -> admit(sql, shared, held, reserve));
             }
@@ -296,7 +297,7 @@ public final class Admissions {
             choice.choose(sql);
             mark(sql, choice.admitted);
             double kept = choice.waiting.isEmpty() ? Math.clamp(choice.bucket.permits(), 0, reserve) : 0;
-            // Last, so that the row of all instances is locked only until the commit.
+            // The last statement, because all instances share this row, and it stays locked until the commit.
             int paid = PlainSql.execute(
                     sql,
                     "UPDATE provider_rate_limits SET paid_until = ? WHERE provider = ? AND paid_until = ?",
@@ -381,7 +382,7 @@ public final class Admissions {
                 }
             }
 
-            /** More entries than can be admitted, so a page that is used up shows that its queue is empty. */
+            /** Reads more entries than this round can admit. So if the round takes them all, the queue has no more due work. */
             private List<Work> page(DSLContext sql, WorkQueue queue) {
                 double room = queue.lane() == Lane.NO_CALL ? MOST_UNCLAIMED : bucket.permits() + 1;
                 int size = (int) Math.min(room, MOST_UNCLAIMED) + 1;
@@ -434,7 +435,10 @@ public final class Admissions {
                     });
         }
 
-        /** The newest first in one round and the oldest in the next, so a large file delays no webhook, and webhooks starve no file. */
+        /**
+         * The newest first in one round and the oldest in the next. So the look-ups for a large settlement file do not delay
+         * the one for a new webhook, and a stream of webhooks does not starve the file's.
+         */
         private List<Work> outflows(DSLContext sql, WorkQueue queue, int size) {
             provider.takesNewestOutflows = !provider.takesNewestOutflows;
             return sql.select(OUTFLOWS.ID)

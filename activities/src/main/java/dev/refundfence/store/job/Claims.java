@@ -98,8 +98,8 @@ public final class Claims {
 
     private TransactionResult<ClaimAnswer> claim(LockedRefund refund, UUID claimId, boolean isItsTurn) {
         if (isForAnotherAccount(refund)) {
-            // Its admission stays and runs out, and then the dispatcher replaces the run, which may give it another
-            // worker.
+            // The admission is left to expire. The dispatcher then replaces the run, and the new run may get a worker
+            // that has the refund's merchant account.
             RefundStatus paused = refund.status().withReason("paused: " + StopReason.WRONG_ACCOUNT.word());
             return TransactionResult.rollBack(new ClaimAnswer(Result.PAUSED, paused, null, null));
         }
@@ -111,7 +111,8 @@ public final class Claims {
             return TransactionResult.commit(take(refund, claimId));
         }
         if (wasAdmitted && refusal.result() == Result.QUEUED) {
-            // Otherwise every round would send the refund to the same stopping or lagging worker again.
+            // The admission has expired, or this instance is stopping. Without a delay, every round would hand the
+            // refund to this same worker again.
             refund.row.setWakeAt(refund.now().plus(AFTER_AN_UNUSED_ADMISSION));
         }
         return changed || refund.updateQueue()

@@ -175,8 +175,8 @@ public final class LockedRefund {
     /** Ends its admission, or its wait to be woken, because its workflow is reading the row. An update must follow. */
     void answerWakeUp() {
         row.setPermits(isAdmitted() ? row.getPermits() : 0);
-        // The holder may belong to a run that was replaced. This run must then be woken even if that holder closes the
-        // refund.
+        // If the refund is claimed, the claim may belong to a run that this one has replaced. Nothing else would tell
+        // this run that the old one has closed the refund, so it is woken when that lease ends.
         row.setWakeAt(row.getLeaseUntil());
         row.setLane(Lane.next(this).word());
     }
@@ -193,7 +193,8 @@ public final class LockedRefund {
                                 row.getId());
     }
 
-    // Every change keeps the refund in the right queue, so nobody has to wake its workflow by hand.
+    // Every update puts the refund into the right lane, and the dispatcher then wakes its workflow. For example, a
+    // cancel over HTTP leaves no call due, so it sets wake_at, and the waiting run reads the row and ends.
     private void requeue() {
         if (isAdmitted()) {
             return;

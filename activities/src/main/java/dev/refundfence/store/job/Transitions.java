@@ -33,7 +33,8 @@ public final class Transitions {
     private static final int REASON_LENGTH = 500;
     private static final int ACTOR_LENGTH = 128;
 
-    // These save the statements of a heartbeat. The others may stop money, so each send looks for their heartbeat.
+    // A transition with one of these causes is its own witness, which saves the two statements of a heartbeat. Any
+    // other, such as a cancel, may forbid a send. So it raises the heartbeat, which every send checks (Witnesses).
     private static final Set<Cause> USUAL_CAUSES =
             Set.of(Cause.ACCEPTED, Cause.CLAIMED, Cause.RESCHEDULED, Cause.COMPLETED);
 

@@ -29,7 +29,12 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Notices that the database may have lost commits, or that another has replaced it, and lets an operator settle that (docs/explanation/failover.md).
- * Methods throw the store's exceptions, and {@link Owner.UnavailableException}. Thread-safe.
+ *
+ * <p>The <em>registry</em> is the record in Temporal of which database the namespace uses, its {@link Owner}. The <em>lease</em> is the
+ * time for which this process may send after a check; it is not a claim's lease. A <em>challenge</em> is a flag in the registry by which
+ * an unadopted database asks whether the owner is still in use. An answer shows that this is a copy, and not a failover.
+ *
+ * <p>Methods throw the store's exceptions, and {@link Owner.UnavailableException}. Thread-safe.
  */
 public final class DatabaseWatch {
 
@@ -38,7 +43,8 @@ public final class DatabaseWatch {
 
     private static final Logger LOG = LoggerFactory.getLogger(DatabaseWatch.class);
 
-    // One answer may come from an instance that is just moving to this server.
+    // How many answered challenges prove that the original is in use. One is not enough: it may come from an instance
+    // that is just moving to this server.
     private static final int ANSWERS_OF_A_LIVE_OWNER = 2;
     private static final int REGISTRY_TRIES = 5;
     private static final String NOT_PUBLISHED =
@@ -68,7 +74,7 @@ public final class DatabaseWatch {
         TEMPORAL_UNREACHABLE,
         /** The database has restarted, and other instances have yet to look for their commits. Ends by itself within a lease. */
         DATABASE_RESTARTED,
-        /** Everything was off for long, and operators must say whether the database was restored meanwhile. */
+        /** The heartbeats have a gap, and an approver must say whether the database was restored meanwhile. */
         RESTORE_QUESTION_OPEN,
         /** The database may have lost commits, and an operator must adopt it. */
         DATABASE_NOT_ADOPTED
@@ -162,8 +168,8 @@ public final class DatabaseWatch {
             challenge(entry, owner);
             witnesses.renewLease(started, settings.lease());
         } else if (owner == null || owner.challenged() || owner.epoch() != ours.epoch()) {
-            // If the record was lost, a database that was adopted meanwhile gets until our next check to restore its
-            // own.
+            // If Temporal has lost the record, this may be an old primary. So the lease is renewed only at the next
+            // check, which gives the instances of an adopted successor time to write their record again.
             if (copyHeartbeat(entry, ours, commits) && !hasLostRecord) {
                 witnesses.renewLease(started, settings.lease());
             }
@@ -198,8 +204,8 @@ public final class DatabaseWatch {
         return written;
     }
 
-    // While the challenge stands, no instance of another database renews its lease. So the last such lease began before
-    // now.
+    // While the challenge stands, no instance of the other database renews its lease. So its instances can confirm
+    // cancels for at most one lease from now, and that time is recorded.
     private void challenge(Owner.Entry entry, Owner owner) {
         Owner challenge = owner.challenge(transfersSeen);
         if (!challenge.equals(owner) && write(entry, challenge) && !owner.challenged()) {
@@ -329,8 +335,8 @@ public final class DatabaseWatch {
     }
 
     /**
-     * Gives this process's last commits a witness in the registry, and says that it makes no more, so that nobody waits for it after a
-     * restart of the server. The second is done even if the first throws.
+     * Gives this process's last commits a witness in the registry, and marks its heartbeat as gone, so that no instance waits for it
+     * after a restart of the server. The heartbeat is marked even if the registry cannot be written.
      */
     public synchronized void leave() {
         try {

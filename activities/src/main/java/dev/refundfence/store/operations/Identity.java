@@ -241,7 +241,7 @@ final class Identity {
                 .execute();
     }
 
-    /** Gives the transaction something to commit that does not pass for a sign of life. */
+    /** Writes a dummy row, so that the COMMIT fails on a server that takes no writes. Dated 1970, it counts as no instance's heartbeat. */
     void touch() {
         sql.execute("INSERT INTO heartbeats (instance, beat, at) VALUES ('refused', 0, '1970-01-01')"
                 + " ON DUPLICATE KEY UPDATE beat = beat + 1");

@@ -19,7 +19,8 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the heartbeats of all instances say. An instance that was running when the server stopped may be the only witness of a loss.
+ * The heartbeats of all instances, as one check has read them. An instance that was running when the database server stopped may be
+ * the only one to know of a lost commit. So after a restart, sends wait until each has checked again, or has stayed away for a lease.
  *
  * @param serverStart {@link Witnesses#SERVER_START}
  * @param firstReached when this process first reached the server after that start, which may have been followed by a long recovery
@@ -101,7 +102,7 @@ record RollCall(
     }
 
     /**
-     * Since when the database may have been restored or replaced without any witness to tell; null if it cannot have been.
+     * The start of a gap in which the database may have been restored or replaced unnoticed; null if there is no such gap.
      *
      * @param hasBeaten whether this process has left a heartbeat before. That does not excuse a gap, because the process may have been cut
      *     off while others went on.
@@ -116,8 +117,8 @@ record RollCall(
         if (temporalHasNoRecord && checked.plus(settings.maxHeartbeatGap()).isBefore(now)) {
             return checked;
         }
-        // Heartbeats that Temporal has not seen were known only to the instances, and count only while one of them
-        // lives.
+        // Example: Temporal fails at 10:00, and the last instance stops at 10:30. A restore to 10:15 would go
+        // unnoticed, because only the instances remembered the heartbeats after 10:00.
         boolean endedWithoutTemporal = !hasBeaten
                 && lastBeat.isBefore(aLeaseAgo())
                 && checked.plus(settings.lease()).isBefore(lastBeat);
@@ -126,7 +127,7 @@ record RollCall(
         return endedWithoutTemporal || gap.compareTo(settings.maxHeartbeatGap()) > 0 ? lastBeat : null;
     }
 
-    /** Stops waiting for instances that have been silent for a lease. A frozen one may hold its row's lock, and is left for a later check. */
+    /** Marks the instances as gone that have been silent for a lease. A frozen one may hold its row's lock, and is left for a later check. */
     void close(DSLContext sql) {
         Map<String, Instant> silent = silentSinceBefore(aLeaseAgo());
         if (!isOver()) {

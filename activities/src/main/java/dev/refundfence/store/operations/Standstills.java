@@ -226,7 +226,7 @@ public final class Standstills {
             return Lane.of(row.getLane());
         }
 
-        // Not by due_at, which every admission moves on.
+        // Not by due_at: each admission sets that anew, so a refund that no workflow claims would never look overdue.
         boolean isDueSince(Instant time) {
             Instant due = Jobs.dueAt(row);
             return due != null && due.isBefore(time);

@@ -1,4 +1,4 @@
-/** Provider controls, adoption of a database server, overdue refunds, backlog counts and the audit of our records. */
+/** Provider controls, adoption of a database server, standstills, backlog counts and the audit of our records. */
 @NullMarked
 package dev.refundfence.store.operations;
 

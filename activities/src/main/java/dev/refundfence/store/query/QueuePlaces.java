@@ -101,7 +101,7 @@ public final class QueuePlaces {
         var counted = sql.select(DSL.count(), DSL.max(front.field(REFUND_JOBS.ID)))
                 .from(front)
                 .fetchSingle();
-        // Ids are given in the order of acceptance. The estimate takes every refund in between for one of this queue.
+        // Ids are given in the order of acceptance. The estimate assumes that all ids in between are in this queue.
         return counted.value1() < MOST_COUNTED
                 ? counted.value1()
                 : MOST_COUNTED + Math.max(0, row.getId() - counted.value2() - 1);

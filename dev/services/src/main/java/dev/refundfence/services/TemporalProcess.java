@@ -13,7 +13,7 @@ final class TemporalProcess implements ServerControl {
 
     /**
      * Settings that differ from the defaults. Without the first, each workflow step waits 50 ms. With one partition, a task queue's
-     * rate limit is applied evenly.
+     * rate limit is applied evenly; only the benchmark's naive workflow has such a limit.
      */
     static final List<String> DYNAMIC_CONFIG = List.of(
             "history.transferProcessorMaxPollRPS=2000",

@@ -297,7 +297,7 @@ public record ProviderContract(
      *
      * @param connect the time-out for connecting
      * @param read the time-out for the whole reply to one request
-     * @param callsPerSecond the rate limit for sends and look-ups together
+     * @param callsPerSecond the rate limit, in HTTP requests: those of sends, look-ups and reads of payments together
      */
     public record Wire(Duration connect, Duration read, double callsPerSecond) {
 

@@ -165,8 +165,7 @@ final class RefundRuns {
     }
 
     // The server reports this in three ways: the run closed before the update began, or while it waited, or a signal
-    // arrived while
-    // the run was closing, so that its task failed.
+    // arrived while the run was closing, so that its task failed.
     private static boolean hitClosingRun(WorkflowException e) {
         boolean closedWhileWaiting = e.getCause() instanceof ApplicationFailure failure
                 && "AcceptedUpdateCompletedWorkflow".equals(failure.getType());
