@@ -68,7 +68,7 @@ groups:
         for: 5m
         labels: {severity: page}
         annotations:
-          summary: 'Refunds wait for a top-up of {{ $value | printf "%.2f" }} {{ $labels.currency }} at {{ $labels.provider }}'
+          summary: 'Refunds wait for a top-up of at least {{ $value | printf "%.2f" }} {{ $labels.currency }} at {{ $labels.provider }}'
           runbook: docs/how-to/runbook.md#refundbalancelow
 
       - alert: RefundReviewsWaiting

@@ -165,13 +165,6 @@ public record RefundFacts(
                 && !firstSentAt.plus(contract.resendWindow()).isAfter(now);
     }
 
-    /** How many claims were for look-ups. */
-    public int lookUps() {
-        return (int) calls.stream()
-                .filter(call -> call.kind() == NextAction.RECONCILE)
-                .count();
-    }
-
     /** When the first look-up was claimed; empty if none was. */
     public Optional<Instant> firstLookUpAt() {
         return sinceFirstLookUp().findFirst().map(Call::claimedAt);

@@ -99,7 +99,8 @@ public final class RefundPolicy {
         if (!pending.awaitsFunds() && hasExpired(contract.timeLimits().pendingFor(), facts.underWaySince())) {
             return new Review(ReviewReason.PENDING_TOO_LONG, why);
         }
-        return new Reschedule(NextAction.RECONCILE, contract.timeLimits().pollPendingAfter(facts.lookUps()), why);
+        Duration age = Duration.between(facts.underWaySince().orElse(now), now);
+        return new Reschedule(NextAction.RECONCILE, contract.timeLimits().pollPendingAfter(age), why);
     }
 
     private Decision onFailed(Failed failed) {

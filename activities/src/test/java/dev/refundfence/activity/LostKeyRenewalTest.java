@@ -173,6 +173,26 @@ class LostKeyRenewalTest {
         assertThat(state()).isEqualTo("succeeded");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_long_wait_before_the_only_loss_does_not_age_the_lost_keys(boolean isPaidAlready) throws IOException {
+        refusedByAdyen();
+        passes("8 DAY");
+        fake.forgetKeys();
+        fake.topUp(payment);
+        if (isPaidAlready) {
+            paidByLostSendUnderKey(2);
+        }
+        restore();
+
+        sendAgainDespiteTheLoss();
+        work();
+        deliverEvent(2);
+
+        isPaidOnce();
+        assertThat(state()).isEqualTo("succeeded");
+    }
+
     @Test
     void a_refund_that_operators_first_sent_after_the_lost_keys_expired_still_follows_a_top_up() throws IOException {
         firstSentAfterTheLostKeysExpired();

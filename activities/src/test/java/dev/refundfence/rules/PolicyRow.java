@@ -29,19 +29,24 @@ enum PolicyRow {
     MISMATCH("Mismatch", "amount, currency or payment differ from the order", "review amount_mismatch", """
             mismatch | send 0 mismatch | mismatch | usual | 1 | review amount_mismatch
             """),
-    PENDING("Pending", "within `pending-for`: poll at the `polling` delays", "reschedule reconcile", """
+    PENDING(
+            "Pending",
+            "within `pending-for`: poll at the `polling` delay for the refund's age",
+            "reschedule reconcile",
+            """
             pending, first delay                  | send 0 pending                                                                | pending | usual | 1             | reschedule reconcile 60.0s
+            pending, after an early look-up       | send 0 pending, look-up 5 pending                                             | pending | usual | 6             | reschedule reconcile 60.0s
             pending, second delay                 | send 0 pending, look-up 60 pending                                            | pending | usual | 61            | reschedule reconcile 300.0s
             pending, last delay repeats           | send 0 pending, look-up 60 pending, look-up 360 pending, look-up 3960 pending | pending | usual | 3961          | reschedule reconcile 3600.0s
             pending, sent long after a refusal    | send 0 declined, send 604800 pending                                          | pending | usual | 604801        | reschedule reconcile 60.0s
-            pending, just within the limit        | send 0 pending, look-up 60 pending                                            | pending | usual | 604799.999999 | reschedule reconcile 300.0s
+            pending, just within the limit        | send 0 pending, look-up 60 pending                                            | pending | usual | 604799.999999 | reschedule reconcile 3600.0s
             """),
     QUEUED(
             "Pending",
             "the provider holds the refund until a top-up: poll without a time limit",
             "reschedule reconcile",
             """
-            queued beyond the limit | send 0 pending | queued | usual | 604800 | reschedule reconcile 60.0s
+            queued beyond the limit | send 0 pending | queued | usual | 604800 | reschedule reconcile 3600.0s
             """),
     PENDING_TOO_LONG(
             "Pending",

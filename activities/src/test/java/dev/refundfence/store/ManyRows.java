@@ -60,6 +60,10 @@ record ManyRows(StoreFixture store) {
             INSERT INTO outbox_events (event_id, scope, job_id, type, payload, created_at, next_try_at, dead_at)
             SELECT LPAD(id, 36, '0'), scope, id, 'refund.accepted', '{}', created_at,
                 IF(hold = 'turn', created_at, NULL), IF(hold = 'turn', NULL, created_at) @jobs AND hold IN ('turn', 'approval')""", """
+            INSERT INTO review_resolutions (scope, payment_id, job_id, attempt, request_hash, version, status, resolution, effect,
+                evidence, reason, proposed_by, proposed_at)
+            SELECT scope, payment_id, id, attempt, request_hash, REPEAT('0', 32), 'waiting', 'send_again', 'send 15.00 EUR',
+                'seen', 'checked', 'ann', created_at @jobs AND waits_for = 'returned'""", """
             INSERT INTO operator_actions (operator, action, scope, operation_key, at)
             SELECT 'ann', 'ask', scope, operation_key, created_at @jobs AND hold = 'approval'""");
 

@@ -145,8 +145,7 @@ class ScaleTest {
         lists.put("reviews", () -> reviews.open(new Reviews.Page(null, null, null, PAGE)));
         lists.put(
                 "reviews of a rare reason", () -> reviews.open(new Reviews.Page("request_altered", null, null, PAGE)));
-        lists.put("orphans", () -> reviews.orphans(0, PAGE));
-        lists.put("low balances", new LowBalances(transactions)::list);
+        lists.put("recent orphans", () -> reviews.recentOrphans(PAGE));
         lists.put("waiting events", () -> events.waiting(null, PAGE));
         lists.put("dead events", () -> events.dead(null, PAGE));
         Map.of(
@@ -242,6 +241,14 @@ class ScaleTest {
         }
 
         assertThat(List.of(inReview, held)).containsOnly(1_100 + MORE_OF_EACH_KIND);
+    }
+
+    @Test
+    void first_page_of_orphans_reaches_one_behind_thousands_of_explained_ones() {
+        store.asOwner("DELETE FROM dismissed_orphans WHERE observation_id ="
+                + " (SELECT id FROM provider_observations WHERE dedup_key = 'succeeded-b-999')");
+
+        assertThat(new Reviews(store.transactions).orphans(0, PAGE).items()).hasSize(1);
     }
 
     @Test

@@ -117,8 +117,7 @@ abstract class ProviderCommand extends PrintingCommand {
             name = "rate-limit",
             mixinStandardHelpOptions = true,
             description = "Sets or shows a provider's rate limit, shared by all instances.",
-            footer =
-                    "The limit holds within a tenth over ten seconds. One second may see twice as many requests.")
+            footer = "The limit holds within a tenth over ten seconds. One second may see twice as many requests.")
     static final class RateLimit extends ProviderCommand {
 
         @Parameters(

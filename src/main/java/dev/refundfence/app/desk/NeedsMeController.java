@@ -119,7 +119,7 @@ class NeedsMeController {
                 .collect(Collectors.groupingBy(LowBalance::provider, TreeMap::new, Collectors.toList()))
                 .forEach((provider, balances) -> alerts.add(new Alert(
                         say("low_balance.title", Words.provider(provider)),
-                        Words.missing(balances, reader),
+                        Words.missingAtLeast(balances, reader),
                         "/desk/providers")));
         if (now.orphans() > 0) {
             alerts.add(new Alert(

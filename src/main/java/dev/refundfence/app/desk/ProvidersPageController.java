@@ -7,6 +7,7 @@ import dev.refundfence.app.limits.RateLimits;
 import dev.refundfence.app.operator.ProviderService;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.store.job.LowBalances;
 import dev.refundfence.store.job.LowBalances.LowBalance;
 import dev.refundfence.store.operations.BacklogCounts;
 import dev.refundfence.store.operations.BacklogCounts.Backlog;
@@ -39,18 +40,21 @@ class ProvidersPageController {
     private final ProviderService service;
     private final RateLimits rateLimits;
     private final BacklogCounts backlog;
+    private final LowBalances balances;
 
     ProvidersPageController(
             Providers providers,
             ProviderControls controls,
             ProviderService service,
             RateLimits rateLimits,
-            BacklogCounts backlog) {
+            BacklogCounts backlog,
+            LowBalances balances) {
         this.providers = providers;
         this.controls = controls;
         this.service = service;
         this.rateLimits = rateLimits;
         this.backlog = backlog;
+        this.balances = balances;
     }
 
     /**
@@ -89,10 +93,12 @@ class ProvidersPageController {
     String show(Model model) {
         Backlog now = backlog.read();
         List<Calls> calls = backlog.recentCalls();
+        List<LowBalance> missing = balances.list();
         Set<String> names = new TreeSet<>(providers.names());
         names.addAll(now.paused().keySet());
         model.addAttribute(
-                "cards", names.stream().map(name -> card(name, now, calls)).toList());
+                "cards",
+                names.stream().map(name -> card(name, now, calls, missing)).toList());
         model.addAttribute(
                 "plots",
                 backlog.sendsByHour().stream()
@@ -105,7 +111,7 @@ class ProvidersPageController {
         return "providers";
     }
 
-    private Card card(String name, Backlog now, List<Calls> calls) {
+    private Card card(String name, Backlog now, List<Calls> calls, List<LowBalance> missing) {
         ProviderControl control = controls.of(name);
         Map<Boolean, List<Backlog.Jobs>> byReview = now.jobs().stream()
                 .filter(jobs -> jobs.provider().equals(name))
@@ -123,9 +129,7 @@ class ProvidersPageController {
                 byReview.getOrDefault(true, List.of()).stream()
                         .mapToLong(Backlog.Jobs::count)
                         .sum(),
-                now.lowBalances().stream()
-                        .filter(low -> low.provider().equals(name))
-                        .toList());
+                missing.stream().filter(low -> low.provider().equals(name)).toList());
     }
 
     @PostMapping("/desk/providers/pause")

@@ -83,10 +83,19 @@ final class Words {
 
     /** {@code 5 refunds wait for €225.00}. */
     public static String missing(List<LowBalance> balances, Reader reader) {
-        int refunds = balances.stream().mapToInt(LowBalance::refunds).sum();
+        return missing("low_balance.missing", balances, reader);
+    }
+
+    /** The same for a count that may have stopped at its limit. */
+    static String missingAtLeast(List<LowBalance> balances, Reader reader) {
+        boolean isExact = balances.stream().mapToInt(LowBalance::refunds).sum() < WaitingRefunds.MOST;
+        return missing(isExact ? "low_balance.missing" : "low_balance.missing_at_least", balances, reader);
+    }
+
+    private static String missing(String message, List<LowBalance> balances, Reader reader) {
         return say(
-                refunds < WaitingRefunds.MOST ? "low_balance.missing" : "low_balance.missing_at_least",
-                refunds,
+                message,
+                balances.stream().mapToInt(LowBalance::refunds).sum(),
                 sums(balances, LowBalance::currency, low -> BigInteger.valueOf(low.missingMinor()), reader));
     }
 

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * @param bankReference The bank's reference, for cards the ARN, once the provider has reported it.
  * @param firstSentAt When its first send began.
  * @param nextRunAt When an open refund is due next.
- * @param queuePosition Its place among your single or your bulk refunds that wait for a send to this provider; 1 is next. Above 1,000 it is an estimate. Only the GET of one refund has it.
+ * @param queuePosition Its place among your single or your bulk refunds that wait for a send to this provider; 1 is next. Counting stops at 10,000. Only the GET of one refund has it.
  * @param expectedSendAt An estimate of when a queued refund is sent, from its place and its queue's recent pace. It is missing while that queue sends nothing.
  * @param createdAt When it was accepted.
  * @param updatedAt When it last changed.

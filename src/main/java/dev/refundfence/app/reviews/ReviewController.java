@@ -108,7 +108,7 @@ class ReviewController {
      *
      * @param limit The size of the page, from 1 to 500.
      * @param cursor The {@code next_cursor} of the page before.
-     * @return 200 with {@code {items, next_cursor}}. Each item is {@link Orphan}. A page may be short or empty
+     * @return 200 with {@code {items, next_cursor}}. Each item is {@link Orphan}. A page may be short
      *     and still have a {@code next_cursor}.
      */
     @GetMapping("/orphans")

@@ -13,6 +13,7 @@ import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.intake.RefundIntake;
+import dev.refundfence.store.job.LowBalances;
 import dev.refundfence.store.operations.DatabaseWatch;
 import dev.refundfence.store.operations.DeskSessions;
 import dev.refundfence.store.operations.ProviderControls;
@@ -111,6 +112,7 @@ final class DeskFixture {
                         PaymentQueries.class,
                         RefundSearch.class,
                         QueuePlaces.class,
+                        LowBalances.class,
                         DeskSessions.class,
                         UndeliveredEvents.class,
                         ProviderControls.class)

@@ -294,10 +294,10 @@ class RefundsPropertiesTest {
                 .timeLimits();
 
         int lookUps = 0;
-        Duration next = limits.pollPendingAfter(0);
+        Duration next = limits.pollPendingAfter(Duration.ZERO);
         while (next.compareTo(Duration.ofDays(5)) <= 0) {
             lookUps++;
-            next = next.plus(limits.pollPendingAfter(lookUps));
+            next = next.plus(limits.pollPendingAfter(next));
         }
 
         assertThat(lookUps).isEqualTo(expected);

@@ -244,7 +244,7 @@ public final class FencedCalls {
                 || refund.history().database().restarted()) {
             return StopReason.DATABASE_UNCHECKED;
         }
-        if (refund.history().database().mayLostKeyHaveExpired(refund.row, contract, refund.now())) {
+        if (refund.history().mayLostKeyHaveExpired(refund.row, contract)) {
             return StopReason.LOST_COMMITS;
         }
         StopReason inDoubt = doubt == null ? null : doubt.stopsSend(contract, refund.now());

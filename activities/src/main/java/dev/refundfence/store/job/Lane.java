@@ -55,7 +55,7 @@ public enum Lane {
             return LOOK_UP;
         }
         if (NextAction.of(row.getNextAction()) == NextAction.SEND) {
-            if (refund.history().maySendHavePaid()) {
+            if (refund.history().mayPresentKeyHavePaid(row)) {
                 return RESEND;
             }
             return row.getBulk() && !row.getCancelRequested() ? BULK : SINGLE;

@@ -81,22 +81,26 @@ public record LostCommits(
      *
      * <p>For example, Adyen refuses 45.00 for a low balance on day 0, and pays it on day 1 under the {@linkplain KeyRenewal next key}. A
      * restore loses that send. A send of the same key on day 9 would be the first in our records, but Adyen would pay again. Any number of
-     * renewals may be lost, so no key of the refund counts as younger than its first send or the loss, even after operators have ended the
-     * {@link #doubt}.
+     * renewals may be lost, so no key of the refund counts as younger than the loss, even after operators have ended the {@link #doubt}.
+     *
+     * @param keySentAt the first recorded send under the key that the next send would carry; null if there is none
      */
-    public boolean mayLostKeyHaveExpired(RefundJobsRecord job, ProviderContract contract, Instant now) {
+    boolean mayLostKeyHaveExpired(
+            RefundJobsRecord job, @Nullable Instant keySentAt, ProviderContract contract, Instant now) {
         Instant firstSentAt = job.getFirstSentAt();
         boolean wasInDoubt = job.getClearedEpoch() > 0 || doubt(job, now) != null;
         if (contract.showsOutflows() || !wasInDoubt || firstSentAt == null || lostUntil == null) {
             return false;
         }
-        Instant expiry = firstSentAt.plus(contract.resendWindow());
         if (lostFrom != null && firstSentAt.isBefore(lostFrom.plus(contract.resendWindow()))) {
-            // The first send still counts, because lostFrom does not cover a loss from before the last period of doubt.
-            return !now.isBefore(expiry) || !now.isBefore(lostFrom.plus(contract.resendWindow()));
+            // lostFrom may not cover an earlier loss, whose keys can be as old as the refund's first send.
+            boolean hasEarlierLoss = epoch > 1 || unadopted;
+            Instant sentAt = hasEarlierLoss ? firstSentAt : keySentAt;
+            Instant oldestKey = sentAt != null && sentAt.isBefore(lostFrom) ? sentAt : lostFrom;
+            return !now.isBefore(oldestKey.plus(contract.resendWindow()));
         }
         // A first send after the lost keys had expired relied on the operators' check, and not on any key.
-        return firstSentAt.isBefore(lostUntil) && !now.isBefore(expiry);
+        return firstSentAt.isBefore(lostUntil) && !now.isBefore(firstSentAt.plus(contract.resendWindow()));
     }
 
     /** Ends the refund's doubt. The row must be locked, and updated afterwards. */

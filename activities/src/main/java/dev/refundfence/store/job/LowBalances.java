@@ -19,6 +19,8 @@ import java.util.List;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
+import org.jooq.Record1;
+import org.jooq.Select;
 import org.jooq.impl.DSL;
 
 /**
@@ -64,27 +66,32 @@ public final class LowBalances {
     }
 
     /**
-     * What waits for a top-up at one provider in one currency. Only the 1,000 oldest refunds of a provider are counted.
+     * What waits for a top-up at one provider in one currency.
      *
      * @param missingMinor the sum of the waiting refunds, in minor units. No provider tells us the balance, so a little less may do
      * @param since when the oldest of them was sent, in UTC
      */
     public record LowBalance(String provider, String currency, int refunds, long missingMinor, Instant since) {}
 
-    /** By provider and currency; empty if no refund waits. */
+    /** The exact sums by provider and currency; empty if no refund waits. Reads every refund that waits for a top-up, and no other. */
     public List<LowBalance> list() {
-        return transactions.read(LowBalances::list);
+        return transactions.read(sql ->
+                sum(sql, WaitingRefunds.oldest(sql, LowBalances::waitsForTopUp, DSL.noCondition(), Integer.MAX_VALUE)));
     }
 
-    /** The same, in the caller's transaction. */
-    public static List<LowBalance> list(DSLContext sql) {
+    /** The same for a gauge, in the caller's transaction. Counts only the {@link WaitingRefunds#MOST} oldest refunds of each group. */
+    public static List<LowBalance> atLeast(DSLContext sql) {
+        return sum(sql, WaitingRefunds.oldest(sql, LowBalances::waitsForTopUp));
+    }
+
+    private static List<LowBalance> sum(DSLContext sql, Select<Record1<Long>> refunds) {
         return sql.select(
                         REFUND_JOBS.PROVIDER,
                         REFUND_JOBS.CURRENCY,
                         DSL.count(),
                         DSL.sum(REFUND_JOBS.AMOUNT_MINOR),
                         DSL.min(REFUND_JOBS.LOW_BALANCE_SINCE))
-                .from(WaitingRefunds.rows(WaitingRefunds.oldest(sql, LowBalances::waitsForTopUp)))
+                .from(WaitingRefunds.rows(refunds))
                 .where(REFUND_JOBS.LOW_BALANCE_SINCE.isNotNull())
                 .groupBy(REFUND_JOBS.PROVIDER, REFUND_JOBS.CURRENCY)
                 .orderBy(REFUND_JOBS.PROVIDER, REFUND_JOBS.CURRENCY)

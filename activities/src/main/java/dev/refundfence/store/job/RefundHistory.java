@@ -1,6 +1,7 @@
 package dev.refundfence.store.job;
 
 import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
@@ -340,6 +341,18 @@ public record RefundHistory(
     /** Whether the provider may have carried out one of our sends. */
     boolean maySendHavePaid() {
         return claims.stream().map(Claim::call).anyMatch(call -> call.isOpenSend() && !call.isDeclined());
+    }
+
+    /** Whether a send under the refund's present key is neither declined nor proven failed. */
+    boolean mayPresentKeyHavePaid(RefundJobsRecord job) {
+        return facts(job).openSends().stream().anyMatch(send -> !send.isDeclined()) && !hasFailedForNow();
+    }
+
+    /** See {@link LostCommits#mayLostKeyHaveExpired}. */
+    public boolean mayLostKeyHaveExpired(RefundJobsRecord job, ProviderContract contract) {
+        // The next send replaces a key whose refund has failed.
+        Instant keySentAt = hasFailedForNow() ? null : facts(job).firstSentAt();
+        return database.mayLostKeyHaveExpired(job, keySentAt, contract, now);
     }
 
     /** Whether the provider has replied to a send that it has made or accepted the refund. */

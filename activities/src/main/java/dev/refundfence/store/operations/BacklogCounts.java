@@ -69,7 +69,7 @@ public final class BacklogCounts {
      * @param paused for each provider whose controls were ever changed, whether its sends are paused
      * @param orphans the open orphans among the newest {@link Orphans#WINDOW} observations without a refund
      * @param deadEvents how many outgoing events were given up
-     * @param lowBalances what waits for a top-up
+     * @param lowBalances what waits for a top-up, at least
      */
     public record Backlog(
             List<Jobs> jobs,
@@ -115,7 +115,7 @@ public final class BacklogCounts {
                 paused(sql),
                 Orphans.countRecent(sql),
                 deadEvents(sql),
-                LowBalances.list(sql)));
+                LowBalances.atLeast(sql)));
     }
 
     /** The parts of a {@link Backlog} that are not about single refunds, and cheap to read. */
@@ -124,7 +124,7 @@ public final class BacklogCounts {
     /** As {@link #read}, for these parts only. */
     public Alerts alerts() {
         return transactions.read(
-                sql -> new Alerts(paused(sql), Orphans.countRecent(sql), deadEvents(sql), LowBalances.list(sql)));
+                sql -> new Alerts(paused(sql), Orphans.countRecent(sql), deadEvents(sql), LowBalances.atLeast(sql)));
     }
 
     /**

@@ -22,6 +22,8 @@ import dev.refundfence.store.operations.DatabaseWatch.Obstacle;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,7 +44,11 @@ import org.jspecify.annotations.Nullable;
  * For example, 10,000 refunds that leave at 25 a second are no standstill, however long the last one waits. One refund behind a pause is. The
  * cause is determined only afterwards, so a fault that nobody has foreseen is reported too.
  *
- * <p>A check reads both ends of each queue, and at most the providers' replies of the last {@link #PATIENCE}. Thread-safe.
+ * <p>A backlog also moves while its refunds stop for causes of their own, such as 500 payments that are not captured yet. A provider that
+ * answers look-ups, but every send with HTTP 500, does not move it.
+ *
+ * <p>A check reads both ends of each queue, and at most the claims and replies of the last {@link #PATIENCE} or since a refund's last two
+ * sends. Thread-safe.
  */
 public final class Standstills {
 
@@ -53,6 +59,14 @@ public final class Standstills {
     private static final int ROWS_AT_EACH_END = 10;
     private static final int FRUITLESS_TRIES = 3;
     private static final List<String> NO_ANSWER = List.of("unknown", "not_sent");
+    // Enough for two sends and the look-ups after each.
+    private static final int CLAIMS_READ = 12;
+    private static final List<String> OWN_CAUSES = Arrays.stream(StopReason.values())
+            .filter(stop -> stop == StopReason.TURN_TAKEN
+                    || (stop.reviewReason() != ReviewReason.PROVIDER_UNREACHABLE
+                            && stop.reviewReason() != ReviewReason.REFUSED_FOR_NOW))
+            .map(StopReason::word)
+            .toList();
 
     private final Transactions transactions;
     private final Function<String, @Nullable String> accounts;
@@ -151,10 +165,16 @@ public final class Standstills {
     /** A refund that has waited since then, while the provider has answered no call of the kind that it waits for; null if there is none. */
     private static @Nullable Waiting stuck(DSLContext sql, Account account, List<Waiting> sample, Instant since) {
         for (NextAction action : NextAction.values()) {
-            Waiting refund = sample.stream()
+            List<Waiting> refunds = sample.stream()
                     .filter(waiting -> waiting.row().getNextAction().equals(action.word()))
-                    .filter(waiting -> waiting.isDueSince(since) || waiting.isTriedInVainSince(since))
+                    .toList();
+            Waiting refund = refunds.stream()
+                    .filter(waiting -> waiting.isDueSince(since))
                     .findFirst()
+                    .filter(waiting -> !hasStoppedForOwnCause(sql, account, action, since))
+                    .or(() -> refunds.stream()
+                            .filter(waiting -> waiting.isTriedInVainSince(since))
+                            .findFirst())
                     .orElse(null);
             // Look-ups go on during a pause, so their answers do not show that sends move.
             List<String> kinds = action == NextAction.SEND ? List.of("send") : List.of("send", "lookup");
@@ -162,7 +182,34 @@ public final class Standstills {
                 return refund;
             }
         }
-        return null;
+        return stuckInResends(sql, account, sample, since);
+    }
+
+    /** A refund whose last two sends got no answer, while no other send has got one either; null if there is none. */
+    private static @Nullable Waiting stuckInResends(
+            DSLContext sql, Account account, List<Waiting> sample, Instant since) {
+        return sample.stream()
+                .filter(waiting -> waiting.row().getCreatedAt().isBefore(since) && waiting.isResentInVain())
+                .max(Comparator.comparing(Waiting::lastSendButOne))
+                .filter(waiting -> !hasAnswered(
+                        sql,
+                        account,
+                        List.of("send"),
+                        waiting.lastSendButOne().isBefore(since) ? waiting.lastSendButOne() : since))
+                .orElse(null);
+    }
+
+    private static boolean hasStoppedForOwnCause(DSLContext sql, Account account, NextAction kind, Instant since) {
+        return sql.fetchExists(
+                REFUND_ATTEMPTS
+                        .forceIndex("ix_refund_attempts_ended")
+                        .straightJoin(REFUND_JOBS)
+                        .on(REFUND_JOBS.ID.eq(REFUND_ATTEMPTS.JOB_ID)),
+                REFUND_ATTEMPTS.ENDED_AT.gt(since),
+                REFUND_ATTEMPTS.KIND.eq(kind.word()),
+                REFUND_ATTEMPTS.STOP_REASON.in(OWN_CAUSES),
+                REFUND_JOBS.PROVIDER.eq(account.provider()),
+                REFUND_JOBS.PROVIDER_ACCOUNT.eq(account.name()));
     }
 
     // Reads backwards, and stops at the first answer or at the first observation that is too old.
@@ -219,8 +266,31 @@ public final class Standstills {
 
     private record Account(String provider, String name) {}
 
-    /** A refund in a queue, with its last {@link #FRUITLESS_TRIES} claims or as many as it has. */
-    private record Waiting(RefundJobsRecord row, List<RefundAttemptsRecord> lastTries) {
+    /** A refund in a queue, with its last {@link #CLAIMS_READ} claims or as many as it has, the newest first. */
+    private record Waiting(RefundJobsRecord row, List<RefundAttemptsRecord> claims) {
+
+        List<RefundAttemptsRecord> lastTries() {
+            return claims.stream().limit(FRUITLESS_TRIES).toList();
+        }
+
+        // A look-up that has found the refund has stored the provider's id.
+        boolean isResentInVain() {
+            List<RefundAttemptsRecord> sends = lastTwoSends();
+            return row.getProviderRefundId() == null
+                    && sends.size() == 2
+                    && sends.stream().allMatch(send -> send.getOutcome().equals("unknown"));
+        }
+
+        Instant lastSendButOne() {
+            return lastTwoSends().getLast().getClaimedAt();
+        }
+
+        private List<RefundAttemptsRecord> lastTwoSends() {
+            return claims.stream()
+                    .filter(claim -> claim.getKind().equals(NextAction.SEND.word()) && claim.getOutcome() != null)
+                    .limit(2)
+                    .toList();
+        }
 
         Lane lane() {
             return Lane.of(row.getLane());
@@ -236,15 +306,16 @@ public final class Standstills {
         boolean isTriedInVainSince(Instant time) {
             return Jobs.dueAt(row) != null
                     && row.getCreatedAt().isBefore(time)
-                    && lastTries.size() == FRUITLESS_TRIES
-                    && lastTries.stream().allMatch(Waiting::wasInVain);
+                    && lastTries().size() == FRUITLESS_TRIES
+                    && lastTries().stream().allMatch(Waiting::wasInVain);
         }
 
         boolean wasUnanswered() {
-            return lastTries.stream()
-                    .filter(Waiting::wasInVain)
-                    .anyMatch(attempt -> "unknown".equals(attempt.getOutcome())
-                            || StopReason.UNREACHABLE.word().equals(attempt.getStopReason()));
+            return isResentInVain()
+                    || lastTries().stream()
+                            .filter(Waiting::wasInVain)
+                            .anyMatch(attempt -> "unknown".equals(attempt.getOutcome())
+                                    || StopReason.UNREACHABLE.word().equals(attempt.getStopReason()));
         }
 
         private static boolean wasInVain(RefundAttemptsRecord attempt) {
@@ -284,8 +355,9 @@ public final class Standstills {
                                 .JOB_ID
                                 .eq(row.getId())
                                 .and(REFUND_ATTEMPTS.ATTEMPT.between(
-                                        row.getAttempt() - FRUITLESS_TRIES + 1, row.getAttempt())))
+                                        row.getAttempt() - CLAIMS_READ + 1, row.getAttempt())))
                         .reduce(DSL.falseCondition(), Condition::or))
+                .orderBy(REFUND_ATTEMPTS.ATTEMPT.desc())
                 .fetchGroups(REFUND_ATTEMPTS.JOB_ID, attempt -> attempt);
         return rows.values().stream()
                 .map(row -> new Waiting(row, tries.getOrDefault(row.getId(), List.of())))

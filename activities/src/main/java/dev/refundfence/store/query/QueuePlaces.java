@@ -18,7 +18,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import org.jooq.DSLContext;
 import org.jooq.Field;
-import org.jooq.Table;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
@@ -30,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class QueuePlaces {
 
-    /** So many refunds ahead are counted. Further ones are estimated. */
-    public static final int MOST_COUNTED = 1_000;
+    /** Counting stops at this position, which stands for every place further back too. */
+    public static final int MOST_COUNTED = 10_000;
 
     // The pace is that of the sends among the newest observations, if they are recent.
     private static final int PACE_OBSERVATIONS = 2_000;
@@ -49,14 +48,14 @@ public final class QueuePlaces {
     /**
      * A refund's place among its caller's single or bulk refunds at the same provider account.
      *
-     * @param position 1 for the next to be sent; an estimate above {@link #MOST_COUNTED}
-     * @param expectedSendAt an estimate, by the database's clock; null if this queue has sent nothing lately
+     * @param position 1 for the next to be sent; at most {@link #MOST_COUNTED}
+     * @param expectedSendAt an estimate, by the database's clock; null if this queue has sent nothing lately, or at {@link #MOST_COUNTED}
      */
     public record Place(long position, @Nullable Instant expectedSendAt) {
 
-        /** Whether the position is an estimate. */
-        public boolean isEstimated() {
-            return position > MOST_COUNTED;
+        /** {@link #MOST_COUNTED}, for the desk's template. */
+        public int mostCounted() {
+            return MOST_COUNTED;
         }
     }
 
@@ -77,14 +76,14 @@ public final class QueuePlaces {
                     .get(new Queue(row.getProvider(), row.getProviderAccount(), row.getScope(), row.getBulk()));
             return new Place(
                     position,
-                    perSend == null
+                    perSend == null || position == MOST_COUNTED
                             ? null
                             : now.plus(perSend.multipliedBy(position)).truncatedTo(ChronoUnit.SECONDS));
         });
     }
 
     private static long ahead(DSLContext sql, RefundJobsRecord row) {
-        Table<?> front = DSL.select(REFUND_JOBS.ID)
+        return sql.fetchCount(DSL.selectOne()
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_queue"))
                 .where(
                         REFUND_JOBS.PROVIDER.eq(row.getProvider()),
@@ -95,16 +94,8 @@ public final class QueuePlaces {
                                 .DUE_AT
                                 .lt(row.getDueAt())
                                 .or(REFUND_JOBS.DUE_AT.eq(row.getDueAt()).and(REFUND_JOBS.ID.lt(row.getId()))))
-                .orderBy(REFUND_JOBS.DUE_AT, REFUND_JOBS.ID)
-                .limit(MOST_COUNTED)
-                .asTable("front");
-        var counted = sql.select(DSL.count(), DSL.max(front.field(REFUND_JOBS.ID)))
-                .from(front)
-                .fetchSingle();
-        // Ids are given in the order of acceptance. The estimate assumes that all ids in between are in this queue.
-        return counted.value1() < MOST_COUNTED
-                ? counted.value1()
-                : MOST_COUNTED + Math.max(0, row.getId() - counted.value2() - 1);
+                .limit(MOST_COUNTED - 1)
+                .asTable("front"));
     }
 
     private record Queue(String provider, String account, String scope, boolean bulk) {}

@@ -101,7 +101,7 @@ record OpenSends(Situation situation, ProviderContract contract) {
         RefundHistory history = situation.history();
         // The age of a key whose refund has failed does not matter, because the next send replaces that key.
         return (!history.hasFailedForNow() && facts().isKeyTooOld(contract, history.now()))
-                || history.database().mayLostKeyHaveExpired(situation.row(), contract, history.now());
+                || history.mayLostKeyHaveExpired(situation.row(), contract);
     }
 
     // RefundPolicy opens such a review only when no recorded send can be carried out any more.

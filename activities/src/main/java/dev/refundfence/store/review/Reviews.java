@@ -114,12 +114,17 @@ public final class Reviews {
     public static Table<?> oldest(DSLContext sql) {
         Select<Record1<Long>> refunds = WaitingRefunds.oldest(
                         sql, group -> group.waitsFor().startsWith(WaitingRefunds.REVIEW))
-                .union(DSL.select(REVIEW_RESOLUTIONS.JOB_ID)
-                        .from(REVIEW_RESOLUTIONS.forceIndex("ix_review_resolutions_status"))
-                        .where(REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.WAITING))
-                        .orderBy(REVIEW_RESOLUTIONS.ID.desc())
-                        .limit(WaitingRefunds.MOST));
-        return table(refunds, OPEN_CASES, DSL.noCondition(), WaitingRefunds.MOST, DSL.noCondition());
+                .union(newestProposals(REVIEW_RESOLUTIONS.JOB_ID));
+        return table(
+                refunds, OPEN_CASES, DSL.noCondition(), WaitingRefunds.MOST, newestProposals(REVIEW_RESOLUTIONS.ID));
+    }
+
+    private static Select<Record1<Long>> newestProposals(Field<Long> column) {
+        return DSL.select(column)
+                .from(REVIEW_RESOLUTIONS.forceIndex("ix_review_resolutions_status"))
+                .where(REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.WAITING))
+                .orderBy(REVIEW_RESOLUTIONS.ID.desc())
+                .limit(WaitingRefunds.MOST);
     }
 
     /** As {@link #oldest}, for one refund. */
@@ -132,7 +137,9 @@ public final class Reviews {
                         CASES.PAYMENT_ID.eq(refund.getPaymentId()),
                         CASES.JOB_ID.eq(refund.getId())),
                 WaitingRefunds.MOST,
-                REVIEW_RESOLUTIONS.JOB_ID.eq(refund.getId()));
+                DSL.select(REVIEW_RESOLUTIONS.ID)
+                        .from(REVIEW_RESOLUTIONS)
+                        .where(REVIEW_RESOLUTIONS.JOB_ID.eq(refund.getId())));
     }
 
     private static Table<?> table(
@@ -140,7 +147,7 @@ public final class Reviews {
             String casesIndex,
             Condition whichCases,
             int casesOfEachReason,
-            Condition whichProposals) {
+            Select<Record1<Long>> proposalIds) {
         Condition inReview = REFUND_JOBS.STATE.isNotDistinctFrom(RefundState.MANUAL_REVIEW.word());
         Select<Record> all = listed(
                         REFUND_JOBS.REVIEW_REASON, REFUND_JOBS.AMOUNT_MINOR, REFUND_JOBS.UPDATED_AT, waiting())
@@ -159,17 +166,19 @@ public final class Reviews {
                     .orderBy(CASES.OPENED_AT, CASES.JOB_ID)
                     .limit(casesOfEachReason));
         }
+        Table<?> chosen = proposalIds.asTable("chosen");
         var proposals = listed(
                         DSL.inline(OpenReview.PROPOSED),
                         DSL.coalesce(REFUND_JOBS.AMOUNT_MINOR, PAYMENTS.CAPTURED_MINOR),
                         REVIEW_RESOLUTIONS.PROPOSED_AT,
                         REVIEW_RESOLUTIONS.ID)
-                .from(REVIEW_RESOLUTIONS
+                .from(chosen.straightJoin(REVIEW_RESOLUTIONS.forceIndex("PRIMARY"))
+                        .on(REVIEW_RESOLUTIONS.ID.eq(chosen.field(REVIEW_RESOLUTIONS.ID)))
                         .straightJoin(PAYMENTS)
                         .on(isPayment(REVIEW_RESOLUTIONS.SCOPE, REVIEW_RESOLUTIONS.PAYMENT_ID))
                         .leftJoin(REFUND_JOBS)
                         .on(REFUND_JOBS.ID.eq(REVIEW_RESOLUTIONS.JOB_ID)))
-                .where(REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.WAITING), inReview.not(), whichProposals)
+                .where(REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.WAITING), inReview.not())
                 .and(REVIEW_RESOLUTIONS.ATTEMPT.isNotDistinctFrom(REFUND_JOBS.ATTEMPT))
                 .and(Orphans.noRow(
                         CASES,
@@ -179,7 +188,7 @@ public final class Reviews {
         return all.unionAll(proposals).asTable("reviews");
     }
 
-    /** A page of what needs an operator's attention, the oldest first. */
+    /** A page of what needs an operator's attention, the oldest first. {@link OpenReview#PROPOSED} covers the {@link WaitingRefunds#MOST} newest proposals. */
     public List<OpenReview> open(Page page) {
         return transactions.read(sql -> {
             PageCursor after = page.after();
@@ -189,7 +198,7 @@ public final class Reviews {
                     follows(after, CASES.OPENED_AT, DSL.coalesce(CASES.JOB_ID, DSL.inline(0L))),
                     equalIfGiven(CASES.REASON, page.reason()),
                     equalIfGiven(PAYMENTS.PROVIDER, page.provider()));
-            Table<?> reviews = table(refunds, OPEN_CASES, cases, page.limit(), DSL.noCondition());
+            Table<?> reviews = table(refunds, OPEN_CASES, cases, page.limit(), newestProposals(REVIEW_RESOLUTIONS.ID));
             Field<Instant> since = reviews.field("updated_at", REFUND_JOBS.UPDATED_AT.getDataType());
             Field<Long> id = reviews.field("id", REFUND_JOBS.ID.getDataType());
             Condition wanted = DSL.and(
@@ -242,9 +251,15 @@ public final class Reviews {
                 .fetch(Records.mapping(ProposalSummary::new)));
     }
 
-    /** A page of open orphans, the oldest first. {@code after} is the {@code next} of the previous page, or 0. */
+    /** A page of open orphans, the oldest first, which is empty only at the end. {@code after} is the {@code next} of the previous page, or 0. */
     public Orphans.Page orphans(long after, int limit) {
-        return transactions.read(sql -> Orphans.page(sql, after, limit));
+        return transactions.read(sql -> {
+            Orphans.Page page = Orphans.page(sql, after, limit);
+            while (page.items().isEmpty() && page.next() != null) {
+                page = Orphans.page(sql, page.next(), limit);
+            }
+            return page;
+        });
     }
 
     /** The first of the open orphans that {@link Orphans#countRecent} counts. */

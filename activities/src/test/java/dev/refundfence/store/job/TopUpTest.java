@@ -90,6 +90,25 @@ class TopUpTest {
     }
 
     @Test
+    void the_missing_sum_covers_more_refunds_than_a_gauge_counts() {
+        store.queueCopiesOf(store.accepted(), WaitingRefunds.MOST);
+        store.asOwner("UPDATE refund_jobs SET low_balance_since = created_at");
+
+        assertThat(balances.list())
+                .extracting(LowBalance::refunds, LowBalance::missingMinor)
+                .containsExactly(tuple(1_001, 1_001 * 1_500L));
+    }
+
+    @Test
+    void a_released_refund_queues_like_a_first_send_because_its_failed_send_has_paid_nothing() {
+        long job = waiting(failed("pr-1"));
+
+        release();
+
+        assertThat(store.rows.dueLane(job)).isEqualTo(Lane.SINGLE);
+    }
+
+    @Test
     void a_queued_refund_is_looked_up_after_the_top_up_and_waits_until_the_provider_says_otherwise() {
         long job = waiting(new Pending("pr-1", "queued", true));
         topUp();

@@ -139,6 +139,37 @@ class StandstillsTest {
     }
 
     @Test
+    void backlog_moves_while_its_refunds_stop_for_causes_of_their_own() {
+        overdue();
+        tryOnce(store.accepted(), NextAction.SEND, new ProviderOutcome.NotSent(StopReason.NOT_CAPTURED));
+        assertThat(causes()).isEmpty();
+
+        store.asOwner("UPDATE refund_attempts SET ended_at = " + LONG_AGO);
+        assertThat(causes()).containsExactly(Cause.UNKNOWN);
+    }
+
+    @Test
+    void unanswered_resends_are_a_standstill_although_look_ups_work_until_another_send_is_answered() {
+        long refund = acceptedLongAgo();
+        for (int sends = 0; sends < 2; sends++) {
+            assertThat(causes()).isEmpty();
+            store.rows.execute("UPDATE refund_jobs SET next_action = 'send'");
+            tryOnce(refund, NextAction.SEND, new ProviderOutcome.Unknown("HTTP 500"));
+            for (int lookUps = 0; lookUps < 3; lookUps++) {
+                store.rows.execute("UPDATE refund_jobs SET next_action = 'reconcile'");
+                tryOnce(refund, NextAction.RECONCILE, new ProviderOutcome.NotFound("key"));
+            }
+        }
+        assertThat(causes()).containsExactly(Cause.PROVIDER_UNREACHABLE);
+
+        Fence sent = store.held();
+        store.conclude(sent, NextAction.SEND, StoreFixture.succeeded(sent));
+        store.asOwner("UPDATE provider_observations SET received_at = " + LONG_AGO);
+        store.asOwner("UPDATE refund_attempts SET claimed_at = claimed_at - INTERVAL 1 HOUR");
+        assertThat(causes()).isEmpty();
+    }
+
+    @Test
     @Tag("slow")
     void check_reads_neither_the_backlog_nor_history_and_finds_the_cause_behind_the_backlog() {
         long front = overdue();

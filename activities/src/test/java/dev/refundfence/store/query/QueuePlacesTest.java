@@ -78,13 +78,13 @@ class QueuePlacesTest {
 
     @Test
     @Tag("slow")
-    void place_far_back_is_estimated_without_reading_the_backlog() {
+    void counting_stops_far_back_without_reading_the_whole_backlog() {
         long front = store.accepted();
-        store.queueCopiesOf(front, 19_999);
+        store.queueCopiesOf(front, 31_999);
         store.asOwner("ANALYZE TABLE refund_jobs");
         var last = new RefundKey(
                 StoreFixture.SHOP,
-                new OperationKey(store.rows.key(front).operationKey().value() + "-19999"));
+                new OperationKey(store.rows.key(front).operationKey().value() + "-31999"));
 
         try (HikariDataSource one = Databases.pool(store.login(), "one", 1)) {
             Rows counters = new Rows(new Transactions(one));
@@ -92,8 +92,7 @@ class QueuePlacesTest {
 
             Place place = place(new Transactions(one), last);
 
-            assertThat(place.position()).isEqualTo(20_000);
-            assertThat(place.isEstimated()).isTrue();
+            assertThat(place).isEqualTo(new Place(QueuePlaces.MOST_COUNTED, null));
             assertThat(counters.rowsRead() - before).isLessThan(3 * QueuePlaces.MOST_COUNTED);
         }
     }

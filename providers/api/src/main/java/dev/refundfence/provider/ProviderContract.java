@@ -279,16 +279,23 @@ public record ProviderContract(
 
         /** The wait after {@code lookUps} look-ups of something that no webhook reports, such as a capture. */
         public Duration pollAfter(int lookUps) {
-            return delay(polling, lookUps);
+            return polling.get(Math.min(lookUps, polling.size() - 1));
         }
 
-        /** The wait before the next look-up of a pending refund that has had {@code lookUps} look-ups. */
-        public Duration pollPendingAfter(int lookUps) {
-            return delay(pollingWithWebhooks.isEmpty() ? polling : pollingWithWebhooks, lookUps);
-        }
-
-        private static Duration delay(List<Duration> delays, int lookUps) {
-            return delays.get(Math.min(lookUps, delays.size() - 1));
+        /**
+         * The wait before the next look-up of a pending refund that was sent {@code age} ago. With delays of an hour and then a day, it is an
+         * hour throughout the first hour, however many look-ups webhooks have caused.
+         */
+        public Duration pollPendingAfter(Duration age) {
+            List<Duration> delays = pollingWithWebhooks.isEmpty() ? polling : pollingWithWebhooks;
+            Duration end = Duration.ZERO;
+            for (Duration delay : delays) {
+                end = end.plus(delay);
+                if (age.compareTo(end) < 0) {
+                    return delay;
+                }
+            }
+            return delays.getLast();
         }
     }
 
