@@ -2,6 +2,7 @@ package dev.refundfence.activity;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.store.operations.ProviderControls.ProviderControl;
 import dev.refundfence.workflow.contract.RefundActivities.CallLimits;
 import java.time.Duration;
 import java.util.Collections;
@@ -28,6 +29,15 @@ public final class Providers {
     /** The provider of that name; null if this process has none. */
     public @Nullable ProviderGateway find(String name) {
         return byName.get(name);
+    }
+
+    /** The rate limit in requests a second: the operator's value, else the configured one. Null if there is neither. */
+    public @Nullable Double callsPerSecond(ProviderControl control) {
+        ProviderGateway gateway = find(control.provider());
+        if (control.callsPerSecond() != null || gateway == null) {
+            return control.callsPerSecond();
+        }
+        return gateway.contract().wire().callsPerSecond();
     }
 
     /** The lease of a claim for that configured provider: long enough for its longest call, and at least {@code shortest}. */

@@ -33,11 +33,6 @@ public final class InMemoryRegistry implements Owner.Registry {
         return true;
     }
 
-    /** How often the record was written. Temporal Cloud bills each write. */
-    public synchronized int writes() {
-        return writes;
-    }
-
     /** Loses the record. */
     public synchronized void empty() {
         entry = new Owner.Entry(null, 0);

@@ -3,7 +3,6 @@ package dev.refundfence.app.desk;
 import static dev.refundfence.app.desk.Words.say;
 
 import dev.refundfence.activity.Providers;
-import dev.refundfence.app.limits.RateLimits;
 import dev.refundfence.app.operator.ProviderService;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.refund.RefundState;
@@ -38,7 +37,6 @@ class ProvidersPageController {
     private final Providers providers;
     private final ProviderControls controls;
     private final ProviderService service;
-    private final RateLimits rateLimits;
     private final BacklogCounts backlog;
     private final LowBalances balances;
 
@@ -46,13 +44,11 @@ class ProvidersPageController {
             Providers providers,
             ProviderControls controls,
             ProviderService service,
-            RateLimits rateLimits,
             BacklogCounts backlog,
             LowBalances balances) {
         this.providers = providers;
         this.controls = controls;
         this.service = service;
-        this.rateLimits = rateLimits;
         this.backlog = backlog;
         this.balances = balances;
     }
@@ -119,7 +115,7 @@ class ProvidersPageController {
         List<Backlog.Jobs> open = byReview.getOrDefault(false, List.of());
         return new Card(
                 control,
-                rateLimits.of(control),
+                providers.callsPerSecond(control),
                 calls.stream()
                         .filter(counted -> counted.provider().equals(name))
                         .findFirst()

@@ -86,7 +86,7 @@ public final class Dispatcher {
             admissions.admitDueWork().forEach(work -> inBackground(() -> handOver(work)));
             return true;
         } catch (RuntimeException e) {
-            LOG.warn("the dispatcher's round failed, the next one will retry: {}", e.toString());
+            LOG.warn("the dispatcher's round failed, the next one will retry", e);
             return false;
         }
     }
@@ -102,7 +102,7 @@ public final class Dispatcher {
                 try {
                     task.run();
                 } catch (RuntimeException e) {
-                    LOG.warn("admitted work could not be begun, and will be due again: {}", e.toString());
+                    LOG.warn("admitted work could not be begun, and will be due again", e);
                 }
             });
         } catch (RejectedExecutionException stopped) {
@@ -119,9 +119,9 @@ public final class Dispatcher {
 
     private void startOrWake(Admissions.Refund refund) {
         if (refund.ranOut()) {
-            terminateIfStuck(refund.request().key());
+            terminateIfStuck(refund);
         }
-        if (refund.wasClaimed()) {
+        if (refund.attempt() > 0) {
             RefundStarts.wake(client, refund.request());
         } else {
             RefundStarts.startEagerly(client, refund.request());
@@ -129,12 +129,15 @@ public final class Dispatcher {
     }
 
     // A run sticks to its worker, even one that hangs or cannot reach the database. A new run may get another worker.
-    private void terminateIfStuck(RefundKey key) {
+    private void terminateIfStuck(Admissions.Refund refund) {
+        RefundKey key = refund.request().key();
         try {
             WorkflowExecutionDescription run =
                     client.newUntypedWorkflowStub(WorkflowIds.of(key)).describe();
+            // The row is read last: during an outage of Temporal the description waits, and the run may claim first.
             if (run.getStatus() == WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_RUNNING
-                    && !awaitsAFreeWorker(run.getRawDescription())) {
+                    && !awaitsAFreeWorker(run.getRawDescription())
+                    && admissions.isUnclaimed(refund)) {
                 client.newUntypedWorkflowStub(WorkflowTargetOptions.newBuilder()
                                 .setWorkflowExecution(run.getExecution())
                                 .build())
@@ -142,7 +145,7 @@ public final class Dispatcher {
                 LOG.warn("the run of refund {} did not claim it and is replaced", key);
             }
         } catch (WorkflowNotFoundException none) {
-            LOG.debug("refund {} has no run to terminate", key);
+            LOG.debug("refund {} has no run to terminate", key, none);
         }
     }
 

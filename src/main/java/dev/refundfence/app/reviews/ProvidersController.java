@@ -1,7 +1,6 @@
 package dev.refundfence.app.reviews;
 
 import dev.refundfence.activity.Providers;
-import dev.refundfence.app.limits.RateLimits;
 import dev.refundfence.app.operator.ControlsBody;
 import dev.refundfence.app.operator.OperatorProblem;
 import dev.refundfence.app.operator.ProviderService;
@@ -28,12 +27,10 @@ class ProvidersController {
 
     private final Providers providers;
     private final ProviderService service;
-    private final RateLimits rateLimits;
 
-    ProvidersController(Providers providers, ProviderService service, RateLimits rateLimits) {
+    ProvidersController(Providers providers, ProviderService service) {
         this.providers = providers;
         this.service = service;
-        this.rateLimits = rateLimits;
     }
 
     /**
@@ -90,7 +87,7 @@ class ProvidersController {
                 now.provider(),
                 now.sendsPaused(),
                 now.pauseReason(),
-                rateLimits.of(now),
+                providers.callsPerSecond(now),
                 gateway == null ? null : gateway.account(),
                 question == null ? null : question.since(),
                 now.changedBy(),

@@ -8,7 +8,6 @@ import dev.refundfence.activity.ProviderCall;
 import dev.refundfence.activity.Providers;
 import dev.refundfence.activity.RefundActivitiesImpl;
 import dev.refundfence.app.dispatch.Dispatcher;
-import dev.refundfence.app.limits.RateLimits;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.store.database.Transactions;
@@ -30,7 +29,6 @@ import io.temporal.client.WorkflowClient;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -57,14 +55,6 @@ public class ProcessingConfiguration {
     @Bean
     ProviderCall providerCall(FencedCalls calls, Providers providers, ProviderControls controls, EvidenceInbox inbox) {
         return new ProviderCall(calls, providers, controls, inbox, System::nanoTime);
-    }
-
-    @Bean
-    RateLimits rateLimits(Providers providers) {
-        return new RateLimits(providers.names().stream()
-                .collect(Collectors.toUnmodifiableMap(
-                        name -> name,
-                        name -> providers.get(name).contract().wire().callsPerSecond())));
     }
 
     @Bean

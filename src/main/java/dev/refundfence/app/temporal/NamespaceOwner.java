@@ -5,9 +5,9 @@ import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
 import dev.refundfence.store.operations.DatabaseWatch;
 import dev.refundfence.store.operations.DatabaseWatch.Finding;
-import dev.refundfence.store.operations.DatabaseWatch.Obstacle;
 import dev.refundfence.store.operations.DatabaseWatch.State;
 import dev.refundfence.store.operations.Owner;
+import dev.refundfence.store.operations.Standstills.Cause;
 import io.grpc.Status;
 import java.time.Duration;
 import java.util.Objects;
@@ -131,15 +131,15 @@ final class NamespaceOwner implements AutoCloseable {
     }
 
     private void pauseIfAnOperatorIsNeeded() {
-        Obstacle obstacle = watch.obstacle();
-        if (obstacle != Obstacle.DATABASE_NOT_ADOPTED && obstacle != Obstacle.RESTORE_QUESTION_OPEN) {
+        Cause obstacle = watch.obstacle();
+        if (obstacle != Cause.DATABASE_NOT_ADOPTED && obstacle != Cause.RESTORE_QUESTION_OPEN) {
             return;
         }
         for (String provider : providers) {
             if (watch.pauseIfUnadopted(provider)) {
                 LOG.error(
                         "database_changed: {}, so sends to {} are paused; ./refunds resume {} says what to do",
-                        obstacle == Obstacle.RESTORE_QUESTION_OPEN
+                        obstacle == Cause.RESTORE_QUESTION_OPEN
                                 ? "the database may have been restored while nothing watched it"
                                 : "the database may have lost commits",
                         provider,

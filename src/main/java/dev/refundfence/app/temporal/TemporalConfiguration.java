@@ -6,7 +6,6 @@ import dev.refundfence.activity.Providers;
 import dev.refundfence.activity.RefundServiceImpl;
 import dev.refundfence.activity.StatusActivityImpl;
 import dev.refundfence.app.dispatch.Dispatcher;
-import dev.refundfence.app.limits.RateLimits;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.settings.StartRefusedException;
 import dev.refundfence.provider.ProviderContract;
@@ -179,12 +178,12 @@ class TemporalConfiguration {
     record Slots(int count) {}
 
     @Bean
-    Slots slots(Providers providers, RateLimits rateLimits, ProviderControls controls) {
+    Slots slots(Providers providers, ProviderControls controls) {
         return new Slots(DATABASE_STEPS
                 + providers.names().stream()
                         .mapToInt(name -> inFlight(
                                 providers.get(name).contract(),
-                                Objects.requireNonNull(rateLimits.of(controls.of(name)))))
+                                Objects.requireNonNull(providers.callsPerSecond(controls.of(name)))))
                         .sum());
     }
 

@@ -1,26 +1,25 @@
 package dev.refundfence.app.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.refundfence.app.metrics.RefundScene;
 import dev.refundfence.app.startup.SharedTables;
+import dev.refundfence.app.temporal.RealTemporal;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.services.TemporalServer;
-import dev.refundfence.workflow.contract.RefundDataConverter;
 import dev.refundfence.workflow.contract.RefundOrder;
 import dev.refundfence.workflow.contract.WorkflowIds;
 import io.temporal.api.enums.v1.WorkflowExecutionStatus;
-import io.temporal.api.taskqueue.v1.TaskQueue;
-import io.temporal.api.workflowservice.v1.PollWorkflowTaskQueueRequest;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowClientOptions;
 import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
-import io.temporal.serviceclient.WorkflowServiceStubs;
-import io.temporal.serviceclient.WorkflowServiceStubsOptions;
+import io.temporal.common.interceptors.WorkflowClientCallsInterceptor;
+import io.temporal.common.interceptors.WorkflowClientCallsInterceptorBase;
+import io.temporal.common.interceptors.WorkflowClientInterceptorBase;
 import java.time.Duration;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -37,8 +36,8 @@ class StuckRunTest {
     private static final String LEASE_IS_OVER = "lease_until = UTC_TIMESTAMP(6) - INTERVAL 1 MINUTE";
     private static final String ADMISSION_RAN_OUT = "lane = 'admitted', wake_at = UTC_TIMESTAMP(6) - INTERVAL 1 SECOND";
 
-    @AutoClose("shutdownNow")
-    private static WorkflowServiceStubs stubs;
+    @AutoClose
+    private static RealTemporal temporal;
 
     private static WorkflowClient client;
 
@@ -49,17 +48,8 @@ class StuckRunTest {
 
     @BeforeAll
     static void connect() {
-        TemporalServer server = TemporalServer.shared();
-        assumeFalse(server.isEmbedded(), "needs a real Temporal server");
-        stubs = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
-                .setTarget(server.address())
-                .build());
-        client = WorkflowClient.newInstance(
-                stubs,
-                WorkflowClientOptions.newBuilder()
-                        .setNamespace(server.namespace())
-                        .setDataConverter(RefundDataConverter.create())
-                        .build());
+        temporal = RealTemporal.connect();
+        client = temporal.client();
     }
 
     @AfterEach
@@ -85,6 +75,25 @@ class StuckRunTest {
         dispatchAfter("state = 'ready', claim_id = NULL, lease_until = NULL, " + ADMISSION_RAN_OUT);
 
         assertThat(openRunId()).isNotEqualTo(stuck);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void run_that_claims_while_the_dispatcher_waits_for_temporal_is_kept(boolean isAdmittedAgain)
+            throws InterruptedException {
+        String slow = startAndKeepTaskOpen();
+        scene.change(job, LEASE_IS_OVER + ", " + ADMISSION_RAN_OUT);
+        AtomicBoolean hasClaimed = new AtomicBoolean();
+
+        dispatchUntil(hasClaimed::get, clientThatDescribesAfter(() -> {
+            scene.claimed(job);
+            if (isAdmittedAgain) {
+                scene.change(job, "lane = 'admitted', wake_at = UTC_TIMESTAMP(6) + INTERVAL 1 HOUR");
+            }
+            hasClaimed.set(true);
+        }));
+
+        assertThat(openRunId()).isEqualTo(slow);
     }
 
     @Test
@@ -117,16 +126,40 @@ class StuckRunTest {
     /** Changes the refund's row, and runs a dispatcher until it has admitted the refund and handed it over. */
     private void dispatchAfter(String change) throws InterruptedException {
         scene.change(job, change);
-        Dispatcher dispatcher = scene.dispatcher(client);
+        dispatchUntil(this::isAdmitted, client);
+    }
+
+    private void dispatchUntil(BooleanSupplier done, WorkflowClient through) throws InterruptedException {
+        Dispatcher dispatcher = scene.dispatcher(through);
         dispatcher.start();
         try {
-            while (!isAdmitted()) {
+            while (!done.getAsBoolean()) {
                 Thread.sleep(10);
             }
         } finally {
             dispatcher.stop();
         }
         assertThat(dispatcher.awaitEnd(Duration.ofMinutes(1))).isTrue();
+    }
+
+    private static WorkflowClient clientThatDescribesAfter(Runnable meanwhile) {
+        var late = new WorkflowClientInterceptorBase() {
+            @Override
+            public WorkflowClientCallsInterceptor workflowClientCallsInterceptor(WorkflowClientCallsInterceptor next) {
+                return new WorkflowClientCallsInterceptorBase(next) {
+                    @Override
+                    public DescribeWorkflowOutput describe(DescribeWorkflowInput input) {
+                        meanwhile.run();
+                        return super.describe(input);
+                    }
+                };
+            }
+        };
+        return WorkflowClient.newInstance(
+                client.getWorkflowServiceStubs(),
+                WorkflowClientOptions.newBuilder(client.getOptions())
+                        .setInterceptors(late)
+                        .build());
     }
 
     private boolean isAdmitted() {
@@ -151,11 +184,7 @@ class StuckRunTest {
 
     private String startAndKeepTaskOpen() {
         String run = start();
-        var task = stubs.blockingStub()
-                .pollWorkflowTaskQueue(PollWorkflowTaskQueueRequest.newBuilder()
-                        .setNamespace(client.getOptions().getNamespace())
-                        .setTaskQueue(TaskQueue.newBuilder().setName(queue))
-                        .build());
+        var task = temporal.takeWorkflowTask(queue);
         assertThat(task.getWorkflowExecution().getRunId()).isEqualTo(run);
         return run;
     }

@@ -125,7 +125,7 @@ public final class RefundScene {
         return claims.claim(key(jobId), UUID.randomUUID());
     }
 
-    Fence claimed(long jobId) {
+    public Fence claimed(long jobId) {
         return Objects.requireNonNull(claim(jobId).fence());
     }
 

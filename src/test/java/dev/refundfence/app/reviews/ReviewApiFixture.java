@@ -5,7 +5,6 @@ import dev.refundfence.activity.Providers;
 import dev.refundfence.app.cli.CommandFixture;
 import dev.refundfence.app.cli.Commands;
 import dev.refundfence.app.limits.Bulkhead;
-import dev.refundfence.app.limits.RateLimits;
 import dev.refundfence.app.operator.ApprovalService;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.settlement.Settlements;
@@ -171,7 +170,6 @@ final class ReviewApiFixture implements AutoCloseable {
                                     new InMemoryRegistry(),
                                     new DatabaseWatch.Settings(
                                             Duration.ofHours(1), Duration.ZERO, Duration.ZERO, false)));
-                    beans.registerBean(RateLimits.class, () -> new RateLimits(Map.of("ledger", 100.0)));
                     beans.registerBean(Transactions.class, () -> transactions);
                     beans.registerBean(Providers.class, () -> new Providers(Map.of("ledger", LEDGER)));
                 })

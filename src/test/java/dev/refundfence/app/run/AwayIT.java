@@ -8,6 +8,7 @@ import dev.refundfence.app.orders.OrdersCaller.Response;
 import dev.refundfence.services.Stack;
 import dev.refundfence.store.operations.DatabaseWatch;
 import dev.refundfence.store.operations.Owner;
+import dev.refundfence.store.operations.Standstills.Cause;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -155,7 +156,7 @@ class AwayIT {
 
         awaitPause("ledger");
 
-        assertThat(watch.obstacle()).isEqualTo(DatabaseWatch.Obstacle.DATABASE_NOT_ADOPTED);
+        assertThat(watch.obstacle()).isEqualTo(Cause.DATABASE_NOT_ADOPTED);
         stack.temporal().restart();
         lost.adopt();
         lost.endDoubt();

@@ -1,7 +1,6 @@
 package dev.refundfence.app.temporal;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.refundfence.activity.OrderSteps;
 import dev.refundfence.activity.OrderVerifier;
@@ -11,7 +10,6 @@ import dev.refundfence.activity.RefundActivitiesImpl;
 import dev.refundfence.app.metrics.RefundScene;
 import dev.refundfence.provider.ledger.LedgerContract;
 import dev.refundfence.refund.RefundRequest;
-import dev.refundfence.services.TemporalServer;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.intake.Cancellations;
@@ -23,19 +21,13 @@ import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.workflow.RefundWorkflowImpl;
 import dev.refundfence.workflow.contract.RefundActivities.CallLimits;
-import dev.refundfence.workflow.contract.RefundDataConverter;
 import dev.refundfence.workflow.contract.RefundOrders;
 import dev.refundfence.workflow.contract.RefundStarts;
 import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
-import io.temporal.api.taskqueue.v1.TaskQueue;
-import io.temporal.api.workflowservice.v1.PollWorkflowTaskQueueRequest;
 import io.temporal.client.UpdateOptions;
 import io.temporal.client.WorkflowClient;
-import io.temporal.client.WorkflowClientOptions;
 import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
-import io.temporal.serviceclient.WorkflowServiceStubs;
-import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import io.temporal.worker.Worker;
 import io.temporal.worker.WorkerFactory;
 import io.temporal.worker.WorkerOptions;
@@ -52,8 +44,8 @@ import org.junit.jupiter.api.Test;
 @Tag("service")
 class WorkersTest {
 
-    @AutoClose("shutdownNow")
-    private static WorkflowServiceStubs stubs;
+    @AutoClose
+    private static RealTemporal temporal;
 
     private static WorkflowClient client;
 
@@ -79,17 +71,8 @@ class WorkersTest {
 
     @BeforeAll
     static void connect() {
-        TemporalServer server = TemporalServer.shared();
-        assumeFalse(server.isEmbedded(), "needs a real Temporal server");
-        stubs = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
-                .setTarget(server.address())
-                .build());
-        client = WorkflowClient.newInstance(
-                stubs,
-                WorkflowClientOptions.newBuilder()
-                        .setNamespace(server.namespace())
-                        .setDataConverter(RefundDataConverter.create())
-                        .build());
+        temporal = RealTemporal.connect();
+        client = temporal.client();
     }
 
     @Test
@@ -136,11 +119,7 @@ class WorkersTest {
 
     // To the server, this is the same as a poll that is cancelled while its response is on the way.
     private void loseNextWorkflowTask() {
-        var task = stubs.blockingStub()
-                .pollWorkflowTaskQueue(PollWorkflowTaskQueueRequest.newBuilder()
-                        .setNamespace(client.getOptions().getNamespace())
-                        .setTaskQueue(TaskQueue.newBuilder().setName(queue))
-                        .build());
+        var task = temporal.takeWorkflowTask(queue);
         assertThat(task.hasWorkflowExecution()).isTrue();
     }
 

@@ -13,6 +13,8 @@ import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
 import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.temporal.api.workflowservice.v1.WorkflowServiceGrpc;
 import io.temporal.client.WorkflowClient;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
@@ -68,6 +70,34 @@ class RealClientTest {
 
         // Fewer than the ten updates at once beyond which the server makes callers back off for seconds.
         assertThat(atOnce(6, all)).hasSameSizeAs(all).containsOnly(new Acceptance.AlreadyAccepted());
+    }
+
+    // The server answers so if the dispatcher's signal reaches a run that is just closing, and so fails its task.
+    @Test
+    void a_request_that_meets_a_failed_workflow_task_is_repeated() {
+        AtomicBoolean first = new AtomicBoolean(true);
+        ClientInterceptor failsOnce = new ClientInterceptor() {
+            @Override
+            public <Q, R> ClientCall<Q, R> interceptCall(
+                    MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
+                if (method.equals(WorkflowServiceGrpc.getExecuteMultiOperationMethod()) && first.getAndSet(false)) {
+                    throw Status.FAILED_PRECONDITION.asRuntimeException();
+                }
+                return next.newCall(method, options);
+            }
+        };
+        WorkflowServiceStubs server = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
+                .setTarget(TemporalServer.shared().address())
+                .addGrpcClientInterceptor(failsOnce)
+                .build());
+        try {
+            RefundClient shop = WorkflowFixture.shop(WorkflowClient.newInstance(server, fixture.client.getOptions()));
+
+            assertThat(shop.request(fixture.refund(1250))).isEqualTo(new Acceptance.Accepted());
+            assertThat(first).isFalse();
+        } finally {
+            server.shutdownNow();
+        }
     }
 
     @Test

@@ -47,7 +47,6 @@ public final class Witnesses {
     private long epoch;
     private long issued;
     private long beat;
-    private long commits;
     private @Nullable Long leaseEnd;
     private long checkedServerStart = Long.MAX_VALUE;
     private volatile Runnable transferPublisher = () -> {};
@@ -89,13 +88,11 @@ public final class Witnesses {
 
     private synchronized void rememberTransition(long id, Instant at) {
         if (isWatched()) {
-            commits++;
             transitions.put(id, at);
         }
     }
 
     private synchronized void rememberSend(long inEpoch, UUID claimId) {
-        commits++;
         advance(inEpoch);
         if (inEpoch == epoch) {
             sends.addFirst(claimId.toString());
@@ -128,11 +125,6 @@ public final class Witnesses {
     /** The newest epoch in which this process has committed. */
     public synchronized long epoch() {
         return epoch;
-    }
-
-    /** How many witnessed commits this process has made, not counting those of its checks. */
-    public synchronized long commits() {
-        return commits;
     }
 
     /** The parameters of {@link #ARE_PRESENT}. */
@@ -185,12 +177,7 @@ public final class Witnesses {
                 instance,
                 next,
                 next);
-        Transactions.afterCommit(sql, () -> {
-            synchronized (this) {
-                commits++;
-                rememberBeat(stored.epoch, next);
-            }
-        });
+        Transactions.afterCommit(sql, () -> rememberBeat(stored.epoch, next));
     }
 
     // A command such as `verify` never checks, so nothing would look for its witnesses.

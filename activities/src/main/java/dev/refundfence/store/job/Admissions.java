@@ -97,10 +97,10 @@ public final class Admissions {
     /**
      * A refund whose workflow must be started or woken.
      *
-     * @param wasClaimed whether it has had a claim, so that its workflow is probably running
+     * @param attempt how many claims it has had; after the first, its workflow is probably running
      * @param ranOut whether its previous admission ran out unclaimed, so that its workflow may be stuck
      */
-    public record Refund(long jobId, RefundRequest request, Permits permits, boolean wasClaimed, boolean ranOut)
+    public record Refund(long jobId, RefundRequest request, Permits permits, long attempt, boolean ranOut)
             implements Work {}
 
     /** An outflow to look up. Report the end with {@link #lookedUp}. */
@@ -430,7 +430,7 @@ public final class Admissions {
                                 row.get(REFUND_JOBS.ID),
                                 request,
                                 new Permits(name, permits),
-                                row.get(REFUND_JOBS.ATTEMPT) > 0,
+                                row.get(REFUND_JOBS.ATTEMPT),
                                 queue.lane() == Lane.ADMITTED);
                     });
         }
@@ -453,6 +453,15 @@ public final class Admissions {
                     .limit(size)
                     .fetch(row -> new OutflowLookUp(row.value1(), new Permits(name, 1)));
         }
+    }
+
+    /** Whether the refund is still admitted, and no run has claimed it since that admission. Reads the database. */
+    public boolean isUnclaimed(Refund refund) {
+        return transactions.read(sql -> sql.fetchExists(
+                REFUND_JOBS,
+                REFUND_JOBS.ID.eq(refund.jobId()),
+                REFUND_JOBS.LANE.eq(Lane.ADMITTED.word()),
+                REFUND_JOBS.ATTEMPT.eq(refund.attempt())));
     }
 
     /** Reports that an admitted look-up has ended. {@code refused}: whether the provider has refused our credentials or asked us to wait. */

@@ -18,6 +18,7 @@ import dev.refundfence.store.job.Transitions;
 import dev.refundfence.store.operations.Identity.Loss;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.Change;
+import dev.refundfence.store.operations.Standstills.Cause;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -38,9 +39,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class DatabaseWatch {
 
-    /** Temporal Cloud bills each write, so without commits only one check in this many copies its heartbeat: one a minute. */
-    static final int IDLE_CHECKS = 12;
-
     private static final Logger LOG = LoggerFactory.getLogger(DatabaseWatch.class);
 
     // How many answered challenges prove that the original is in use. One is not enough: it may come from an instance
@@ -56,29 +54,13 @@ public final class DatabaseWatch {
     private final Settings settings;
 
     private @Nullable RollCall lastRollCall;
-    // The registry's record as this process last read or wrote it, and for how many checks it has been the same.
+    // The registry's record as this process last read or wrote it.
     private @Nullable Owner lastOwner;
-    private int idleChecks;
-    private long commitsCopied = -1;
     private boolean lastWriteFailed;
     private int answersFromElsewhere;
     private long transfersSeen;
     private volatile boolean databaseAnswers = true;
-    private volatile @Nullable Obstacle obstacleInDatabase;
-
-    /** Why an instance may not send. Each holds for all providers. */
-    public enum Obstacle {
-        /** The database has taken no heartbeat lately. Ends by itself when the database is back. */
-        DATABASE_UNREACHABLE,
-        /** Temporal has not confirmed lately that this database is the one in use. Ends by itself when Temporal is back. */
-        TEMPORAL_UNREACHABLE,
-        /** The database has restarted, and other instances have yet to look for their commits. Ends by itself within a lease. */
-        DATABASE_RESTARTED,
-        /** The heartbeats have a gap, and an approver must say whether the database was restored meanwhile. */
-        RESTORE_QUESTION_OPEN,
-        /** The database may have lost commits, and an operator must adopt it. */
-        DATABASE_NOT_ADOPTED
-    }
+    private volatile @Nullable Cause obstacleInDatabase;
 
     /**
      * What the operator has configured.
@@ -140,13 +122,12 @@ public final class DatabaseWatch {
     }
 
     /**
-     * Compares the database with what this process remembers and with the registry, leaves a heartbeat, and renews the lease. If the
-     * registry cannot be read or written, this throws after it has done all that it can do without.
+     * Compares the database with what this process remembers and with the registry, leaves a heartbeat in both, and renews the lease. If the
+     * registry cannot be read or written, this checks the database all the same, and then throws without renewing the lease.
      */
     public synchronized Finding check() {
         long started = System.nanoTime();
         witnesses.watchedBy(this::publishTransfers);
-        long commits = witnesses.commits();
         Owner before = lastOwner;
         Owner.Entry entry;
         try {
@@ -158,7 +139,6 @@ public final class DatabaseWatch {
         Finding found = checkDatabase(entry);
         Owner owner = entry.owner();
         boolean hasLostRecord = owner == null && before != null;
-        idleChecks = Objects.equals(owner, before) ? idleChecks + 1 : 0;
         if (!found.isOurs()) {
             witnesses.renewLease(started, Duration.ZERO);
             return found;
@@ -170,26 +150,17 @@ public final class DatabaseWatch {
         } else if (owner == null || owner.challenged() || owner.epoch() != ours.epoch()) {
             // If Temporal has lost the record, this may be an old primary. So the lease is renewed only at the next
             // check, which gives the instances of an adopted successor time to write their record again.
-            if (copyHeartbeat(entry, ours, commits) && !hasLostRecord) {
+            if (write(entry, ours) && !hasLostRecord) {
                 witnesses.renewLease(started, settings.lease());
             }
         } else {
-            // The read is enough for the lease, so a slow or failed write stops no send.
+            // Each check copies its heartbeat, even on an idle instance, and the lease waits for that copy. Otherwise a
+            // restore to any moment after the last copy would lose confirmed cancels unnoticed. If another instance
+            // writes first, its heartbeat is as recent.
+            write(entry, ours);
             witnesses.renewLease(started, settings.lease());
-            if (commits != commitsCopied
-                    || owner.transfers() < ours.transfers()
-                    || idleChecks >= IDLE_CHECKS
-                    || lastWriteFailed) {
-                copyHeartbeat(entry, ours, commits);
-            }
         }
         return found;
-    }
-
-    private boolean copyHeartbeat(Owner.Entry entry, Owner ours, long commits) {
-        boolean written = write(entry, ours);
-        commitsCopied = written ? commits : commitsCopied;
-        return written;
     }
 
     /** Returns false if another instance has written first, which is no failure. */
@@ -199,7 +170,6 @@ public final class DatabaseWatch {
         lastWriteFailed = false;
         if (written) {
             lastOwner = next;
-            idleChecks = 0;
         }
         return written;
     }
@@ -232,9 +202,9 @@ public final class DatabaseWatch {
         Finding found = compared.finding();
         RollCall others = compared.others();
         obstacleInDatabase = switch (found.state()) {
-            case INTACT -> others.isOver() ? null : Obstacle.DATABASE_RESTARTED;
-            case QUESTIONED -> Obstacle.RESTORE_QUESTION_OPEN;
-            case UNADOPTED, OTHER_TABLES, REPLACED, ORIGINAL_IN_USE -> Obstacle.DATABASE_NOT_ADOPTED;
+            case INTACT -> others.isOver() ? null : Cause.DATABASE_RESTARTED;
+            case QUESTIONED -> Cause.RESTORE_QUESTION_OPEN;
+            case UNADOPTED, OTHER_TABLES, REPLACED, ORIGINAL_IN_USE -> Cause.DATABASE_NOT_ADOPTED;
         };
         if (!found.isOurs()) {
             return found;
@@ -340,8 +310,11 @@ public final class DatabaseWatch {
      */
     public synchronized void leave() {
         try {
-            for (int tries = 0; tries < REGISTRY_TRIES && witnesses.commits() != commitsCopied; tries++) {
-                check();
+            for (int tries = 0; tries < REGISTRY_TRIES; tries++) {
+                // If another instance has written first, its heartbeat may be older than this process's last commit.
+                if (check().ours().equals(lastOwner)) {
+                    break;
+                }
             }
         } finally {
             markGone();
@@ -365,13 +338,13 @@ public final class DatabaseWatch {
      * Why this instance may not send now; null if it may. Reads only memory, never waits for a check, and is as old as the last check. It
      * grants nothing: each send is guarded again in its own transaction.
      */
-    public @Nullable Obstacle obstacle() {
+    public @Nullable Cause obstacle() {
         boolean holdsLease = witnesses.holdsLease();
         if (!holdsLease && !databaseAnswers) {
-            return Obstacle.DATABASE_UNREACHABLE;
+            return Cause.DATABASE_UNREACHABLE;
         }
-        Obstacle found = obstacleInDatabase;
-        return found != null || holdsLease ? found : Obstacle.TEMPORAL_UNREACHABLE;
+        Cause found = obstacleInDatabase;
+        return found != null || holdsLease ? found : Cause.TEMPORAL_UNREACHABLE;
     }
 
     /** Whether a recent check lets this process send and cancel. */

@@ -77,10 +77,6 @@ public final class ProviderControls {
             public static Change resume(@Nullable Instant seen) {
                 return new Change(false, null, seen);
             }
-
-            public static Change rateLimit(double callsPerSecond) {
-                return new Change(null, callsPerSecond, null);
-            }
         }
 
         /**

@@ -18,7 +18,6 @@ import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.Lane;
 import dev.refundfence.store.job.WorkQueue;
-import dev.refundfence.store.operations.DatabaseWatch.Obstacle;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -70,7 +69,7 @@ public final class Standstills {
 
     private final Transactions transactions;
     private final Function<String, @Nullable String> accounts;
-    private final Supplier<@Nullable Obstacle> obstacle;
+    private final Supplier<@Nullable Cause> obstacle;
 
     /**
      * {@code accounts}: the merchant account that this process is configured for, by provider; null where it has none.
@@ -80,18 +79,23 @@ public final class Standstills {
     public Standstills(
             Transactions transactions,
             Function<String, @Nullable String> accounts,
-            Supplier<@Nullable Obstacle> obstacle) {
+            Supplier<@Nullable Cause> obstacle) {
         this.transactions = transactions;
         this.accounts = accounts;
         this.obstacle = obstacle;
     }
 
-    /** Why refunds stand still. The first five are this instance's {@link Obstacle}s, and the first that applies is reported. */
+    /** Why refunds stand still; the first that applies is reported. The first five come from {@link DatabaseWatch#obstacle}, and hold for all providers. */
     public enum Cause {
+        /** The database has taken no heartbeat lately. Ends by itself when the database is back. */
         DATABASE_UNREACHABLE,
+        /** Temporal has not confirmed lately that this database is the one in use, or takes no heartbeat. Ends by itself when Temporal is back. */
         TEMPORAL_UNREACHABLE,
+        /** The database has restarted, and other instances have yet to look for their commits. Ends by itself within a lease. */
         DATABASE_RESTARTED,
+        /** The heartbeats have a gap, and an approver must say whether the database was restored meanwhile. */
         RESTORE_QUESTION_OPEN,
+        /** The database may have lost commits, and an operator must adopt it. */
         DATABASE_NOT_ADOPTED,
         /** An operator or the application has paused the provider's sends. */
         PAUSED,
@@ -230,15 +234,9 @@ public final class Standstills {
     }
 
     private Cause cause(DSLContext sql, Account account, List<Waiting> sample, Instant now) {
-        Obstacle found = obstacle.get();
+        Cause found = obstacle.get();
         if (found != null) {
-            return switch (found) {
-                case DATABASE_UNREACHABLE -> Cause.DATABASE_UNREACHABLE;
-                case TEMPORAL_UNREACHABLE -> Cause.TEMPORAL_UNREACHABLE;
-                case DATABASE_RESTARTED -> Cause.DATABASE_RESTARTED;
-                case RESTORE_QUESTION_OPEN -> Cause.RESTORE_QUESTION_OPEN;
-                case DATABASE_NOT_ADOPTED -> Cause.DATABASE_NOT_ADOPTED;
-            };
+            return found;
         }
         ProviderControlsRecord controls =
                 sql.fetchOne(PROVIDER_CONTROLS, PROVIDER_CONTROLS.PROVIDER.eq(account.provider()));

@@ -13,6 +13,9 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Scope;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderContract.LookupPromise;
+import dev.refundfence.provider.ProviderContract.Way;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.ClaimAnswer;
@@ -40,6 +43,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which waiting work goes out, and when. Most tests use a limit of one request in 100 s, and let time pass by changing the database. */
 @Tag("service")
@@ -126,6 +131,61 @@ class AdmissionsTest {
         balances.spend(permits, () -> requests(0));
         admissions.admitDueWork();
         assertThat(secondsBetween(afterAdmission, paidUntil())).isEqualTo(200);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "false, false, 0, 1",
+        "false, false, 11, 3",
+        "true, false, 0, 2",
+        "true, true, 0, 5",
+    })
+    void a_send_reserves_a_permit_for_each_request_that_it_is_expected_to_make(
+            boolean readsPayment, boolean hasEarlierRefund, int minutesWaited, int permits) {
+        String payment = store.payment();
+        if (hasEarlierRefund) {
+            Fence earlier = store.claimed(store.accepted(payment));
+            store.conclude(earlier, NextAction.SEND, StoreFixture.succeeded(earlier));
+        }
+        store.accepted(payment);
+        store.asOwner("UPDATE refund_jobs SET created_at = created_at - INTERVAL " + minutesWaited + " MINUTE");
+        ProviderContract contract = CONTRACT.with(new ProviderContract.Terms(false, true, Map.of(), readsPayment))
+                .with(new LookupPromise(List.of(Way.LIST_BY_PAYMENT), Duration.ZERO, 2, Duration.ofSeconds(30), 3));
+
+        List<Admissions.Work> work =
+                instance(new Admissions.Account(LEDGER, ACCOUNT, contract)).admitDueWork();
+
+        assertThat(work).extracting(Admissions.Work::permits).containsExactly(new Permits(LEDGER, permits));
+    }
+
+    @Test
+    void one_providers_failed_round_does_not_stop_the_others() {
+        long job = store.accepted();
+        Admissions both = instance(
+                new Admissions.Account(LEDGER, ACCOUNT, CONTRACT), new Admissions.Account("broken", ACCOUNT, CONTRACT));
+        store.asOwner("ALTER TABLE provider_rate_limits ADD CONSTRAINT ck_broken"
+                + " CHECK (provider <> 'broken' OR paid_until < '2000-01-01')");
+        try {
+            assertThat(both.admitDueWork()).singleElement().matches(work -> ((Admissions.Refund) work).jobId() == job);
+            assertThat(balances.of("broken"))
+                    .as("the reserve that its round has failed to draw")
+                    .isZero();
+        } finally {
+            store.asOwner("ALTER TABLE provider_rate_limits DROP CONSTRAINT ck_broken");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 1", "true, 0"})
+    void look_ups_of_outflows_rest_after_the_provider_has_refused_one(boolean refused, int admittedNext) {
+        store.closedAsSucceeded();
+        store.rows.execute("UPDATE outflows SET next_look_up_at = UTC_TIMESTAMP(6)");
+        var lookUp = (Admissions.OutflowLookUp) admissions.admitDueWork().getFirst();
+        timePasses();
+
+        admissions.lookedUp(lookUp, refused);
+
+        assertThat(admissions.admitDueWork()).hasSize(admittedNext);
     }
 
     @Test
@@ -366,6 +426,10 @@ class AdmissionsTest {
                 own,
                 Duration.ofHours(1),
                 databaseAllowsSends::get);
+    }
+
+    private Admissions instance(Admissions.Account... accounts) {
+        return new Admissions(store.transactions, List.of(accounts), balances, Duration.ofHours(1), () -> true);
     }
 
     /** Accepts refunds with the keys {@code name-0}, {@code name-1} and so on, and returns their ids. */

@@ -24,6 +24,7 @@ import dev.refundfence.store.database.Paused;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.Change;
+import dev.refundfence.store.operations.Standstills.Cause;
 import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.payment.Payments;
 import java.time.Duration;
@@ -196,9 +197,8 @@ class DatabaseWatchTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"false,", "true, TEMPORAL_UNREACHABLE"})
-    void heartbeat_that_the_registry_does_not_take_costs_the_lease_only_if_it_answers_a_challenge(
-            boolean isChallenged, DatabaseWatch.Obstacle obstacle) {
+    @ValueSource(booleans = {false, true})
+    void heartbeat_that_the_registry_does_not_take_renews_no_lease(boolean isChallenged) {
         if (isChallenged) {
             registry.replace(registry.read(), owner().challenge(0));
         }
@@ -207,7 +207,18 @@ class DatabaseWatchTest {
 
         assertThatThrownBy(unheard::check).isInstanceOf(Owner.UnavailableException.class);
 
-        assertThat(unheard.obstacle()).isEqualTo(obstacle);
+        assertThat(unheard.obstacle()).isEqualTo(Cause.TEMPORAL_UNREACHABLE);
+    }
+
+    @Test
+    void restore_of_a_copy_from_an_idle_time_is_noticed_after_all_instances_were_killed() {
+        Object beatOfCopy = store.transactions.read(sql -> sql.fetchValue("SELECT beat FROM heartbeats"));
+        watch.check();
+        assertThat(cancel()).isInstanceOf(CancelAnswer.Cancelled.class);
+
+        store.rows.execute("UPDATE heartbeats SET beat = " + beatOfCopy);
+
+        assertThat(anotherInstance().check().state()).isEqualTo(UNADOPTED);
     }
 
     @Test
@@ -232,22 +243,11 @@ class DatabaseWatchTest {
     }
 
     @Test
-    void idle_instances_write_to_temporal_once_a_minute_but_at_once_after_a_commit_or_a_challenge() {
-        DatabaseWatch other = anotherInstance();
-        other.check();
-        int before = registry.writes();
-        for (int i = 0; i < DatabaseWatch.IDLE_CHECKS + 2; i++) {
-            watch.check();
-            other.check();
-        }
-        assertThat(registry.writes()).isEqualTo(before + 1);
-
-        store.accepted();
-        watch.check();
-        assertThat(registry.writes()).isEqualTo(before + 2);
-
+    void next_check_of_the_original_answers_a_challenge() {
         registry.replace(registry.read(), owner().challenge(0));
-        other.check();
+
+        watch.check();
+
         assertThat(owner().challenged()).isFalse();
     }
 
@@ -275,7 +275,7 @@ class DatabaseWatchTest {
 
         assertThatThrownBy(watch::check).isInstanceOf(Owner.UnavailableException.class);
 
-        assertThat(watch.obstacle()).isEqualTo(DatabaseWatch.Obstacle.DATABASE_NOT_ADOPTED);
+        assertThat(watch.obstacle()).isEqualTo(Cause.DATABASE_NOT_ADOPTED);
     }
 
     @ParameterizedTest

@@ -15,8 +15,8 @@ import dev.refundfence.store.InMemoryRegistry;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.database.Witnesses;
-import dev.refundfence.store.operations.DatabaseWatch.Obstacle;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
+import dev.refundfence.store.operations.Standstills.Cause;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -163,7 +163,7 @@ class HeartbeatGapTest {
 
         assertThat(restarted.confirmNotRestored(since, ANN)).isFalse();
 
-        assertThat(restarted.obstacle()).isEqualTo(Obstacle.DATABASE_NOT_ADOPTED);
+        assertThat(restarted.obstacle()).isEqualTo(Cause.DATABASE_NOT_ADOPTED);
     }
 
     @ParameterizedTest
@@ -199,7 +199,7 @@ class HeartbeatGapTest {
         Instant since = nightPasses();
         first.pauseIfUnadopted("adyen");
         first.pauseIfUnadopted("stripe");
-        assertThat(first.obstacle()).isEqualTo(Obstacle.RESTORE_QUESTION_OPEN);
+        assertThat(first.obstacle()).isEqualTo(Cause.RESTORE_QUESTION_OPEN);
         assertThat(send()).isEqualTo(new BeginAnswer.Refused(StopReason.DATABASE_CHANGED));
         assertThat(first.confirmNotRestored(since.minusSeconds(1), ANN))
                 .as("the answer to another question")
@@ -228,7 +228,7 @@ class HeartbeatGapTest {
 
         assertThat(morning.confirmNotRestored(since, ANN)).isFalse();
 
-        assertThat(morning.obstacle()).isEqualTo(Obstacle.DATABASE_NOT_ADOPTED);
+        assertThat(morning.obstacle()).isEqualTo(Cause.DATABASE_NOT_ADOPTED);
         assertThat(morning.restoreQuestion()).isNull();
     }
 

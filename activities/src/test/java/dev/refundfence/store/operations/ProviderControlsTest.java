@@ -119,15 +119,16 @@ class ProviderControlsTest {
 
     @Test
     void rate_limit_and_pause_are_changed_independently() {
-        switches.change("ledger-two", Change.rateLimit(12.5), ADA);
+        switches.change("ledger-two", new Change(null, 12.5, null), ADA);
         ProviderControl both = switches.change("ledger-two", PAUSE, ADA);
-        assertThat(switches.change("ledger-two", Change.rateLimit(9.0), new By("bob", "less is enough")))
+        assertThat(switches.change("ledger-two", new Change(null, 9.0, null), new By("bob", "less is enough")))
                 .as("who paused, and since when")
                 .extracting(ProviderControl::changedBy, ProviderControl::changedAt)
                 .containsExactly("ada", both.changedAt());
         assertThat(both.callsPerSecond()).isEqualTo(12.5);
         assertThat(both.sendsPaused()).isTrue();
-        assertThat(switches.change("ledger-two", Change.rateLimit(3.0), ADA).sendsPaused())
+        assertThat(switches.change("ledger-two", new Change(null, 3.0, null), ADA)
+                        .sendsPaused())
                 .isTrue();
     }
 

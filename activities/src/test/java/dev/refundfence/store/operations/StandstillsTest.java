@@ -13,7 +13,6 @@ import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.LockOuts;
-import dev.refundfence.store.operations.DatabaseWatch.Obstacle;
 import dev.refundfence.store.operations.Standstills.Cause;
 import dev.refundfence.store.operations.Standstills.Standstill;
 import java.time.Duration;
@@ -29,7 +28,7 @@ class StandstillsTest {
     private static final String LONG_AGO = "UTC_TIMESTAMP(6) - INTERVAL 121 SECOND";
 
     private final StoreFixture store = StoreFixture.shared();
-    private Obstacle obstacle;
+    private Cause obstacle;
     private String account = StoreFixture.ACCOUNT;
     private final Standstills standstills = new Standstills(store.transactions, provider -> account, () -> obstacle);
 
@@ -87,10 +86,8 @@ class StandstillsTest {
         store.rows.pauseSends("maintenance");
         assertThat(causes()).containsExactly(Cause.PAUSED);
 
-        for (Obstacle each : Obstacle.values()) {
-            obstacle = each;
-            assertThat(causes()).extracting(Cause::name).containsExactly(each.name());
-        }
+        obstacle = Cause.TEMPORAL_UNREACHABLE;
+        assertThat(causes()).containsExactly(Cause.TEMPORAL_UNREACHABLE);
     }
 
     @Test

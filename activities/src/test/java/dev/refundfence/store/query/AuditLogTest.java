@@ -104,7 +104,7 @@ class AuditLogTest {
         ProviderControls controls = new ProviderControls(store.transactions);
         controls.pauseBecause("by itself", "stripe");
         controls.change("ledger", Change.PAUSE, new By("ann", "incident"));
-        controls.change("ledger", Change.rateLimit(2.5), new By("bob", "slower"));
+        controls.change("ledger", new Change(null, 2.5, null), new By("bob", "slower"));
         controls.change("ledger", Change.resume(controls.of("ledger").changedAt()), new By("bob", "over"));
     }
 

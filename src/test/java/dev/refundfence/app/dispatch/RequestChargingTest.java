@@ -1,0 +1,48 @@
+package dev.refundfence.app.dispatch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.activity.Providers;
+import dev.refundfence.app.metrics.RefundScene;
+import dev.refundfence.app.settings.RefundsProperties;
+import dev.refundfence.app.startup.ProcessingConfiguration;
+import dev.refundfence.app.startup.SharedTables;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
+
+/** A request of a gateway that the application has opened counts towards the rate limit, even if no admission has reserved it. */
+@Tag("service")
+class RequestChargingTest {
+
+    // Nothing listens at that address. A request is charged whether or not it gets an answer.
+    private static final RefundsProperties PROPERTIES = new Binder(new MapConfigurationPropertySource(Map.of(
+                    "refunds.db.url", "jdbc:mysql://h:3306/refunds",
+                    "refunds.db.user", "app",
+                    "refunds.providers.ledger.base-url", "http://127.0.0.1:1",
+                    "refunds.providers.ledger.secret", "s".repeat(32))))
+            .bind("refunds", RefundsProperties.class)
+            .get();
+
+    private final RefundScene scene = new RefundScene();
+    private final Providers providers = new ProcessingConfiguration().providers(PROPERTIES, scene.balances);
+
+    @ParameterizedTest
+    @CsvSource({"false, 1", "true, 0"})
+    void request_uses_up_the_permit_that_a_waiting_refund_would_get(boolean makesRequest, int admitted) {
+        SharedTables.SQL
+                .sql("INSERT INTO provider_controls (provider, calls_per_second, changed_by, changed_at)"
+                        + " VALUES ('ledger', 0.01, 'test', UTC_TIMESTAMP(6))")
+                .update();
+        scene.accepted();
+
+        if (makesRequest) {
+            providers.get("ledger").find("tx-1");
+        }
+
+        assertThat(scene.admissions.admitDueWork()).hasSize(admitted);
+    }
+}
