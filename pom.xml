@@ -170,6 +170,7 @@
               </includes>
               <palantirJavaFormat><version>${palantir.version}</version></palantirJavaFormat>
               <removeUnusedImports/>
+              <toggleOffOn/>
             </java>
           </configuration>
         </plugin>

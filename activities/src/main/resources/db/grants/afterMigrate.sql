@@ -1,11 +1,11 @@
 -- What the application's own database user may do. MySQL can only grant, not deny, so each table is named; the append-only tables get
 -- neither UPDATE nor DELETE. Runs after every migration; granting again changes nothing.
 -- UPDATE names columns where the others say whose money goes where: what was paid, ordered or proposed never changes.
-GRANT SELECT, INSERT, UPDATE (reserved_minor, refunded_minor, outside_minor, excess_minor, disputed, dispute_open, dispute_cleared_at, first_refused_at, reported_minor, irregular_outflows, turn_job_id) ON `${schema}`.payments TO ${accounts};
+GRANT SELECT, INSERT, UPDATE (reserved_minor, refunded_minor, outside_minor, excess_minor, disputed, dispute_open, dispute_cleared_at, first_refused_at, plain) ON `${schema}`.payments TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (state, next_action, attempt, claim_id, lease_until, next_run_at, first_sent_at, sent_request,
     provider_refund_id, pending_reason, review_reason, failure_code, moved_minor, moved_currency, refused, ended_unpaid,
-    lane, wake_at, permits, provider_key, key_renewed_after, low_balance_since, return_handled,
-    not_before, hold, cleared_epoch, cancel_requested, updated_at, closed_at) ON `${schema}`.refund_jobs TO ${accounts};
+    lane, wake_at, permits, provider_key, key_renewed_after, waits_for, waiting_since,
+    not_before, cleared_epoch, cancel_requested, updated_at, closed_at) ON `${schema}`.refund_jobs TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.refund_attempts TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.refund_transitions TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.provider_observations TO ${accounts};

@@ -46,8 +46,10 @@ CREATE TABLE refund_jobs (
     next_action        VARCHAR(16)  NOT NULL,
     next_run_at        DATETIME(6)  NULL,
     not_before         DATETIME(6)  NULL,
-    -- Why a ready refund may not be sent yet. It has no due time meanwhile, so nothing polls it.
-    hold               VARCHAR(16)  NULL,
+    -- What it waits for, and since when (Waits). waits_for is null if nothing is left to do.
+    -- Neither changes between an ordinary refund's acceptance and its end, so their index is not written meanwhile.
+    waits_for          VARCHAR(72)  NULL,
+    waiting_since      DATETIME(6)  NULL,
 
     -- Its place in the dispatcher's queue (Lane, Admissions). No decision about money reads these columns.
     lane               VARCHAR(8)   NOT NULL DEFAULT 'single',
@@ -65,8 +67,6 @@ CREATE TABLE refund_jobs (
     sent_request       MEDIUMTEXT   NULL,
     -- The last attempt under an earlier provider key; 0 if the key was never replaced.
     key_renewed_after  BIGINT       NOT NULL DEFAULT 0,
-    -- Set while it waits for a top-up of the merchant's balance, in review or queued at the provider: when its last send was claimed.
-    low_balance_since  DATETIME(6)  NULL,
     -- The newest epoch of database_identity whose lost commits are known not to concern this refund.
     cleared_epoch      BIGINT       NOT NULL DEFAULT 0,
     -- Its caller has cancelled it while the database was in doubt. It is never sent, and is closed as soon as that is safe.
@@ -81,24 +81,13 @@ CREATE TABLE refund_jobs (
     -- Refused at acceptance; or accepted, and its caller has once heard that the provider did not pay it.
     refused            BOOLEAN      NOT NULL DEFAULT FALSE,
     ended_unpaid       BOOLEAN      NOT NULL DEFAULT FALSE,
-    -- It has a row in handled_returns.
-    return_handled     BOOLEAN      NOT NULL DEFAULT FALSE,
     created_at         DATETIME(6)  NOT NULL,
     updated_at         DATETIME(6)  NOT NULL,
     closed_at          DATETIME(6)  NULL,
 
-    -- What it waits for, and since when (WaitingRefunds). waits_for is null if nothing is left to do.
-    -- Neither changes between an ordinary refund's acceptance and its end, so their index is not written meanwhile.
-    waits_for          VARCHAR(72) /* [jooq ignore start] */ GENERATED ALWAYS AS (CASE
-        WHEN review_reason IS NOT NULL THEN CONCAT('review_', review_reason)
-        WHEN hold IS NOT NULL THEN CONCAT('held_', hold)
-        WHEN low_balance_since IS NOT NULL THEN 'top_up'
-        WHEN closed_at IS NULL THEN 'provider'
-        WHEN state = 'returned' AND NOT return_handled AND NOT (failure_code <=> 'paid_another_way') THEN 'returned'
-        END) STORED /* [jooq ignore stop] */,
-    waiting_since      DATETIME(6) /* [jooq ignore start] */ GENERATED ALWAYS AS (
-        IF(state IN ('manual_review', 'returned') OR hold IN ('disputed', 'turn'), updated_at, created_at)
-        ) STORED /* [jooq ignore stop] */,
+    -- It has succeeded or was never sent, and nobody has heard that it is unpaid. A plain payment reads such refunds as a sum.
+    summed             BOOLEAN /* [jooq ignore start] */ GENERATED ALWAYS AS (
+        NOT refused AND NOT ended_unpaid AND (closed_at IS NOT NULL OR first_sent_at IS NULL)) STORED /* [jooq ignore stop] */,
     CONSTRAINT pk_refund_jobs PRIMARY KEY (id),
     CONSTRAINT uk_refund_jobs_scope_operation_key UNIQUE (scope, operation_key),
     CONSTRAINT uk_refund_jobs_provider_key UNIQUE (provider, provider_account, provider_key),
@@ -110,7 +99,7 @@ CREATE TABLE refund_jobs (
     CONSTRAINT ck_refund_jobs_next_action CHECK (next_action IN ('send', 'reconcile')),
     CONSTRAINT ck_refund_jobs_claim CHECK ((claim_id IS NULL) = (lease_until IS NULL)
         AND (state = 'running') = (claim_id IS NOT NULL)),
-    CONSTRAINT ck_refund_jobs_hold CHECK (hold IS NULL OR (state = 'ready' AND next_run_at IS NULL)),
+    CONSTRAINT ck_refund_jobs_hold CHECK (waits_for NOT LIKE 'held%' OR (state = 'ready' AND next_run_at IS NULL)),
     CONSTRAINT ck_refund_jobs_success_has_its_refund CHECK
         (state NOT IN ('succeeded', 'returned') OR provider_refund_id IS NOT NULL),
     CONSTRAINT ck_refund_jobs_review_has_its_reason CHECK ((state = 'manual_review') = (review_reason IS NOT NULL)),
@@ -122,8 +111,8 @@ CREATE TABLE refund_jobs (
 CREATE INDEX ix_refund_jobs_state ON refund_jobs (state, id);
 -- The dispatcher's queues: one for each lane and caller of an account.
 CREATE INDEX ix_refund_jobs_queue ON refund_jobs (provider, provider_account, lane, scope, due_at);
--- A payment's refunds, and among them the unpaid ones.
-CREATE INDEX ix_refund_jobs_payment ON refund_jobs (scope, payment_id, ended_unpaid, refused);
+-- A payment's refunds, and among them those that its books read one by one.
+CREATE INDEX ix_refund_jobs_payment ON refund_jobs (scope, payment_id, summed);
 -- A caller's own lists.
 CREATE INDEX ix_refund_jobs_scope_state ON refund_jobs (scope, state, id);
 CREATE INDEX ix_refund_jobs_scope ON refund_jobs (scope, id);
@@ -187,6 +176,7 @@ CREATE INDEX ix_refund_transitions_job ON refund_transitions (job_id, id);
 -- Payments and what left them ---------------------------------------------------------------------------------------
 
 -- One payment of one caller, and its balance. It can still refund captured - reserved - refunded - outside.
+-- Every transaction that can move or stop its money locks this row first (LockedPayment).
 CREATE TABLE payments (
     scope               VARCHAR(64)  NOT NULL,
     payment_id          VARCHAR(128) NOT NULL,
@@ -209,12 +199,8 @@ CREATE TABLE payments (
     -- When a request of the caller was first refused, stored or not, so that the caller may still repeat it.
     -- A request under the key of an operator's open refund counts as refused, because operators can still reject that.
     first_refused_at    DATETIME(6)  NULL,
-    -- The part of outside_minor that nobody has confirmed yet.
-    reported_minor      BIGINT       NOT NULL DEFAULT 0,
-    -- How many of its outflows are not plain, or may turn out not to be (PaymentBooks). While there are none, a send reads no outflow.
-    irregular_outflows  INT          NOT NULL DEFAULT 0,
-    -- At a provider without keys: the one refund whose send may be paid and that has not ended. No other is sent meanwhile.
-    turn_job_id         BIGINT       NULL,
+    -- Whether no rule compares one of its refunds with another, so that most are read as a sum (PaymentBooks.isPlain).
+    plain               BOOLEAN      NOT NULL DEFAULT TRUE,
     created_at          DATETIME(6)  NOT NULL,
     CONSTRAINT pk_payments PRIMARY KEY (scope, payment_id),
     -- Otherwise any caller who knows a payment's id at the provider could register and refund it again.
@@ -227,7 +213,7 @@ CREATE TABLE payments (
 CREATE INDEX ix_payments_disputed ON payments (provider, disputed, dispute_open);
 
 -- One movement of money to a customer, whoever caused it (docs/explanation/outflows.md). This is a refund's business row: it is
--- booked in the transaction that ends the refund. Whoever changes a row then recounts its payment under that one's lock.
+-- booked in the transaction that ends the refund. A row changes only under its payment's lock.
 CREATE TABLE outflows (
     id                  BIGINT       NOT NULL AUTO_INCREMENT,
     provider            VARCHAR(32)  NOT NULL,

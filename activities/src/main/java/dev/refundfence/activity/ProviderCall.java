@@ -17,6 +17,7 @@ import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.rules.BeginAnswer.Begun;
 import dev.refundfence.rules.BeginAnswer.Refused;
 import dev.refundfence.rules.CallResult;
+import dev.refundfence.rules.SendRules;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
 import dev.refundfence.store.database.PausePoint;
@@ -68,14 +69,16 @@ public final class ProviderCall {
     ProviderOutcome make(Fence fence, NextAction kind) {
         long started = nanoClock.getAsLong();
         BeginAnswer answer = calls.begin(fence, kind, order -> request(order, PaymentRead.NONE));
-        if (FencedCalls.needsRead(answer)) {
-            PaymentRead read = readPayment(fence);
+        if (answer instanceof BeginAnswer.ReadFirst(PaymentQuery query)) {
+            PaymentRead read = readPayment(query);
             started = nanoClock.getAsLong();
             answer = calls.begin(fence, kind, read, order -> request(order, read));
         }
         return switch (answer) {
-            case Refused refused when refused.reason() == StopReason.SUPERSEDED -> null;
-            case Refused refused when refused.reason() == StopReason.ALREADY_BEGUN -> new Unknown(refused.note());
+            case BeginAnswer.Superseded superseded -> null;
+            case BeginAnswer.AlreadyBegun begun -> new Unknown("already_begun");
+            case BeginAnswer.ReadFirst again ->
+                throw new IllegalStateException("begin-call was given the read that it asks for");
             case Refused refused -> new NotSent(refused.reason(), refused.note(), null);
             case Begun(CallOrder order, Sending sending) -> {
                 ProviderResult result = exchange(fence, order, kind == NextAction.SEND ? sending : null, started);
@@ -103,11 +106,7 @@ public final class ProviderCall {
         return unstored.size();
     }
 
-    private PaymentRead readPayment(Fence fence) {
-        PaymentQuery query = calls.paymentToRead(fence);
-        if (query == null) {
-            return PaymentRead.NONE;
-        }
+    private PaymentRead readPayment(PaymentQuery query) {
         PaymentRead read = new PaymentReader(providers, inbox).readBeforePaying(query);
         if (read instanceof PaymentRead.NoAnswer missing) {
             pauseIfRefused(query.provider(), missing.notSent());
@@ -134,7 +133,8 @@ public final class ProviderCall {
         PausePoint.CALL_BEGUN.reach();
         // After a stall, this request could arrive after a takeover. The check narrows that window but cannot close it.
         if (nanoClock.getAsLong() - started > ProviderContract.SLACK.toNanos()) {
-            return new ProviderResult(new NotSent(StopReason.STALLED_BEFORE_CALL), null);
+            return new ProviderResult(
+                    new NotSent(StopReason.STALLED, "the worker stalled after begin-call", null), null);
         }
         PausePoint.CALL_LEAVING.reach();
         ProviderResult result = sending == null ? lookUp(gateway, fence, order) : gateway.send(order, sending);
@@ -154,15 +154,22 @@ public final class ProviderCall {
     }
 
     private ProviderResult lookUpByDifference(Fence fence) {
-        return switch (readPayment(fence)) {
+        var superseded = new ProviderResult(new Unknown("superseded"), null);
+        PaymentQuery query = calls.paymentToRead(fence);
+        if (query == null) {
+            return superseded;
+        }
+        return switch (readPayment(query)) {
             case PaymentRead.Shown shown ->
                 calls.judge(fence, shown.captured().minor(), Objects.requireNonNull(shown.total()))
                         .map(judged -> new ProviderResult(judged.outcome(), judged.reply()))
-                        .orElse(new ProviderResult(new Unknown(StopReason.SUPERSEDED.word()), null));
+                        .orElse(superseded);
             // Only a reason to wait applies to a look-up as well. The reader has recorded any lock-out.
             case PaymentRead.NoAnswer(NotSent notSent, var hint) ->
                 new ProviderResult(
-                        notSent.reason().effect() == StopReason.Effect.REVIEW ? new Unknown(notSent.why()) : notSent,
+                        SendRules.consequence(notSent.reason()).effect() == SendRules.Effect.REVIEW
+                                ? new Unknown(notSent.why())
+                                : notSent,
                         null,
                         List.of(),
                         null);

@@ -41,7 +41,7 @@ public final class Backoff {
         return a.compareTo(b) >= 0 ? a : b;
     }
 
-    private static Duration shorter(Duration a, Duration b) {
+    static Duration shorter(Duration a, Duration b) {
         return a.compareTo(b) <= 0 ? a : b;
     }
 }

@@ -1,6 +1,7 @@
 package dev.refundfence.rules;
 
 import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.Sending;
 import dev.refundfence.provider.StopReason;
 
@@ -10,7 +11,10 @@ public sealed interface BeginAnswer {
     /** The call may be made now. {@code order} was read from the locked row. */
     record Begun(CallOrder order, Sending sending) implements BeginAnswer {}
 
-    /** No call may be made. {@code note} is for people, and no decision reads it. */
+    /** Nothing has stopped the send so far, but its payment must be read at the provider. Begin again with the answer. */
+    record ReadFirst(PaymentQuery query) implements BeginAnswer {}
+
+    /** {@link SendRules} stops the call. {@code note} is for people, and no decision reads it. */
     record Refused(StopReason reason, String note) implements BeginAnswer {
 
         /** For a reason that needs no note. */
@@ -18,4 +22,10 @@ public sealed interface BeginAnswer {
             this(reason, reason.word());
         }
     }
+
+    /** The claim is no longer the newest. Its successor goes on. */
+    record Superseded() implements BeginAnswer {}
+
+    /** Another copy of the activity has begun this claim's call. */
+    record AlreadyBegun() implements BeginAnswer {}
 }

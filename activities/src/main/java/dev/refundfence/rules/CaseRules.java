@@ -36,7 +36,7 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
                 cases.add(new Case(reason, outflow.pays(), outflow.id(), books.counted(outflow), ""));
             }
         }
-        long excess = books.sum(Outflow::isConfirmed) - captured.minor();
+        long excess = books.summed().refunded() + books.sum(Outflow::isConfirmed) - captured.minor();
         if (excess > 0) {
             cases.add(new Case(CaseReason.EXCEEDS_CAPTURED, null, null, excess, excess + " " + money(null)));
         } else {

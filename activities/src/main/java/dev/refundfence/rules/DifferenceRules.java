@@ -1,10 +1,7 @@
 package dev.refundfence.rules;
 
-import dev.refundfence.core.Money;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.RefundedTotal;
-import dev.refundfence.provider.StopReason;
-import dev.refundfence.rules.BeginAnswer.Refused;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,10 +24,10 @@ public final class DifferenceRules {
 
     /** What the provider's total must be: all confirmed refunds of the payment, whoever made or confirmed them. */
     public static long booked(PaymentBooks books) {
-        return books.sum(DifferenceRules::isInTotal);
+        return books.summed().refunded() + books.sum(DifferenceRules::isInTotal);
     }
 
-    /** The listed refunds that our records lack, with their amounts. */
+    /** The listed refunds that our records lack, with their amounts. Needs books in which nothing is summed. */
     public static Map<String, Long> unknown(RefundedTotal total, PaymentBooks books) {
         Set<String> known = books.outflows().stream()
                 .filter(DifferenceRules::isInTotal)
@@ -62,33 +59,6 @@ public final class DifferenceRules {
     private static boolean mayGetALateRequest(PaymentBooks books) {
         return books.refunds().stream()
                 .anyMatch(refund -> refund.endedUnpaid() && refund.sent() && !refund.turnedAway());
-    }
-
-    /**
-     * Why this read cannot be the baseline of a send; null if it can.
-     *
-     * @param justDeclined whether the last send was declined for an unclear reason, and nothing has explained that since
-     */
-    public static @Nullable Refused refusal(RefundedTotal total, Money booked, boolean justDeclined) {
-        if (total.capture() == RefundedTotal.Capture.AWAITED) {
-            return new Refused(StopReason.NOT_CAPTURED, "the payment is not captured yet");
-        }
-        if (total.capture() == RefundedTotal.Capture.ENDED) {
-            return new Refused(StopReason.CAPTURE_ENDED, "the provider shows the payment as unpaid, voided or failed");
-        }
-        if (total.pending()) {
-            return new Refused(StopReason.OTHER_REFUND_PENDING, "another refund of the payment is still on its way");
-        }
-        if (total.minor() != booked.minor()) {
-            return new Refused(
-                    StopReason.TOTAL_DIFFERS,
-                    "the provider shows " + new Money(total.minor(), booked.currency())
-                            + " as refunded, and our records " + booked);
-        }
-        return justDeclined
-                ? new Refused(
-                        StopReason.REFUSAL_UNEXPLAINED, "the last send was declined, and the payment shows no cause")
-                : null;
     }
 
     /**

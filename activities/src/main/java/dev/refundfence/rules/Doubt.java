@@ -1,7 +1,6 @@
 package dev.refundfence.rules;
 
 import dev.refundfence.provider.ProviderContract;
-import dev.refundfence.provider.StopReason;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -21,15 +20,8 @@ public record Doubt(@Nullable Instant from, Instant until, boolean mayBeUnwanted
                 .plus(contract.lookup().visibilityDelay());
     }
 
-    /** Why the refund may not be sent now; null if there is no look-up, and its key prevents a second refund. */
-    public @Nullable StopReason stopsSend(ProviderContract contract, Instant now) {
-        if (contract.lookup().findsWithoutId()) {
-            return StopReason.SEND_MAY_BE_LOST;
-        }
-        if (mayBeUnwanted || from == null || !now.isBefore(from.plus(contract.resendWindow()))) {
-            return StopReason.LOST_COMMITS;
-        }
-        // Otherwise our send could be declined, and the lost one be carried out after it.
-        return now.isBefore(visibleFrom(contract)) ? StopReason.LOST_SEND_IN_FLIGHT : null;
+    /** Whether only a send can be lost, and the provider would still recognise its key. */
+    boolean isCoveredByKey(ProviderContract contract, Instant now) {
+        return !mayBeUnwanted && from != null && now.isBefore(from.plus(contract.resendWindow()));
     }
 }

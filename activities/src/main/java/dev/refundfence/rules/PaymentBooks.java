@@ -1,12 +1,14 @@
 package dev.refundfence.rules;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Outflow.Kind;
 import dev.refundfence.rules.Outflow.State;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * One payment's refunds and outflows, and all that follows from them: its sums, its cases, and the money that may have paid a
  * refund's debt already (docs/explanation/outflows.md). Pure and immutable. Amounts are minor units of the payment's currency.
+ *
+ * <p>The books of a {@linkplain #isPlain plain} payment may have some refunds only as a sum. For example, a payment with 2,000 succeeded
+ * refunds of 1.00 and one that is being sent has that one refund, and 2,000.00 as {@link Summed}.
  */
 public final class PaymentBooks {
 
@@ -29,6 +34,8 @@ public final class PaymentBooks {
      * @param byOperator whether an operator asked for it, so that its caller may not know of it
      * @param sent whether a send was begun
      * @param turnedAway whether each of its sends is known not to have been carried out; false if there was none
+     * @param tookTurn whether it was sent to a provider without keys
+     * @param lastUnansweredAt when its latest send began that has got no answer; null if there is none
      * @param refused whether it was refused at acceptance, so that it was never owed
      * @param endedUnpaid whether it was accepted, and its caller has ever heard that the provider did not pay it
      * @param booking what its caller heard was paid; null unless it has succeeded
@@ -43,6 +50,8 @@ public final class PaymentBooks {
             boolean byOperator,
             boolean sent,
             boolean turnedAway,
+            boolean tookTurn,
+            @Nullable Instant lastUnansweredAt,
             boolean refused,
             boolean endedUnpaid,
             boolean paidAnotherWay,
@@ -51,6 +60,14 @@ public final class PaymentBooks {
         /** Whether its caller last heard that the customer has the money. */
         public boolean isToldPaid() {
             return state == RefundState.SUCCEEDED || paidAnotherWay;
+        }
+
+        /**
+         * At a provider without keys, one refund of a payment at a time has the turn, so that a rise of the payment's total can be read
+         * as its outcome. It has the turn from its send until it ends or that send is refused, also through a takeover or a review.
+         */
+        public boolean hasTurn() {
+            return tookTurn && !turnedAway && !state.isClosed();
         }
 
         /** Whether that outflow of it is just what we sent, and its caller never heard that it failed. Any other may be for another debt. */
@@ -109,10 +126,16 @@ public final class PaymentBooks {
      * @param refunded the outflows that its succeeded refunds were booked as
      * @param outside all else that counts
      * @param reported the part of {@code outside} that only reported outflows cause
-     * @param irregular how many outflows may stop a send, or are confirmed or booked without a sure proof, plus the operators' refunds that are open or paid, because those
-     *     cease to be plain when another refund fails, plus the refunds paid another way, whose retries may be cases
+     * @param excess by how much the first three exceed what was captured
      */
-    public record Sums(long reserved, long refunded, long outside, long reported, int irregular) {}
+    public record Sums(long reserved, long refunded, long outside, long reported, long excess) {}
+
+    /** The refunds that the books have only as a sum: those that wait for their first send, and those that have succeeded. */
+    public record Summed(long reserved, long refunded) {
+
+        /** For books that have every refund. */
+        public static final Summed NONE = new Summed(0, 0);
+    }
 
     /** Something that a person must decide. {@code facts} changes whenever what it rests on does. */
     public record Case(
@@ -156,6 +179,7 @@ public final class PaymentBooks {
     private final Map<Long, Refund> refunds = new LinkedHashMap<>();
     private final List<Outflow> outflows;
     private final List<Answer> answers;
+    private final Summed summed;
     private final Map<Long, List<Outflow>> countingByRefund = new HashMap<>();
 
     /**
@@ -168,7 +192,9 @@ public final class PaymentBooks {
             @Nullable Instant firstRefusedAt,
             List<Refund> refunds,
             List<Outflow> outflows,
-            List<Answer> answers) {
+            List<Answer> answers,
+            Summed summed) {
+        this.summed = summed;
         this.captured = captured;
         this.firstRefusedAt = firstRefusedAt;
         this.outflows = List.copyOf(outflows);
@@ -181,6 +207,37 @@ public final class PaymentBooks {
                         .add(outflow);
             }
         }
+    }
+
+    /** A copy in which this refund is new or changed. */
+    public PaymentBooks with(Refund refund) {
+        Map<Long, Refund> changed = new LinkedHashMap<>(refunds);
+        changed.put(refund.id(), refund);
+        return new PaymentBooks(captured, firstRefusedAt, List.copyOf(changed.values()), outflows, answers, summed);
+    }
+
+    /** A copy in which this outflow is new or changed. */
+    public PaymentBooks with(Outflow outflow) {
+        List<Outflow> changed = Stream.concat(
+                        outflows.stream().filter(other -> other.id() != outflow.id()), Stream.of(outflow))
+                .sorted(Comparator.comparingLong(Outflow::id))
+                .toList();
+        return new PaymentBooks(captured, firstRefusedAt, refunds(), changed, answers, summed);
+    }
+
+    /** A copy that has as a sum whatever the payment's stored balance has beyond these refunds. */
+    public PaymentBooks completedTo(long reserved, long refunded) {
+        Sums own = sums();
+        var rest = new Summed(reserved - own.reserved(), refunded - own.refunded());
+        return new PaymentBooks(captured, firstRefusedAt, refunds(), outflows, answers, rest);
+    }
+
+    Money captured() {
+        return captured;
+    }
+
+    Summed summed() {
+        return summed;
     }
 
     public List<Outflow> outflows() {
@@ -196,8 +253,8 @@ public final class PaymentBooks {
         return List.copyOf(refunds.values());
     }
 
-    @Nullable
-    Refund find(long id) {
+    /** Null if the refund is summed, or of another payment. */
+    public @Nullable Refund find(long id) {
         return refunds.get(id);
     }
 
@@ -290,15 +347,60 @@ public final class PaymentBooks {
         long reserved = open().mapToLong(Refund::amountMinor).sum();
         long refunded = sum(outflow -> outflow.isConfirmed() && isBooked(outflow));
         long taken = taken(Outflow::counts);
-        long irregular = open().filter(Refund::byOperator).count()
-                + refunds.values().stream().filter(Refund::paidAnotherWay).count()
-                + outflows.stream()
-                        .filter(outflow -> outflow.counts()
+        return new Sums(
+                reserved + summed.reserved(),
+                refunded + summed.refunded(),
+                taken - reserved - refunded,
+                taken - taken(Outflow::isConfirmed),
+                Math.max(0, taken + summed.reserved() + summed.refunded() - captured.minor()));
+    }
+
+    /**
+     * Whether only the caller's own refunds have taken money, each as it was sent and with the provider's proof, and nothing needs a
+     * person. No rule compares one refund of such a payment with another.
+     */
+    public boolean isPlain() {
+        return open().noneMatch(Refund::byOperator)
+                && refunds.values().stream().noneMatch(Refund::paidAnotherWay)
+                && outflows.stream()
+                        .noneMatch(outflow -> outflow.counts()
                                 ? !isPlain(outflow) || isByOperator(outflow) || lacksProof(outflow)
                                 : outflow.isDismissedAgainstProof() || outflow.isDismissedButInDoubt())
-                        .count();
-        return new Sums(
-                reserved, refunded, taken - reserved - refunded, taken - taken(Outflow::isConfirmed), (int) irregular);
+                // A negative sum shows that the stored balance is wrong.
+                && summed.reserved() >= 0
+                && sums().excess() == 0
+                && cases().isEmpty();
+    }
+
+    /** Whether a request was refused or has ended unpaid, or money was reported outside, even if it came back. */
+    public boolean hasHadTrouble() {
+        return firstRefusedAt != null
+                || refunds.values().stream().anyMatch(refund -> refund.endedUnpaid() || refund.refused())
+                || outflows.stream().anyMatch(outflow -> outflow.pays() == null);
+    }
+
+    /** Whether any refund {@linkplain Refund#hasTurn has the turn}. */
+    public boolean isTurnTaken() {
+        return open().anyMatch(Refund::hasTurn);
+    }
+
+    boolean isTurnTakenFrom(Refund refund) {
+        return open().anyMatch(other -> other.hasTurn() && other.id() != refund.id());
+    }
+
+    /**
+     * Whether an unanswered send of another, unpaid refund may be carried out too late for a read of the payment to show it. The failure
+     * that ended such a refund may be that of a refund which somebody made by hand under our key, so our own request can still arrive.
+     *
+     * @param askedAt a database time before the payment was read
+     */
+    public boolean mayUnansweredSendArrive(Refund refund, ProviderContract contract, Instant askedAt) {
+        Instant shownIfBegunBy = askedAt.minus(contract.timeLimits().maxInFlight())
+                .minus(contract.lookup().visibilityDelay());
+        return refunds.values().stream()
+                .filter(other -> other.endedUnpaid() && other.id() != refund.id())
+                .flatMap(other -> Stream.ofNullable(other.lastUnansweredAt()))
+                .anyMatch(shownIfBegunBy::isBefore);
     }
 
     /** A mere hint about an open refund is left out, because a webhook often overtakes the reply to our send. */
@@ -323,16 +425,17 @@ public final class PaymentBooks {
 
     /** What the provider has proven as refunded. Hints, refunds in doubt, open sends and operators' bookings are left out: a false one would hide another. */
     public long refundedAtProvider() {
-        return sum(outflow -> outflow.kind() == Kind.REFUND
-                && outflow.isConfirmed()
-                && outflow.status().proven() != null
-                && !outflow.status().isInDoubt());
+        return summed.refunded()
+                + sum(outflow -> outflow.kind() == Kind.REFUND
+                        && outflow.isConfirmed()
+                        && outflow.status().proven() != null
+                        && !outflow.status().isInDoubt());
     }
 
     /** Whether the provider's refunds may be about to change: one was reported, or one of ours is open. */
     public boolean expectsAChange() {
         return outflows.stream().anyMatch(outflow -> outflow.kind() == Kind.REFUND && outflow.state() == State.REPORTED)
-                || open().findAny().isPresent();
+                || sums().reserved() > 0;
     }
 
     /** The part of a provider's refunded total that no outflow and no open send explains. */
@@ -340,7 +443,12 @@ public final class PaymentBooks {
         long sends = open().filter(Refund::sent)
                 .mapToLong(refund -> uncovered(refund, Outflow::counts))
                 .sum();
-        return Math.max(0, totalMinor - sends - sum(outflow -> outflow.kind() == Kind.REFUND && outflow.counts()));
+        return Math.max(
+                0,
+                totalMinor
+                        - sends
+                        - summed.refunded()
+                        - sum(outflow -> outflow.kind() == Kind.REFUND && outflow.counts()));
     }
 
     /** Whether operators have confirmed or dismissed all that is unexplained in a provider's refunded total. False for null. */

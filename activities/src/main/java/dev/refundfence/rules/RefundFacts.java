@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param pauseChangedAt when sends to the provider were last paused or resumed; null if never
  * @param doubt what the database may have lost about it; null if nothing
  * @param lockOuts the provider's, since the refund was accepted
+ * @param waitBefore the refund's wait before the current claim; null if it had none
  */
 public record RefundFacts(
         NextAction action,
@@ -32,7 +33,8 @@ public record RefundFacts(
         List<Call> calls,
         @Nullable Instant pauseChangedAt,
         @Nullable Doubt doubt,
-        List<LockOut> lockOuts) {
+        List<LockOut> lockOuts,
+        @Nullable Wait waitBefore) {
 
     /** Takes a copy. */
     public RefundFacts {
@@ -47,16 +49,20 @@ public record RefundFacts(
         return Duration.between(start, end).minus(Collections.min(List.of(lockedOut, mostLockedOut)));
     }
 
-    /**
-     * When the present outage began: the first of the latest claims that reached nobody. It begins anew after a wait for the payment, but not
-     * after one for the account, which comes every day.
-     */
-    Optional<Instant> outageSince() {
-        return trailing(call -> call.isUnsent() && !call.waitedForPayment()).stream()
+    /** The refund's wait, with the current claim; null if it has none. */
+    public @Nullable Wait waiting() {
+        return calls.isEmpty()
+                ? waitBefore
+                : Wait.after(waitBefore, calls.getLast(), !openSends().isEmpty());
+    }
+
+    /** The claims of the present wait that did not reach the provider, oldest first. */
+    List<Call> stoppedCalls() {
+        Wait wait = waiting();
+        return calls.stream()
                 .filter(call ->
-                        call.stopReason() != StopReason.DAILY_BATCH && call.stopReason() != StopReason.LOCKED_OUT)
-                .findFirst()
-                .map(Call::claimedAt);
+                        wait != null && call.isUnsent() && !call.claimedAt().isBefore(wait.since()))
+                .toList();
     }
 
     /** Whether a send was declined, and since then no read has shown a cause and no person has been asked. */
@@ -68,7 +74,8 @@ public record RefundFacts(
                         .noneMatch(reason -> reason == StopReason.NOT_CAPTURED
                                 || reason == StopReason.OTHER_REFUND_PENDING
                                 || reason == StopReason.TOTAL_DIFFERS
-                                || (reason != null && reason.effect() == StopReason.Effect.REVIEW));
+                                || (reason != null
+                                        && SendRules.consequence(reason).effect() == SendRules.Effect.REVIEW));
     }
 
     /** The sends that may have reached the provider, oldest first. */
@@ -165,23 +172,6 @@ public record RefundFacts(
                 && !firstSentAt.plus(contract.resendWindow()).isAfter(now);
     }
 
-    /** When the first look-up was claimed; empty if none was. */
-    public Optional<Instant> firstLookUpAt() {
-        return sinceFirstLookUp().findFirst().map(Call::claimedAt);
-    }
-
-    /** How many claims after the first look-up were for sends. */
-    public int sendsSinceFirstLookUp() {
-        return (int) sinceFirstLookUp()
-                .filter(call -> call.kind() == NextAction.SEND)
-                .count();
-    }
-
-    /** The latest consecutive claims that did not reach the provider, oldest first. */
-    public List<Call> trailingUnsent() {
-        return trailing(Call::isUnsent);
-    }
-
     /** The latest consecutive look-ups that returned no refund, oldest first. */
     public List<Call> trailingInconclusive() {
         return trailing(call -> call.kind() == NextAction.RECONCILE && call.isInconclusive());
@@ -198,10 +188,6 @@ public record RefundFacts(
                 .map(Call::begun)
                 .or(() -> Optional.ofNullable(firstSentAt))
                 .or(() -> calls.stream().findFirst().map(Call::claimedAt));
-    }
-
-    private Stream<Call> sinceFirstLookUp() {
-        return calls.stream().dropWhile(call -> call.kind() != NextAction.RECONCILE);
     }
 
     private Stream<Call> begunSends() {
@@ -266,12 +252,6 @@ public record RefundFacts(
 
         private boolean isAccepted() {
             return PENDING.equals(outcome) || SUCCEEDED.equals(outcome) || FAILED.equals(outcome);
-        }
-
-        private boolean waitedForPayment() {
-            return stopReason == StopReason.TURN_TAKEN
-                    || stopReason == StopReason.NOT_CAPTURED
-                    || stopReason == StopReason.OTHER_REFUND_PENDING;
         }
 
         private boolean isSuccessfulLookUp() {

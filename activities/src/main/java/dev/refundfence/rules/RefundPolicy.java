@@ -33,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RefundPolicy {
 
+    /** Providers capture once a day, so this covers a weekend. */
+    private static final Duration CAPTURE_WITHIN = Duration.ofDays(3);
+
     private final RefundFacts facts;
     private final ProviderContract contract;
     private final Instant now;
@@ -216,38 +219,73 @@ public final class RefundPolicy {
 
     private Decision onNotSent(NotSent notSent) {
         Why why = Why.because("not sent: " + notSent.why());
-        StopReason reason = notSent.reason();
-        return switch (reason.effect()) {
-            case REVIEW -> new Review(reason.reviewReason(), why);
-            case REVIEW_UNLESS_IN_DOUBT ->
-                hasSendInDoubt() ? tryLater(notSent, why) : new Review(reason.reviewReason(), why);
-            case FAIL -> hasSendInDoubt() ? tryLater(notSent, why) : new Fail(reason.word());
+        SendRules.Consequence consequence = SendRules.consequence(notSent.reason());
+        return switch (consequence.effect()) {
             case LOOK_UP -> onUnknown(new Unknown(notSent.why()));
-            case WAIT -> tryLater(notSent, why);
-            case WAIT_FOR_PROVIDER -> new ProviderWaits(facts, contract, now).decide(reason, why);
+            case RETRY -> retry(notSent, why);
+            case WAIT -> await(notSent.reason(), why);
+            case REVIEW -> new Review(consequence.review(), why);
+            case REVIEW_UNLESS_IN_DOUBT ->
+                hasSendInDoubt() ? retry(notSent, why) : new Review(consequence.review(), why);
+            case FAIL ->
+                hasSendInDoubt()
+                        ? retry(notSent, why)
+                        : new Fail(notSent.reason().word());
         };
     }
 
-    private Decision tryLater(NotSent notSent, Why why) {
-        // Count from the first claim of this outage, so that an outage that starts late gets the whole time limit.
-        if (hasExpired(contract.timeLimits().unknownFor(), facts.outageSince().map(this::restartedByPause))) {
-            // This call was not sent, but an earlier send may have been executed.
-            return new Review(
-                    hasSendInDoubt()
-                            ? ReviewReason.OUTCOME_UNKNOWN
-                            : notSent.reason().reviewReason(),
-                    why);
+    private Decision retry(NotSent notSent, Why why) {
+        if (hasOutageLastedTooLong()) {
+            return giveUp(notSent.reason(), why);
         }
+        int tries = facts.stoppedCalls().size();
         Duration wait = notSent.reason() == StopReason.TOTAL_DIFFERS
-                ? backoff(facts.trailingUnsent().size())
-                : Backoff.after(facts.trailingUnsent().size(), notSent.retryAfter());
+                ? backoff(tries)
+                : Backoff.after(tries, notSent.retryAfter());
         return new Reschedule(sameAction(), wait, why);
     }
 
-    /** Restarts a time limit at the latest pause or resume, because nothing is sent during a pause. */
-    private Instant restartedByPause(Instant since) {
+    private Decision await(StopReason reason, Why why) {
+        Duration limit = reason == StopReason.NOT_CAPTURED
+                ? CAPTURE_WITHIN
+                : contract.timeLimits().pendingFor();
+        Duration left = limit.minus(facts.counted(
+                waitingSince().orElse(now), now, contract.timeLimits().pendingFor()));
+        if (!left.isPositive()) {
+            return giveUp(reason, why);
+        }
+        Duration wait = switch (reason) {
+            // The next claim is held until the turn is free, or refused until the lock-out has ended.
+            case TURN_TAKEN, LOCKED_OUT -> Duration.ZERO;
+            case DAILY_BATCH -> contract.account().waitForBatch(now, contract.longestCall());
+            default ->
+                Backoff.shorter(
+                        left,
+                        contract.timeLimits()
+                                .pollAfter(Math.max(0, facts.stoppedCalls().size() - 1)));
+        };
+        return new Reschedule(facts.action(), Backoff.longer(Backoff.FIRST, wait), why);
+    }
+
+    // This call was not made, but an earlier send may have been executed.
+    private Decision giveUp(StopReason reason, Why why) {
+        return new Review(
+                hasSendInDoubt()
+                        ? ReviewReason.OUTCOME_UNKNOWN
+                        : SendRules.consequence(reason).review(),
+                why);
+    }
+
+    // The limit begins anew at the latest pause or resume, because nothing is sent during a pause.
+    private boolean hasOutageLastedTooLong() {
         Instant changed = facts.pauseChangedAt();
-        return changed != null && changed.isAfter(since) ? changed : since;
+        return hasExpired(
+                contract.timeLimits().unknownFor(),
+                waitingSince().map(since -> changed != null && changed.isAfter(since) ? changed : since));
+    }
+
+    private Optional<Instant> waitingSince() {
+        return Optional.ofNullable(facts.waiting()).map(Wait::since);
     }
 
     private boolean hasSendInDoubt() {
@@ -323,11 +361,12 @@ public final class RefundPolicy {
         String text = "no send can have reached the provider";
         // A claim that never reaches its call is taken over, looked up and sent again. If that repeats, it needs
         // backoff and a time limit, or it would loop unnoticed.
-        if (hasExpired(contract.timeLimits().unknownFor(), facts.firstLookUpAt().map(this::restartedByPause))) {
-            return review(ReviewReason.PROVIDER_UNREACHABLE, text + "; sent again and again in vain");
+        Wait waiting = facts.waiting();
+        if (waiting != null && hasOutageLastedTooLong()) {
+            return giveUp(waiting.cause(), Why.because(text + "; tried again and again in vain"));
         }
-        int failedSends = facts.sendsSinceFirstLookUp();
-        Duration wait = failedSends == 0 ? Duration.ZERO : Backoff.after(failedSends);
+        int repeats = facts.stoppedCalls().size() - 1;
+        Duration wait = repeats <= 0 ? Duration.ZERO : Backoff.after(repeats);
         return new Reschedule(NextAction.SEND, wait, Why.because(text));
     }
 

@@ -1,24 +1,63 @@
 package dev.refundfence.rules;
 
+import static dev.refundfence.provider.StopReason.CAPTURED_LESS;
+import static dev.refundfence.provider.StopReason.CAPTURED_MORE;
+import static dev.refundfence.provider.StopReason.CAPTURE_ENDED;
+import static dev.refundfence.provider.StopReason.DAILY_BATCH;
+import static dev.refundfence.provider.StopReason.DATABASE_IN_DOUBT;
+import static dev.refundfence.provider.StopReason.DISPUTED;
+import static dev.refundfence.provider.StopReason.DISPUTE_LOST;
+import static dev.refundfence.provider.StopReason.EXCEEDS_REFUNDABLE;
+import static dev.refundfence.provider.StopReason.KEY_TOO_OLD;
+import static dev.refundfence.provider.StopReason.LOCKED_OUT;
+import static dev.refundfence.provider.StopReason.LOOK_UP_FIRST;
+import static dev.refundfence.provider.StopReason.LOST_COMMITS;
+import static dev.refundfence.provider.StopReason.NOT_APPROVED;
+import static dev.refundfence.provider.StopReason.NOT_CAPTURED;
+import static dev.refundfence.provider.StopReason.OTHER_MONEY_UNCONFIRMED;
+import static dev.refundfence.provider.StopReason.OTHER_REFUND_PENDING;
+import static dev.refundfence.provider.StopReason.PAUSED;
+import static dev.refundfence.provider.StopReason.PAYMENT_CURRENCY_DIFFERS;
+import static dev.refundfence.provider.StopReason.PAYMENT_UNREAD;
+import static dev.refundfence.provider.StopReason.PAYMENT_UNSUPPORTED;
+import static dev.refundfence.provider.StopReason.REFUNDED_OUTSIDE;
+import static dev.refundfence.provider.StopReason.REFUNDS_UNEXPLAINED;
+import static dev.refundfence.provider.StopReason.REFUSAL_UNEXPLAINED;
+import static dev.refundfence.provider.StopReason.STALLED;
+import static dev.refundfence.provider.StopReason.TOTAL_DIFFERS;
+import static dev.refundfence.provider.StopReason.TRANSFER_UNAPPROVED;
+import static dev.refundfence.provider.StopReason.TURN_TAKEN;
+import static dev.refundfence.provider.StopReason.WRONG_ACCOUNT;
+
 import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.PaymentRead.NoAnswer;
 import dev.refundfence.provider.PaymentRead.Refunds;
 import dev.refundfence.provider.PaymentRead.Shown;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.RefundedTotal;
+import dev.refundfence.provider.RefundedTotal.Capture;
+import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.rules.BeginAnswer.Refused;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says whether a refund's money may leave now. It is a pure function of facts that begin-call reads under the refund's lock, and the
- * first rule that applies decides. The {@link StopReason} then says whether the refund waits, goes to review or fails. All times are
- * database time.
+ * Answers "why was this refund not sent?". {@link #TABLE} has every stop in the order of checking, and {@link #consequence} says what
+ * each leads to. A refund that nothing here stops only waits for its due time, or for its turn in the dispatcher's queue.
+ *
+ * <p>For example, a shop asks for 30.00, and support has just refunded 30.00 in the provider's dashboard. While only a webhook says so,
+ * the row {@code awaitedOutflow} makes the refund wait. Once the provider has confirmed that money, the row {@code suspect} sends the
+ * refund to review. The refund's {@code waits_for} and {@code pending_reason} name the stop.
+ *
+ * <p>Pure. Begin-call reads the {@link SendFacts} under the payment's lock, so no other transaction can change them before the send is
+ * recorded.
  */
 public final class SendRules {
 
@@ -30,82 +69,163 @@ public final class SendRules {
     private static final int REQUESTS_AFTER_EARLIER_REFUNDS = 5;
     private static final int REQUESTS_AFTER_A_LONG_WAIT = 3;
 
-    private SendRules() {}
+    /** The first row that applies stops the call. A row that begins with {@code anyCall} stops look-ups too. */
+    // spotless:off
+    private static final List<Row> TABLE = List.of(
+        // The way to the provider.
+        anyCall(LOOK_UP_FIRST,           SendRules::hasUnreadEvidence,  "new evidence has not been evaluated yet"),
+        anyCall(WRONG_ACCOUNT,           SendRules::isOfAnotherAccount, "this instance is not configured for the account"),
+        anyCall(LOCKED_OUT,              SendRules::isLockedOut,        "the provider has locked the account out"),
+        send(DAILY_BATCH,                SendRules::dailyBatch),
+        send(TURN_TAKEN,                 SendRules::waitsForItsTurn,    "another refund of the payment is in flight"),
+        send(PAUSED,                     SendRules::pause),
 
-    /**
-     * What stands between us and the provider.
-     *
-     * @param pause an operator's words for why sends are paused; null if they are not
-     * @param database why the state of the database stops the send; null if it does not
-     * @param sendMayBeLost whether the database may have lost a send, although the key allows another
-     * @param keyTooOld whether an earlier send is in doubt and the provider may have forgotten its key
-     */
-    public record Route(
-            @Nullable String pause, @Nullable StopReason database, boolean sendMayBeLost, boolean keyTooOld) {}
+        // The database. These come before any row that ends the refund, because a lost send may have paid it.
+        send(DATABASE_IN_DOUBT,          SendRules::isDatabaseInDoubt,  "the database may have lost commits"),
+        send(LOST_COMMITS,               SendRules::mayLostKeyBeOld,    "the key of a lost send may have expired"),
+        send(LOOK_UP_FIRST,              SendRules::canLookUpLostSend,  "the database may have lost a send"),
+        send(LOST_COMMITS,               SendRules::isLossUndecidable,  "a cancel, a decision or a send may be lost"),
+        send(OTHER_MONEY_UNCONFIRMED,    SendRules::mayLostSendArrive,  "a lost send may still reach the provider"),
+        send(LOST_COMMITS,               SendRules::cannotAskByResend,  "a send may be lost, and no other may be made"),
+        send(DATABASE_IN_DOUBT,          SendRules::isCancelRequested,  "its caller has cancelled it"),
 
-    /** The refund that would be sent. {@code lacksApproval}: whether it needs an approval and has none. */
-    public record Refund(long id, long amountMinor, boolean lacksApproval) {}
+        // The provider's view, where it makes our books meaningless.
+        shown(PAYMENT_CURRENCY_DIFFERS,  SendRules::otherCurrency),
+        shown(LOOK_UP_FIRST,             SendRules::listsThisRefund,    "the provider already lists a refund with this key"),
 
-    /**
-     * Its payment.
-     *
-     * @param exceeded whether its open refunds and its outflows add up to more than was captured
-     * @param unseen what may pay its debt although neither its books nor a read show it; null if nothing
-     * @param books may be null if all its outflows are plain, because no rule reads those
-     */
-    public record Payment(
-            boolean disputed,
-            boolean exceeded,
-            @Nullable Unseen unseen,
-            @Nullable PaymentBooks books) {}
+        // Our books.
+        send(DISPUTE_LOST,               SendRules::hasLostDispute,     "a dispute was lost after the refund was accepted"),
+        send(NOT_APPROVED,               SendRules::lacksApproval,      "the refund awaits its approval"),
+        send(DISPUTED,                   SendRules::isDisputed,         "the payment is disputed"),
+        send(TRANSFER_UNAPPROVED,        SendRules::hasOwnTransfer,     "it may have been paid another way"),
+        send(OTHER_MONEY_UNCONFIRMED,    SendRules::awaitedOutflow),
+        send(OTHER_MONEY_UNCONFIRMED,    SendRules::awaitsUnplaced,     "a refund was reported whose payment is not known yet"),
+        send(OTHER_MONEY_UNCONFIRMED,    SendRules::mayOtherSendArrive, "another refund's unanswered send may still be paid"),
+        send(EXCEEDS_REFUNDABLE,         SendRules::isExceeded,         "other money has left, and too little of the payment remains"),
+        send(REFUNDED_OUTSIDE,           SendRules::suspect),
+        send(OTHER_MONEY_UNCONFIRMED,    SendRules::openReplacement),
+        send(KEY_TOO_OLD,                SendRules::isKeyTooOld,        "the provider may have forgotten the key"),
 
-    /** Money that is in no payment's books yet. Sends and transfers wait until it would be. */
-    public enum Unseen {
-        /** Only its look-up can name the payment of a refund that may have paid the debt. */
-        UNPLACED_REFUND(StopReason.OUTSIDE_REPORTED, "a refund was reported whose payment is not known yet"),
-        /** A request that is still on its way may pay the debt. */
-        UNANSWERED_SEND(
-                StopReason.EARLIER_SEND_IN_FLIGHT,
-                "a send of another refund of this payment got no answer, and may still be carried out");
+        // The provider's view of the payment. If the read got no answer, the adapter names the reason.
+        SendRules::unansweredRead,
+        shown(DISPUTED,                  SendRules::showsOpenDispute,   "the provider shows an open dispute"),
+        shown(CAPTURED_LESS,             SendRules::capturedLess),
+        shown(PAYMENT_UNSUPPORTED,       SendRules::unsupported),
+        shown(REFUNDS_UNEXPLAINED,       SendRules::isListTooShort,     "the provider has refunded more than we can account for"),
 
-        private final StopReason reason;
-        private final String text;
+        // The same at a provider without keys, whose total before the send must be a firm baseline.
+        total(CAPTURED_MORE,             SendRules::capturedMore),
+        total(NOT_CAPTURED,              SendRules::awaitsCapture,      "the payment is not captured yet"),
+        total(CAPTURE_ENDED,             SendRules::hasCaptureEnded,    "the provider shows the payment as unpaid, voided or failed"),
+        total(OTHER_REFUND_PENDING,      SendRules::isTotalMoving,      "another refund of the payment is still on its way"),
+        total(TOTAL_DIFFERS,             SendRules::otherTotal),
+        total(REFUSAL_UNEXPLAINED,       SendRules::wasJustDeclined,    "the last send was declined, and the payment shows no cause"),
 
-        Unseen(StopReason reason, String text) {
-            this.reason = reason;
-            this.text = text;
-        }
+        // The claim. Last, so that a slow worker does not hide a reason that would stop the next claim too.
+        anyCall(STALLED,                 SendRules::outlastsLease,      "the lease would end during the call"),
+        anyCall(STALLED,                 SendRules::isClaimTooOld,      "the claim is too old for the rate limit that counted it"),
+        send(PAYMENT_UNREAD,             SendRules::lacksRead,          "the payment must be read first"));
+    // spotless:on
 
-        /** The cause, for people. */
-        public String text() {
-            return text;
+    /** What follows from a stop. A refund with a send that may have been executed never ends because of one. */
+    public static Consequence consequence(StopReason reason) {
+        return switch (reason) {
+            case LOOK_UP_FIRST, KEY_TOO_OLD, NO_LOOK_UP -> Effect.LOOK_UP.then(ReviewReason.PROVIDER_UNREACHABLE);
+
+            case UNREACHABLE, CREDENTIALS_REFUSED -> Effect.RETRY.then(ReviewReason.PROVIDER_UNREACHABLE);
+            case ASKED_TO_WAIT -> Effect.RETRY.then(ReviewReason.REFUSED_FOR_NOW);
+            case STALLED,
+                    WRONG_ACCOUNT,
+                    PAUSED,
+                    DATABASE_IN_DOUBT,
+                    NOT_APPROVED,
+                    PAYMENT_UNREAD,
+                    REQUEST_CANNOT_BE_RENDERED -> Effect.RETRY.then(ReviewReason.INTERNAL_FAULT);
+            case DISPUTED -> Effect.RETRY.then(ReviewReason.PAYMENT_DISPUTED);
+            case OTHER_MONEY_UNCONFIRMED, REFUNDS_UNEXPLAINED -> Effect.RETRY.then(ReviewReason.REFUNDED_OUTSIDE);
+            case TOTAL_DIFFERS -> Effect.RETRY.then(ReviewReason.TOTAL_DIFFERS);
+
+            case LOCKED_OUT, DAILY_BATCH, TURN_TAKEN -> Effect.WAIT.then(ReviewReason.PROVIDER_UNREACHABLE);
+            case NOT_CAPTURED -> Effect.WAIT.then(ReviewReason.NOT_CAPTURED);
+            case OTHER_REFUND_PENDING -> Effect.WAIT.then(ReviewReason.TOTAL_DIFFERS);
+
+            case LOST_COMMITS -> Effect.REVIEW.then(ReviewReason.LOST_COMMITS);
+            case TRANSFER_UNAPPROVED -> Effect.REVIEW.then(ReviewReason.TRANSFER_UNAPPROVED);
+            case REFUNDED_OUTSIDE -> Effect.REVIEW.then(ReviewReason.REFUNDED_OUTSIDE);
+            case CAPTURED_LESS -> Effect.REVIEW.then(ReviewReason.CAPTURED_LESS);
+            case CAPTURED_MORE -> Effect.REVIEW.then(ReviewReason.CAPTURED_MORE);
+            case CAPTURE_ENDED -> Effect.REVIEW.then(ReviewReason.NOT_CAPTURED);
+            case PAYMENT_UNSUPPORTED -> Effect.REVIEW.then(ReviewReason.PAYMENT_UNSUPPORTED);
+            case REFUSAL_UNEXPLAINED -> Effect.REVIEW.then(ReviewReason.REFUSAL_UNCLEAR);
+            case REQUEST_ALTERED -> Effect.REVIEW.then(ReviewReason.REQUEST_ALTERED);
+            // One wrong API key must not fail every refund.
+            case PAYMENT_NOT_FOUND -> Effect.REVIEW.then(ReviewReason.REFUSED_FOR_NOW);
+            case EXCEEDS_REFUNDABLE -> Effect.REVIEW_UNLESS_IN_DOUBT.then(ReviewReason.EXCEEDS_REFUNDABLE);
+
+            case DISPUTE_LOST -> Effect.FAIL.then(ReviewReason.PAYMENT_DISPUTED);
+            case PAYMENT_CURRENCY_DIFFERS -> Effect.FAIL.then(ReviewReason.AMOUNT_MISMATCH);
+        };
+    }
+
+    /** {@code review}: the reason of the review that the stop leads to, at once or at the end of its {@link Wait}. */
+    public record Consequence(Effect effect, ReviewReason review) {}
+
+    /** What {@link RefundPolicy} does about a stopped call. */
+    public enum Effect {
+        /** Treat the outcome as unknown, so that a look-up comes next. */
+        LOOK_UP,
+        /** Try again with backoff, for the contract's {@code unknown-for}. */
+        RETRY,
+        /** Wait for something that takes its own time: three days for a capture, and else the contract's {@code pending-for}. */
+        WAIT,
+        /** Ask a person now. */
+        REVIEW,
+        /** Ask a person now, but retry while an earlier send may have been executed. */
+        REVIEW_UNLESS_IN_DOUBT,
+        /** Fail the refund, but retry while an earlier send may have been executed. */
+        FAIL;
+
+        private Consequence then(ReviewReason review) {
+            return new Consequence(this, review);
         }
     }
 
-    /**
-     * The provider's word on the payment, where the send {@linkplain #needsRead needs it}.
-     *
-     * @param registered what the caller says was captured
-     * @param overruled the reasons of this refund's reviews that operators answered with a send
-     * @param bookedMinor what a {@link RefundedTotal} must be
-     * @param justDeclined as in {@link DifferenceRules#refusal}
-     */
-    public record Read(
-            PaymentRead answer, Money registered, Set<StopReason> overruled, long bookedMinor, boolean justDeclined) {
+    private final SendFacts facts;
+    private final RefundFacts history;
+    private final PaymentBooks books;
+    private final PaymentBooks.Refund refund;
 
-        /** Takes a copy. */
-        public Read {
-            overruled = Set.copyOf(overruled);
-        }
+    private SendRules(SendFacts facts) {
+        this.facts = facts;
+        this.history = facts.refund().history();
+        this.books = facts.payment().books();
+        this.refund = books.refund(facts.refund().id());
+    }
+
+    /** Why the call may not begin; null if it may. */
+    public static @Nullable Refused stop(SendFacts facts) {
+        SendRules rules = new SendRules(facts);
+        return TABLE.stream()
+                .map(row -> row.stop(rules))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
     }
 
     /**
-     * Whether the payment must be read before the send. Where the contract does not ask for that, the usual refund is spared the cost.
-     *
-     * @param mayBePaidUnseen whether there is a reason to think that somebody has refunded the same debt at the provider
+     * Three stops can last for weeks, so a refund that they would stop is held without a due time, and nothing polls it. Null if the
+     * refund is not held. A refund whose send may be open or lost is not held for long causes, because its time limits must keep running.
      */
-    public static boolean needsRead(ProviderContract contract, boolean mayBePaidUnseen) {
-        return contract.terms().readsPayment() || (mayBePaidUnseen && contract.showsOutflows());
+    public static @Nullable Hold hold(
+            PaymentBooks books, long refundId, RefundFacts history, boolean lacksApproval, boolean disputed) {
+        PaymentBooks.Refund refund = books.refund(refundId);
+        if (history.doubt() != null) {
+            return null;
+        }
+        if ((lacksApproval || disputed) && !books.suspects(refund).hasLostDispute()) {
+            return !history.openSends().isEmpty() ? null : lacksApproval ? Hold.APPROVAL : Hold.DISPUTED;
+        }
+        return books.isTurnTakenFrom(refund) ? Hold.TURN : null;
     }
 
     /**
@@ -118,161 +238,302 @@ public final class SendRules {
         if (contract.terms().readsPayment()) {
             return hasEarlierRefunds ? REQUESTS_AFTER_EARLIER_REFUNDS : contract.requestsPerSend();
         }
-        return needsRead(contract, waited.compareTo(LONG_WAIT) > 0) ? REQUESTS_AFTER_A_LONG_WAIT : 1;
+        return contract.showsOutflows() && waited.compareTo(LONG_WAIT) > 0 ? REQUESTS_AFTER_A_LONG_WAIT : 1;
     }
 
-    /** Why a send that needs a read of its payment may not begin; null if it may. */
-    public static @Nullable Refused refusal(Route route, Refund refund, Payment payment, Read read) {
-        Refused refusal = refusal(route, refund, payment);
-        if (route.pause() != null || route.database() != null) {
-            return refusal;
-        }
-        return switch (read.answer()) {
-            // Before the other rules: their amounts and limits mean nothing in the wrong currency.
-            case Shown shown
-            when !shown.captured().currency().equals(read.registered().currency()) ->
-                new Refused(StopReason.PAYMENT_CURRENCY_DIFFERS, difference(shown, read));
-            // Before any rule that would end the refund or call it unsent.
-            case Shown shown
-            when shown.refunds() == Refunds.INCLUDE_THIS_ONE ->
-                new Refused(StopReason.UNREAD_EVIDENCE, "the provider already lists a refund with this key");
-            case Shown shown -> refusal == null ? refusalByRead(shown, refund, read) : refusal;
-            case NoAnswer none ->
-                refusal == null
-                        ? new Refused(none.notSent().reason(), none.notSent().why())
-                        : refusal;
-        };
+    // The conditions, in the order of the table. One that returns text applies unless that is null.
+
+    private boolean hasUnreadEvidence() {
+        return facts.claim().hasUnreadEvidence();
     }
 
-    private static @Nullable Refused refusalByRead(Shown shown, Refund refund, Read read) {
-        // The caller can clear the payment's flag, but not what the provider says now.
-        if (shown.disputeOpen()) {
-            return new Refused(StopReason.DISPUTED);
-        }
-        long captured = shown.captured().minor();
-        // A registration never changes, so operators may send a refund that the true amount covers.
-        if (captured < read.registered().minor()
-                && (captured < refund.amountMinor() || !read.overruled().contains(StopReason.CAPTURED_LESS))) {
-            return new Refused(StopReason.CAPTURED_LESS, difference(shown, read));
-        }
-        String unsupported = shown.unsupported();
-        // Operators can vouch for a payment, but only the account's settings say whether a seller bears the refund.
-        if (unsupported != null
-                && (shown.split() != PaymentRead.Split.NONE
-                        || !read.overruled().contains(StopReason.PAYMENT_UNSUPPORTED))) {
-            return new Refused(StopReason.PAYMENT_UNSUPPORTED, unsupported);
-        }
-        RefundedTotal total = shown.total();
-        if (total != null
-                && captured > read.registered().minor()
-                && !read.overruled().contains(StopReason.CAPTURED_MORE)) {
-            return new Refused(StopReason.CAPTURED_MORE, difference(shown, read));
-        }
-        if (total != null) {
-            return DifferenceRules.refusal(
-                    total, new Money(read.bookedMinor(), read.registered().currency()), read.justDeclined());
-        }
-        return shown.refunds() == Refunds.UNEXPLAINED && !read.overruled().contains(StopReason.REFUNDS_UNEXPLAINED)
-                ? new Refused(
-                        StopReason.REFUNDS_UNEXPLAINED,
-                        "the provider has refunded more of this payment than we can account for")
+    private boolean isOfAnotherAccount() {
+        return facts.contract() == null;
+    }
+
+    private boolean isLockedOut() {
+        return history.lockOuts().stream().anyMatch(lockOut -> lockOut.until().isAfter(facts.now()));
+    }
+
+    private @Nullable String dailyBatch() {
+        return contract()
+                        .account()
+                        .waitForBatch(facts.now(), contract().longestCall())
+                        .isPositive()
+                ? "the provider's daily batch runs " + contract().account().noSends()
                 : null;
     }
 
-    private static String difference(Shown shown, Read read) {
-        return "the provider has captured " + shown.captured() + ", but the payment is registered with "
-                + read.registered();
+    // A refund whose send may be lost must be looked up instead of being held.
+    private boolean waitsForItsTurn() {
+        return books.isTurnTakenFrom(refund) && !facts.database().mayBeBehind() && history.doubt() == null;
     }
 
-    /** Why a send that needs no read may not begin; null if it may. */
-    public static @Nullable Refused refusal(Route route, Refund refund, Payment payment) {
-        if (route.pause() != null) {
-            return new Refused(StopReason.PAUSED, "paused: " + route.pause());
-        }
-        // Before anything that ends the refund: its send may be among the lost commits.
-        if (route.database() != null) {
-            return new Refused(route.database());
-        }
-        Refused refusal = refusalByBooks(refund, payment);
-        // Only the reply to a send could tell whether it is paid, so it can neither fail nor be held for a rejection.
-        if (refusal != null
-                && route.sendMayBeLost()
-                && (refusal.reason().effect() == StopReason.Effect.FAIL || hold(refund, payment) != null)) {
-            return new Refused(
-                    StopReason.LOST_COMMITS, "a send may be lost, and another is stopped: " + refusal.note());
-        }
-        return refusal == null && route.keyTooOld() ? new Refused(StopReason.KEY_TOO_OLD) : refusal;
+    private @Nullable String pause() {
+        return facts.pause() == null ? null : "paused: " + facts.pause();
     }
 
-    /** Whether {@link #hold} can find one. Every claim asks, and is spared reading all of the payment's refunds if not. */
-    public static boolean mayBeHeld(Refund refund, boolean disputed) {
-        return refund.lacksApproval() || disputed;
+    private boolean isDatabaseInDoubt() {
+        return facts.database().mayBeBehind() || facts.database().unchecked();
     }
 
-    /** The hold of a refund whose send is stopped by something that will pass; else null. */
-    public static @Nullable Hold hold(Refund refund, Payment payment) {
-        Refused refusal = refusalByBooks(refund, payment);
-        StopReason reason = refusal == null ? null : refusal.reason();
-        if (reason == StopReason.NOT_APPROVED) {
-            return Hold.APPROVAL;
-        }
-        return reason == StopReason.DISPUTED ? Hold.DISPUTED : null;
+    private boolean mayLostKeyBeOld() {
+        return facts.database().lostKeyMayHaveExpired();
     }
 
-    private static @Nullable Refused refusalByBooks(Refund refund, Payment payment) {
-        PaymentBooks books = payment.books();
-        // Even if the rest would cover it: a customer who waits for a refund often disputes that very amount.
-        if (books != null && books.suspects(books.refund(refund.id())).hasLostDispute()) {
-            return new Refused(StopReason.DISPUTE_LOST);
-        }
-        if (refund.lacksApproval()) {
-            return new Refused(StopReason.NOT_APPROVED);
-        }
-        if (payment.disputed()) {
-            return new Refused(StopReason.DISPUTED);
-        }
-        List<Outflow> awaited = books == null ? List.of() : books.awaited();
-        if (awaited.stream()
-                .anyMatch(
-                        other -> other.kind() == Outflow.Kind.TRANSFER && Objects.equals(other.pays(), refund.id()))) {
-            return new Refused(StopReason.TRANSFER_UNAPPROVED, "it may have been paid another way");
-        }
-        // A hint may be about one of our own refunds, or false. That must not cost an operator's time.
-        if (!awaited.isEmpty()) {
-            return new Refused(
-                    StopReason.OUTSIDE_REPORTED,
-                    awaited.getLast().describe() + " was reported for this payment, and is not confirmed yet");
-        }
-        if (payment.unseen() != null) {
-            return new Refused(payment.unseen().reason, payment.unseen().text);
-        }
-        // Which of the payment's refunds is the one that was already given back is for a person to say.
-        if (payment.exceeded()) {
-            return new Refused(
-                    StopReason.EXCEEDS_REFUNDABLE,
-                    "money was given back in another way meanwhile, and too little of the payment is left");
-        }
-        return books == null ? null : sameDebt(books, books.refund(refund.id()));
+    private boolean canLookUpLostSend() {
+        return history.doubt() != null && contract().lookup().findsWithoutId();
     }
 
-    private static @Nullable Refused sameDebt(PaymentBooks books, PaymentBooks.Refund refund) {
-        List<Outflow> suspects = books.suspects(refund).ofSend();
-        if (!suspects.isEmpty()) {
-            return new Refused(
-                    StopReason.REFUNDED_OUTSIDE, suspects.getLast().describe() + " may have paid the same debt");
-        }
-        List<PaymentBooks.Refund> overlooked = books.suspects(refund).overlooked();
-        if (!overlooked.isEmpty()) {
-            return new Refused(
-                    StopReason.REFUNDED_OUTSIDE,
-                    "refund " + overlooked.getLast().operationKey() + " may have paid the same debt");
-        }
-        List<PaymentBooks.Refund> replacements = books.suspects(refund).openReplacements();
-        return replacements.isEmpty()
+    private boolean isLossUndecidable() {
+        Doubt doubt = history.doubt();
+        return doubt != null && !doubt.isCoveredByKey(contract(), facts.now());
+    }
+
+    // Otherwise our send could be declined, and the lost send be carried out after it.
+    private boolean mayLostSendArrive() {
+        Doubt doubt = history.doubt();
+        return doubt != null && facts.now().isBefore(doubt.visibleFrom(contract()));
+    }
+
+    // Without a look-up, only the reply to a resend could tell whether the lost send has paid.
+    private boolean cannotAskByResend() {
+        return history.doubt() != null && (isCancelRequested() || hasLostDispute() || lacksApproval() || isDisputed());
+    }
+
+    // The next claim closes the refund.
+    private boolean isCancelRequested() {
+        return facts.refund().cancelRequested();
+    }
+
+    private @Nullable String otherCurrency() {
+        return read().captured().currency().equals(books.captured().currency()) ? null : capturedDiffers();
+    }
+
+    private boolean listsThisRefund() {
+        return read().refunds() == Refunds.INCLUDE_THIS_ONE;
+    }
+
+    // Even if the rest of the payment would cover the refund: a customer who waits for a refund often disputes that
+    // very amount.
+    private boolean hasLostDispute() {
+        return books.suspects(refund).hasLostDispute();
+    }
+
+    private boolean lacksApproval() {
+        return facts.refund().lacksApproval();
+    }
+
+    private boolean isDisputed() {
+        return facts.payment().disputed();
+    }
+
+    private boolean hasOwnTransfer() {
+        return books.awaited().stream()
+                .anyMatch(other -> other.kind() == Outflow.Kind.TRANSFER && Objects.equals(other.pays(), refund.id()));
+    }
+
+    // A hint may be false, or about one of our own refunds. That must not cost an operator's time.
+    private @Nullable String awaitedOutflow() {
+        List<Outflow> awaited = books.awaited();
+        return awaited.isEmpty()
                 ? null
-                : new Refused(
-                        StopReason.REPLACEMENT_OPEN,
-                        "an operator has asked for refund "
-                                + replacements.getFirst().operationKey() + ", which may pay the same debt");
+                : awaited.getLast().describe() + " was reported for this payment, and is not confirmed yet";
+    }
+
+    private boolean awaitsUnplaced() {
+        return facts.payment().unplaced() == SendFacts.Unplaced.AWAITED;
+    }
+
+    private boolean mayOtherSendArrive() {
+        return books.mayUnansweredSendArrive(refund, contract(), facts.claim().claimedAt());
+    }
+
+    private boolean isExceeded() {
+        return books.sums().excess() > 0;
+    }
+
+    private @Nullable String suspect() {
+        Suspects suspects = books.suspects(refund);
+        return Stream.concat(
+                        suspects.ofSend().reversed().stream().map(Outflow::describe),
+                        suspects.overlooked().reversed().stream().map(other -> "refund " + other.operationKey()))
+                .findFirst()
+                .map(suspect -> suspect + " may have paid the same debt")
+                .orElse(null);
+    }
+
+    private @Nullable String openReplacement() {
+        return books.suspects(refund).openReplacements().stream()
+                .findFirst()
+                .map(other ->
+                        "an operator has asked for refund " + other.operationKey() + ", which may pay the same debt")
+                .orElse(null);
+    }
+
+    // Checked here, because backoff, the queue and pauses can delay a resend for any time after it was decided.
+    private boolean isKeyTooOld() {
+        return history.isKeyTooOld(contract(), facts.now());
+    }
+
+    private @Nullable Refused unansweredRead() {
+        return facts.payment().read() instanceof NoAnswer none && !none.equals(PaymentRead.NONE)
+                ? new Refused(none.notSent().reason(), none.notSent().why())
+                : null;
+    }
+
+    private boolean showsOpenDispute() {
+        return read().disputeOpen();
+    }
+
+    // A registration never changes, so operators may send a refund that the true amount covers.
+    private @Nullable String capturedLess() {
+        long captured = read().captured().minor();
+        return captured < books.captured().minor() && (captured < refund.amountMinor() || !isOverruled(CAPTURED_LESS))
+                ? capturedDiffers()
+                : null;
+    }
+
+    // Operators can vouch for a payment, but only the account's settings say whether a seller bears the refund.
+    private @Nullable String unsupported() {
+        return read().split() != PaymentRead.Split.NONE || !isOverruled(PAYMENT_UNSUPPORTED)
+                ? read().unsupported()
+                : null;
+    }
+
+    private boolean isListTooShort() {
+        return read().total() == null && read().refunds() == Refunds.UNEXPLAINED && !isOverruled(REFUNDS_UNEXPLAINED);
+    }
+
+    private @Nullable String capturedMore() {
+        return read().captured().minor() > books.captured().minor() && !isOverruled(CAPTURED_MORE)
+                ? capturedDiffers()
+                : null;
+    }
+
+    private boolean awaitsCapture() {
+        return readTotal().capture() == Capture.AWAITED;
+    }
+
+    private boolean hasCaptureEnded() {
+        return readTotal().capture() == Capture.ENDED;
+    }
+
+    private boolean isTotalMoving() {
+        return readTotal().pending();
+    }
+
+    private @Nullable String otherTotal() {
+        String currency = books.captured().currency();
+        long booked = DifferenceRules.booked(books);
+        return readTotal().minor() == booked
+                ? null
+                : "the provider shows " + new Money(readTotal().minor(), currency) + " as refunded, and our records "
+                        + new Money(booked, currency);
+    }
+
+    private boolean wasJustDeclined() {
+        return facts.refund().justDeclined();
+    }
+
+    private boolean outlastsLease() {
+        int requests = !isSend()
+                ? contract().lookup().maxRequests()
+                : lacksRead() ? contract().requestsPerSend() : 1;
+        return facts.now()
+                .plus(contract().exchangeTimeout(requests))
+                .isAfter(facts.claim().leaseUntil());
+    }
+
+    private boolean isClaimTooOld() {
+        Duration forTheRead =
+                facts.payment().read() instanceof Shown ? contract().exchangeTimeout(1) : Duration.ZERO;
+        return facts.now().isAfter(facts.claim().beginBy().plus(forTheRead));
+    }
+
+    // Where the contract asks for no read, the usual refund is spared its cost.
+    private boolean lacksRead() {
+        return facts.payment().read().equals(PaymentRead.NONE)
+                && (contract().terms().readsPayment() || (contract().showsOutflows() && mayBePaidByHand()));
+    }
+
+    private boolean mayBePaidByHand() {
+        return !books.isPlain()
+                || books.hasHadTrouble()
+                || facts.refund().neededAPerson()
+                || facts.payment().unplaced() != SendFacts.Unplaced.NONE
+                || facts.now().isAfter(refund.acceptedAt().plus(LONG_WAIT));
+    }
+
+    private boolean isOverruled(StopReason reason) {
+        return facts.refund().overruled().contains(reason);
+    }
+
+    private String capturedDiffers() {
+        return "the provider has captured " + read().captured() + ", but the payment is registered with "
+                + books.captured();
+    }
+
+    private boolean isSend() {
+        return facts.claim().kind() == NextAction.SEND;
+    }
+
+    private ProviderContract contract() {
+        return Objects.requireNonNull(facts.contract(), "an earlier row stops the call");
+    }
+
+    private Shown read() {
+        return (Shown) facts.payment().read();
+    }
+
+    private RefundedTotal readTotal() {
+        return Objects.requireNonNull(read().total());
+    }
+
+    private interface Row {
+        @Nullable
+        Refused stop(SendRules rules);
+    }
+
+    private interface Note {
+        @Nullable
+        String of(SendRules rules);
+    }
+
+    private static Row row(Predicate<SendRules> concerns, StopReason reason, Note note) {
+        return rules -> {
+            String text = concerns.test(rules) ? note.of(rules) : null;
+            return text == null ? null : new Refused(reason, text);
+        };
+    }
+
+    private static Row anyCall(StopReason reason, Predicate<SendRules> applies, String note) {
+        return row(applies, reason, rules -> note);
+    }
+
+    private static Row send(StopReason reason, Note note) {
+        return row(SendRules::isSend, reason, note);
+    }
+
+    private static Row send(StopReason reason, Predicate<SendRules> applies, String note) {
+        return send(reason, rules -> applies.test(rules) ? note : null);
+    }
+
+    /** For a send whose payment the provider has shown. */
+    private static Row shown(StopReason reason, Note note) {
+        return row(rules -> rules.facts.payment().read() instanceof Shown, reason, note);
+    }
+
+    private static Row shown(StopReason reason, Predicate<SendRules> applies, String note) {
+        return shown(reason, rules -> applies.test(rules) ? note : null);
+    }
+
+    /** For a send whose payment the provider has shown with a {@link RefundedTotal}. */
+    private static Row total(StopReason reason, Note note) {
+        return shown(reason, rules -> rules.read().total() == null ? null : note.of(rules));
+    }
+
+    private static Row total(StopReason reason, Predicate<SendRules> applies, String note) {
+        return total(reason, rules -> applies.test(rules) ? note : null);
     }
 }

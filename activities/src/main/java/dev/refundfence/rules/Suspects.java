@@ -1,6 +1,5 @@
 package dev.refundfence.rules;
 
-import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.PaymentBooks.Answer;
 import dev.refundfence.rules.PaymentBooks.Refund;
 import java.time.Instant;
@@ -110,9 +109,9 @@ public final class Suspects {
      * caller's own second request for that debt, so it waits for them. Of two such refunds the earlier goes first.
      */
     public List<Refund> openReplacements() {
-        // Begin-call locks no payment, so it can see a success before its outflow.
+
         return refunds.stream()
-                .filter(other -> !other.state().isClosed() || other.state() == RefundState.SUCCEEDED)
+                .filter(other -> !other.state().isClosed())
                 .filter(other -> other.id() != refund.id()
                         && books.mayReplaceAnother(other)
                         && books.paying(other).isEmpty())

@@ -58,7 +58,7 @@ class ChangingDisputesTest extends ReadablePayment {
         books.inbox.store(books.source(), disputes.getFirst());
 
         assertThat(List.of(readsAfter(5), readsAfter(2), readsAfter(5))).containsExactly(0, 1, 1);
-        assertThat(store.rows.job(job).getHold()).isEqualTo("disputed");
+        assertThat(store.rows.job(job).getWaitsFor()).isEqualTo("held_disputed");
 
         disputes = List.of(dispute(Dispute.Status.WON));
         assertThat(List.of(readsAfter(2), readsAfter(7))).containsExactly(3, 3);

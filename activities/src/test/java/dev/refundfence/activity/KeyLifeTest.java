@@ -44,7 +44,8 @@ class KeyLifeTest {
         long job = toBeSentAgain();
         store.rows.goesBy(job, "1 DAY");
         Fence late = claimed(job, NextAction.SEND);
-        assertThat(worker.sendAndWrite(late).refund().reason()).isEqualTo("outcome unknown: key_too_old");
+        assertThat(worker.sendAndWrite(late).refund().reason())
+                .isEqualTo("outcome unknown: the provider may have forgotten the key");
         isReviewedAfterItsLookUps(job);
     }
 

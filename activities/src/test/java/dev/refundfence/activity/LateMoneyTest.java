@@ -10,7 +10,6 @@ import dev.refundfence.rules.Outflow;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.inbox.EvidenceInbox;
-import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.payment.Disputes;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.review.Proposal;
@@ -283,7 +282,7 @@ class LateMoneyTest extends ReadablePayment {
             assertThat(turn(books.accept(3_000))).isEqualTo("succeeded");
         }
         acceptCases();
-        store.transactions.write(sql -> Balances.recount(sql, StoreFixture.SHOP.value(), provider.name));
+        store.transactions.write(sql -> StoreFixture.recount(sql, StoreFixture.SHOP.value(), provider.name));
         assertThat(books.cases()).as("while the money is there").isEmpty();
         provider.refunds.get(1).status = Status.FAILED;
 

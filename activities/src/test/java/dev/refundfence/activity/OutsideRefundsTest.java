@@ -265,7 +265,7 @@ class OutsideRefundsTest {
         books.tell(provider.event(sent, Form.FULL));
 
         assertThat(store.rows.outflow(sent.id).getState()).isEqualTo("reported");
-        assertThat(store.rows.paymentOf(first).getIrregularOutflows()).isZero();
+        assertThat(store.rows.paymentOf(first).getPlain()).isTrue();
         books.turn(books.accept(2_000));
         books.turn(first);
         assertThat(store.rows.paymentOf(first).getRefundedMinor()).isEqualTo(5_000);

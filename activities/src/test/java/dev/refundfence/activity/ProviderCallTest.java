@@ -104,7 +104,8 @@ class ProviderCallTest {
     @Test
     void stall_longer_than_the_slack_between_begin_call_and_request_sends_nothing_and_says_so() {
         assertThat(sendAfterStalling(ProviderContract.SLACK.plusNanos(1)))
-                .isEqualTo(new ProviderOutcome.NotSent(StopReason.STALLED_BEFORE_CALL));
+                .isEqualTo(
+                        new ProviderOutcome.NotSent(StopReason.STALLED, "the worker stalled after begin-call", null));
         assertThat(provider.requests()).isEmpty();
     }
 
@@ -119,7 +120,9 @@ class ProviderCallTest {
         Fence fence = store.held();
         try (Paused<ProviderOutcome> slow = Paused.at(PausePoint.ROW_LOCKED, () -> worker.send(fence))) {
             worker.stalls(ProviderContract.SLACK.plusNanos(1));
-            assertThat(slow.goOn()).isEqualTo(new ProviderOutcome.NotSent(StopReason.STALLED_BEFORE_CALL));
+            assertThat(slow.goOn())
+                    .isEqualTo(new ProviderOutcome.NotSent(
+                            StopReason.STALLED, "the worker stalled after begin-call", null));
         }
         assertThat(provider.requests()).isEmpty();
     }
@@ -187,10 +190,19 @@ class ProviderCallTest {
         return Stream.of(
                 refusal("superseded", () -> superseded(), null),
                 refusal("already begun", () -> store.sending(), new Unknown("already_begun")),
-                refusal("key too old", ProviderCallTest::withAnOldKey, new NotSent(StopReason.KEY_TOO_OLD)),
+                refusal(
+                        "key too old",
+                        ProviderCallTest::withAnOldKey,
+                        new NotSent(StopReason.KEY_TOO_OLD, "the provider may have forgotten the key", null)),
                 refusal("paused", () -> paused(), new NotSent(StopReason.PAUSED, "paused: credentials_refused", null)),
-                refusal("disputed", () -> disputed(), new NotSent(StopReason.DISPUTED)),
-                refusal("lease too short", () -> nearlyOver(), new NotSent(StopReason.LEASE_TOO_SHORT)));
+                refusal(
+                        "disputed",
+                        () -> disputed(),
+                        new NotSent(StopReason.DISPUTED, "the payment is disputed", null)),
+                refusal(
+                        "lease too short",
+                        () -> nearlyOver(),
+                        new NotSent(StopReason.STALLED, "the lease would end during the call", null)));
     }
 
     private static Arguments refusal(String name, Supplier<Fence> arranged, ProviderOutcome report) {

@@ -259,7 +259,8 @@ abstract class ReadablePayment {
 
     void putInReview(long job) {
         store.rows.execute("UPDATE refund_jobs SET state = 'manual_review', review_reason = 'outcome_unknown',"
-                + " next_run_at = NULL, hold = NULL WHERE id = " + job);
+                + " next_run_at = NULL, waits_for = 'review_outcome_unknown', waiting_since = UTC_TIMESTAMP(6) WHERE id = "
+                + job);
     }
 
     String turn(long job) {

@@ -110,7 +110,9 @@ class SeedScenarioTest {
             Fence newest = store.takenOver(lost);
             successor.lookUpAndWrite(newest);
             old.stalls(Duration.ofMinutes(1));
-            assertThat(zombie.goOn()).isEqualTo(new ProviderOutcome.NotSent(StopReason.STALLED_BEFORE_CALL));
+            assertThat(zombie.goOn())
+                    .isEqualTo(new ProviderOutcome.NotSent(
+                            StopReason.STALLED, "the worker stalled after begin-call", null));
         }
         String key = store.rows.job(lost.jobId()).getProviderKey();
         assertThat(provider.requests()).containsExactly("lookup " + key);

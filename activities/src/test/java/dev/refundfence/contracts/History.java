@@ -3,6 +3,7 @@ package dev.refundfence.contracts;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.refund.Attempt;
+import dev.refundfence.rules.ClaimFacts;
 import dev.refundfence.rules.RefundFacts;
 import dev.refundfence.rules.RefundFacts.Call;
 import dev.refundfence.store.evidence.Observation;
@@ -41,7 +42,8 @@ final class History {
                 .map(Call::calledAt)
                 .findFirst()
                 .orElse(null);
-        return new RefundFacts(calls.getLast().kind(), firstSentAt, calls, null, null, List.of());
+        return new RefundFacts(
+                calls.getLast().kind(), firstSentAt, calls, null, null, List.of(), ClaimFacts.waitBefore(calls));
     }
 
     private Attempt next() {

@@ -3,7 +3,6 @@ package dev.refundfence.model;
 import dev.refundfence.model.Provider.Refund;
 import dev.refundfence.model.Provider.Verdict;
 import dev.refundfence.provider.StopReason;
-import org.jspecify.annotations.Nullable;
 
 /** Steps of a call: begin-call, the exchange with the provider, and its result. */
 final class CallSteps {
@@ -22,9 +21,9 @@ final class CallSteps {
     }
 
     private void offerBeginCall(World world, int i, Choices<World> choices) {
-        StopReason refusal = refusal(world, world.workers[i]);
-        choices.step(() -> choices.name(i) + " runs begin-call: " + word(refusal), next -> begin(next, i));
-        if (refusal == null) {
+        String refusal = refusal(world, world.workers[i]);
+        choices.step(() -> choices.name(i) + " runs begin-call: " + refusal, next -> begin(next, i));
+        if (refusal.equals("begun")) {
             choices.fault(
                     Fault.LOST_COMMIT,
                     () -> choices.name(i) + " commits begin-call, gets no acknowledgement, and makes no call",
@@ -35,50 +34,47 @@ final class CallSteps {
         }
     }
 
-    /** Why begin-call refuses, checked in the order of {@code FencedCalls}; null if the call may begin. */
-    private @Nullable StopReason refusal(World world, Worker worker) {
+    /** Why begin-call refuses, checked in the order of {@code SendRules}; "begun" if the call may begin. */
+    private String refusal(World world, Worker worker) {
         if (setting.keeps(Guard.FENCE_IN_BEGIN_CALL) && !world.fenceHolds(setting, worker)) {
-            return StopReason.SUPERSEDED;
+            return "superseded";
         }
         if (setting.keeps(Guard.BEGIN_ONCE) && world.rows[worker.attempt].called) {
-            return StopReason.ALREADY_BEGUN;
+            return "already_begun";
         }
         boolean send = worker.kind == ClaimKind.SEND;
         if (send && setting.keeps(Guard.NO_SEND_OVER_UNREAD) && world.unread != 0) {
-            return StopReason.UNREAD_EVIDENCE;
+            return StopReason.LOOK_UP_FIRST.word();
         }
         if (!send && setting.keeps(Guard.NO_CALL_OVER_PROOF) && EvidenceRule.hasUnreadProof(world)) {
-            return StopReason.UNREAD_EVIDENCE;
+            return StopReason.LOOK_UP_FIRST.word();
         }
         // No send of ours explains it, so the next one waits until it is confirmed or refuted.
         if (send && !world.maySendHavePaid() && world.job.first == FirstOutflow.REPORTED) {
-            return StopReason.OUTSIDE_REPORTED;
+            return StopReason.OTHER_MONEY_UNCONFIRMED.word();
         }
         if (send && setting.keeps(Guard.KEY_AGE_AT_CALL) && world.openSends() > 0 && !mayResend(world)) {
-            return StopReason.KEY_TOO_OLD;
+            return StopReason.KEY_TOO_OLD.word();
         }
         if (setting.keeps(Guard.LEASE_COVERS_CALL) && world.job.leaseOver) {
-            return StopReason.LEASE_TOO_SHORT;
+            return StopReason.STALLED.word();
         }
-        return setting.keeps(Guard.CALL_SOON_AFTER_CLAIM) && world.job.claimOld ? StopReason.CLAIM_TOO_OLD : null;
-    }
-
-    private static String word(@Nullable StopReason refusal) {
-        return refusal == null ? "begun" : refusal.word();
+        return setting.keeps(Guard.CALL_SOON_AFTER_CLAIM) && world.job.claimOld ? StopReason.STALLED.word() : "begun";
     }
 
     /** The begin-call transaction, and the worker's reaction to its result. */
     void begin(World world, int i) {
         Worker worker = world.workers[i];
         AttemptRow row = world.rows[worker.attempt];
-        StopReason refusal = refusal(world, worker);
-        world.trace.add(i, () -> new Operation.Begin(worker.holder()), () -> word(refusal));
-        if (refusal == null) {
+        String refusal = refusal(world, worker);
+        world.trace.add(i, () -> new Operation.Begin(worker.holder()), () -> refusal);
+        if (refusal.equals("begun")) {
             startCall(world, worker, row);
-        } else if (refusal == StopReason.SUPERSEDED) {
+        } else if (refusal.equals("superseded")) {
             worker.forget();
         } else {
-            row.needsLookUp = refusal == StopReason.UNREAD_EVIDENCE || refusal == StopReason.KEY_TOO_OLD;
+            row.needsLookUp =
+                    refusal.equals(StopReason.LOOK_UP_FIRST.word()) || refusal.equals(StopReason.KEY_TOO_OLD.word());
             worker.goesToWrite();
         }
     }

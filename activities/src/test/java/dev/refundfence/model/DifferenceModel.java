@@ -1,8 +1,8 @@
 package dev.refundfence.model;
 
-import dev.refundfence.core.Money;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.RefundedTotal;
+import dev.refundfence.rules.ClaimFacts;
 import dev.refundfence.rules.DifferenceRules;
 import java.util.List;
 import java.util.Map;
@@ -204,7 +204,7 @@ record DifferenceModel(Set<Rule> rules, Declaration declaration, int captured) i
             });
         }
         int books = rules.contains(Rule.BASELINE_EQUALS_BOOKS) ? state.booked : minor;
-        if (state.booked < captured && DifferenceRules.refusal(read, new Money(books, "TWD"), false) == null) {
+        if (state.booked < captured && ClaimFacts.stopByTotal(read, books) == null) {
             choices.step(() -> "a read shows " + minor + ", and " + name(number) + " is sent", next -> {
                 next.refunds.get(number).baseline = minor;
                 send(next.refunds.get(number));

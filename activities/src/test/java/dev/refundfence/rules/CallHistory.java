@@ -94,6 +94,13 @@ record CallHistory(List<Call> calls) {
                 .map(Call::calledAt)
                 .findFirst()
                 .orElse(null);
-        return new RefundFacts(calls.getLast().kind(), firstSentAt, calls, pauseChangedAt, null, List.of());
+        return new RefundFacts(
+                calls.getLast().kind(),
+                firstSentAt,
+                calls,
+                pauseChangedAt,
+                null,
+                List.of(),
+                ClaimFacts.waitBefore(calls));
     }
 }

@@ -32,25 +32,44 @@ class PaymentBooksTest {
                 null);
 
         var books = new PaymentBooks(
-                new Money(10_000, "EUR"), null, List.of(), Collections.nCopies(10_000, line), List.of());
+                new Money(10_000, "EUR"),
+                null,
+                List.of(),
+                Collections.nCopies(10_000, line),
+                List.of(),
+                PaymentBooks.Summed.NONE);
 
         assertThat(books.sums().outside()).isEqualTo(1_000 * Money.MAX_MINOR);
     }
 
     @Test
-    void a_mere_hint_about_our_own_send_is_irregular_only_if_the_refund_is_booked() {
+    void a_mere_hint_about_our_own_send_leaves_the_payment_plain_unless_the_refund_is_booked() {
         Money amount = new Money(3_000, "EUR");
 
-        assertThat(irregularAfterHint(amount, RefundState.RUNNING, null)).isZero();
-        assertThat(irregularAfterHint(
+        assertThat(isPlainAfterHint(amount, RefundState.RUNNING, null)).isTrue();
+        assertThat(isPlainAfterHint(
                         amount, RefundState.SUCCEEDED, new PaymentBooks.Booking("re-1", amount, Instant.EPOCH)))
-                .isOne();
+                .isFalse();
     }
 
-    private static int irregularAfterHint(Money amount, RefundState state, PaymentBooks.Booking booking) {
+    private static boolean isPlainAfterHint(Money amount, RefundState state, PaymentBooks.Booking booking) {
         Instant now = Instant.EPOCH;
         var refund = new PaymentBooks.Refund(
-                7, "ours", amount.minor(), now, null, state, false, true, false, false, false, false, booking);
+                7,
+                "ours",
+                amount.minor(),
+                now,
+                null,
+                state,
+                false,
+                true,
+                false,
+                false,
+                null,
+                false,
+                false,
+                false,
+                booking);
         OutflowStatus hinted = OutflowStatus.NONE.hinted(ReportedRefund.Status.SUCCEEDED, true, true, now);
         var outflow = new Outflow(
                 1,
@@ -65,8 +84,13 @@ class PaymentBooksTest {
                 null,
                 now,
                 null);
-        return new PaymentBooks(new Money(10_000, "EUR"), null, List.of(refund), List.of(outflow), List.of())
-                .sums()
-                .irregular();
+        return new PaymentBooks(
+                        new Money(10_000, "EUR"),
+                        null,
+                        List.of(refund),
+                        List.of(outflow),
+                        List.of(),
+                        PaymentBooks.Summed.NONE)
+                .isPlain();
     }
 }

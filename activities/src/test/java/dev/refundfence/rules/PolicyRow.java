@@ -241,9 +241,9 @@ enum PolicyRow {
             "a turn, a batch, a lock-out, a capture or a pending refund is awaited; `unknown-for` does not run",
             "reschedule",
             """
-            a turn                 | stopped 0 turn_taken, stopped 900000 turn_taken     | turn_taken   | total | 900001 | reschedule send 1.0s
+            a turn                 | stopped 0 turn_taken, stopped 90000 turn_taken      | turn_taken   | total | 90001  | reschedule send 1.0s
             a capture              | stopped 0 not_captured, stopped 259000 not_captured | not_captured | total | 259100 | reschedule send 100.0s
-            an outage after a wait | stopped 0 not_captured, claim-send 90000            | not_sent     | total | 90001  | reschedule send 2.0s
+            an outage after a wait | stopped 0 not_captured, claim-send 90000            | not_sent     | total | 90001  | reschedule send 1.0s
             """),
     NOT_SENT_NOT_CAPTURED(
             "NotSent", "the payment is not captured after three days, or never will be", "review not_captured", """
@@ -309,22 +309,22 @@ enum PolicyRow {
             """),
     NOTHING_SENT(
             "NotFound, or no look-up exists", "no send is open: at once, then with backoff", "reschedule send", """
-            no look-up and no send open                 | claim-send 0, claim-look-up 60                                                                                                                            | unknown   | blind | 61          | reschedule send 0.0s
+            no look-up and no send open                 | claim-send 0, look-up 60 unknown | unknown   | blind | 61          | reschedule send 0.0s
             nothing was begun                           | claim-send 0, look-up 60 not_found                                                                                                                        | not_found | usual | 61          | reschedule send 0.0s
             nothing reached the provider                | send 0 not_sent, look-up 60 not_found                                                                                                                     | not_found | usual | 61          | reschedule send 0.0s
             only an id could find it, and none is known | claim-send 0, look-up 60 unknown                                                                                                                          | unknown   | by-id | 61          | reschedule send 0.0s
             failed before: not at once                  | claim-send 0, look-up 60 not_found, claim-send 61, look-up 121 not_found                                                                                  | not_found | usual | 122         | reschedule send 1.0s
             later each time                             | claim-send 0, look-up 60 not_found, claim-send 61, look-up 121 not_found, claim-send 122, look-up 182 not_found, send 183 not_sent, look-up 243 not_found | not_found | usual | 244         | reschedule send 4.0s
-            just within the limit                       | claim-send 0, look-up 60 not_found, claim-send 7000, look-up 7060 not_found                                                                               | not_found | usual | 7259.999999 | reschedule send 1.0s
-            an earlier outage does not count            | send 0 not_sent, send 7000 not_sent, look-up 7300 not_found                                                                                               | not_found | usual | 7301        | reschedule send 0.0s
+            just within the limit                       | claim-send 0, look-up 60 not_found, claim-send 7000, look-up 7060 not_found                                                                               | not_found | usual | 7199.999999 | reschedule send 1.0s
+            a wait for a capture does not count         | stopped 0 not_captured, claim-send 7250, look-up 7300 not_found | not_found | usual | 7301 | reschedule send 0.0s
             """),
     NOTHING_SENT_TOO_LONG(
             "NotFound, or no look-up exists",
-            "no send is open, and `unknown-for` has passed since the first look-up",
-            "review provider_unreachable",
+            "no send is open, and our own workers have stalled for `unknown-for`",
+            "review internal_fault",
             """
-            limit reached                             | claim-send 0, look-up 60 not_found, claim-send 7000, look-up 7060 not_found | not_found | usual | 7260 | review provider_unreachable
-            limit reached where no look-up exists     | claim-send 0, claim-look-up 60, claim-send 61, claim-look-up 7200           | unknown   | blind | 7260 | review provider_unreachable
+            limit reached                             | claim-send 0, look-up 60 not_found, claim-send 7000, look-up 7060 not_found | not_found | usual | 7260 | review internal_fault
+            limit reached where no look-up exists     | claim-send 0, claim-look-up 60, claim-send 61, claim-look-up 7200           | unknown   | blind | 7260 | review internal_fault
             """),
     NOT_FOUND_UNCONFIRMED(
             "NotFound",

@@ -2,14 +2,18 @@ package dev.refundfence.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.contracts.Archetype;
 import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.PaymentRead.Refunds;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.StopReason;
+import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.BeginAnswer.Refused;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,17 +35,17 @@ class SendRulesTest {
             nothing                                 |                     |
             paused, new server                      | PAUSED              |
             paused, disputed                        | PAUSED              | DISPUTED
-            new server, lost after                  | DATABASE_CHANGED    |
+            new server, lost after                  | DATABASE_IN_DOUBT    |
             lost after, unapproved, disputed        | DISPUTE_LOST        |
             lost before                             | REFUNDED_OUTSIDE    |
             unapproved, disputed                    | NOT_APPROVED        | APPROVAL
             disputed, transfer                      | DISPUTED            | DISPUTED
             transfer, exceeded                      | TRANSFER_UNAPPROVED |
-            exceeded, hint of 5 before              | OUTSIDE_REPORTED    |
+            exceeded, hint of 5 before              | OTHER_MONEY_UNCONFIRMED    |
             exceeded, 30 before                     | EXCEEDS_REFUNDABLE  |
             exceeded, 30 before, both owed          | EXCEEDS_REFUNDABLE  |
-            hint of 5 before                        | OUTSIDE_REPORTED    |
-            hint of 5 after, 30 before              | OUTSIDE_REPORTED    |
+            hint of 5 before                        | OTHER_MONEY_UNCONFIRMED    |
+            hint of 5 after, 30 before              | OTHER_MONEY_UNCONFIRMED    |
             5 before                                |                     |
             5 before, another ended unpaid          | REFUNDED_OUTSIDE    |
             5 after                                 | REFUNDED_OUTSIDE    |
@@ -54,25 +58,23 @@ class SendRulesTest {
             old key                                 | KEY_TOO_OLD         |
             send lost                               |                     |
             send lost, lost after                   | LOST_COMMITS        |
-            send lost, unapproved                   | LOST_COMMITS        | APPROVAL
-            send lost, disputed                     | LOST_COMMITS        | DISPUTED
+            send lost, unapproved                   | LOST_COMMITS        |
+            send lost, disputed                     | LOST_COMMITS        |
             """)
     void first_rule_that_applies_decides(String known, StopReason reason, Hold hold) {
         List<String> facts = List.of(known.split(", "));
-        var route = new SendRules.Route(
-                facts.contains("paused") ? "dispute_lost" : null,
-                facts.contains("new server") ? StopReason.DATABASE_CHANGED : null,
-                facts.contains("send lost"),
-                facts.contains("old key"));
-        var refund = new SendRules.Refund(REFUND, 30, facts.contains("unapproved"));
-        var payment = new SendRules.Payment(facts.contains("disputed"), facts.contains("exceeded"), null, books(facts));
+        SendFacts send = facts(facts, new PaymentRead.Shown(captured(facts), null, false, Refunds.EXPLAINED), Set.of());
 
-        Refused refusal = SendRules.refusal(route, refund, payment);
+        Refused refusal = SendRules.stop(send);
 
         assertThat(refusal == null ? null : refusal.reason()).isEqualTo(reason);
-        assertThat(SendRules.hold(refund, payment)).isEqualTo(hold);
-        assertThat(hold == null || SendRules.mayBeHeld(refund, payment.disputed()))
-                .isTrue();
+        assertThat(SendRules.hold(
+                        books(facts),
+                        REFUND,
+                        send.refund().history(),
+                        facts.contains("unapproved"),
+                        facts.contains("disputed")))
+                .isEqualTo(hold);
     }
 
     /** The payment is registered with 100 minor units of EUR. An empty amount means that the provider gave no answer. */
@@ -85,7 +87,7 @@ class SendRulesTest {
             100 | USD                        |                     | PAYMENT_CURRENCY_DIFFERS
             100 | USD, disputed              | CAPTURED_LESS       | PAYMENT_CURRENCY_DIFFERS
             100 | USD, paused                |                     | PAUSED
-            100 | USD, new server            |                     | DATABASE_CHANGED
+            100 | USD, new server            |                     | DATABASE_IN_DOUBT
             100 | disputed                   |                     | DISPUTED
             100 | open at provider           | DISPUTED            | DISPUTED
             99  | nothing                    |                     | CAPTURED_LESS
@@ -96,8 +98,8 @@ class SendRulesTest {
             100 | seller                     | PAYMENT_UNSUPPORTED | PAYMENT_UNSUPPORTED
             100 | unexplained                |                     | REFUNDS_UNEXPLAINED
             100 | unexplained                | REFUNDS_UNEXPLAINED |
-            100 | lists it, disputed         |                     | UNREAD_EVIDENCE
-            99  | lists it, open at provider |                     | UNREAD_EVIDENCE
+            100 | lists it, disputed         |                     | LOOK_UP_FIRST
+            99  | lists it, open at provider |                     | LOOK_UP_FIRST
             """)
     void read_of_the_payment_is_judged_too(Long captured, String known, StopReason overruled, StopReason reason) {
         List<String> facts = List.of(known.split(", "));
@@ -115,18 +117,39 @@ class SendRulesTest {
                         null,
                         facts.contains("seller") ? PaymentRead.Split.TRANSFER : PaymentRead.Split.NONE);
 
-        Refused refusal = SendRules.refusal(
-                new SendRules.Route(
-                        facts.contains("paused") ? "why" : null,
-                        facts.contains("new server") ? StopReason.DATABASE_CHANGED : null,
-                        false,
-                        false),
-                new SendRules.Refund(REFUND, 30, false),
-                new SendRules.Payment(facts.contains("disputed"), false, null, null),
-                new SendRules.Read(
-                        answer, new Money(100, "EUR"), overruled == null ? Set.of() : Set.of(overruled), 0, false));
+        Refused refusal = SendRules.stop(facts(facts, answer, overruled == null ? Set.of() : Set.of(overruled)));
 
         assertThat(refusal == null ? null : refusal.reason()).isEqualTo(reason);
+    }
+
+    /** The provider has no look-up, and remembers a key for a month. */
+    private static SendFacts facts(List<String> facts, PaymentRead read, Set<StopReason> overruled) {
+        Instant now = AFTER.plusSeconds(60);
+        Instant longAgo = now.minus(Duration.ofDays(60));
+        Instant yesterday = now.minus(Duration.ofDays(1));
+        boolean wasSent = facts.contains("old key");
+        var history = new RefundFacts(
+                NextAction.SEND,
+                wasSent ? longAgo : null,
+                wasSent
+                        ? List.of(new RefundFacts.Call(new Attempt(1), NextAction.SEND, longAgo, longAgo, null, null))
+                        : List.of(),
+                null,
+                facts.contains("send lost") ? new Doubt(yesterday, yesterday, false) : null,
+                List.of(),
+                null);
+        return new SendFacts(
+                now,
+                Archetype.WEBHOOK_ONLY.contract(),
+                facts.contains("paused") ? "dispute_lost" : null,
+                new SendFacts.Database(facts.contains("new server"), false, false),
+                new SendFacts.Claim(NextAction.SEND, now, now, Instant.MAX, false),
+                new SendFacts.Refund(REFUND, history, facts.contains("unapproved"), false, false, overruled, false),
+                new SendFacts.Payment(books(facts), facts.contains("disputed"), SendFacts.Unplaced.NONE, read));
+    }
+
+    private static Money captured(List<String> facts) {
+        return new Money(facts.contains("exceeded") ? 59 : 100, "EUR");
     }
 
     /** "Both owed" is the operators' answer about the first outflow. */
@@ -140,30 +163,18 @@ class SendRulesTest {
         boolean unpaid = facts.contains("another ended unpaid");
         RefundState other = unpaid ? RefundState.FAILED : RefundState.RUNNING;
         return new PaymentBooks(
-                new Money(100, "EUR"),
+                captured(facts),
                 null,
                 List.of(
+                        ClaimFacts.unsent(REFUND, 30, ACCEPTED),
                         new PaymentBooks.Refund(
-                                REFUND,
-                                "this",
-                                30,
-                                ACCEPTED,
-                                null,
-                                RefundState.RUNNING,
-                                false,
-                                false,
-                                false,
-                                false,
-                                false,
-                                false,
-                                null),
-                        new PaymentBooks.Refund(
-                                OTHER, "other", 30, BEFORE, null, other, false, true, false, false, unpaid, false,
-                                null)),
+                                OTHER, "other", 30, BEFORE, null, other, false, true, false, false, null, false, unpaid,
+                                false, null)),
                 outflows,
                 facts.contains("both owed")
                         ? List.of(new PaymentBooks.Answer(REFUND, 1L, null, false, ACCEPTED))
-                        : List.of());
+                        : List.of(),
+                PaymentBooks.Summed.NONE);
     }
 
     /** From a fact such as "30 before", null, "hint of 5 after" or "lost after". */

@@ -28,6 +28,7 @@ import dev.refundfence.store.job.FencedWrites;
 import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.LockOuts;
+import dev.refundfence.store.job.Waits;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.payment.Registrations;
@@ -126,9 +127,9 @@ final class Till {
     /** The state of that refund, or why it is held or in review. */
     String state(String name) {
         RefundJobsRecord row = row(name);
-        return row.getHold() == null
+        return Waits.hold(row) == null
                 ? Objects.requireNonNullElse(row.getReviewReason(), row.getState())
-                : "held: " + row.getHold();
+                : "held: " + Waits.hold(row).word();
     }
 
     List<RefundJobsRecord> open() {
@@ -142,7 +143,7 @@ final class Till {
             List<RefundJobsRecord> open = open();
             Optional<RefundJobsRecord> next =
                     open.stream().filter(row -> Jobs.dueAt(row) != null).min(Comparator.comparing(this::dueAt));
-            if (open.stream().anyMatch(row -> row.getHold() != null)
+            if (open.stream().anyMatch(row -> Waits.hold(row) != null)
                     && !new Holds(transactions).liftLeftOver(10).isEmpty()) {
                 continue;
             }

@@ -1,11 +1,15 @@
 package dev.refundfence.store;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.review.ResolutionAnswer;
 import java.util.Locale;
+import java.util.function.Consumer;
 
 /** Converts any result of the store to a code, such as {@code already_applied}. */
 public final class AnswerWord {
@@ -15,6 +19,8 @@ public final class AnswerWord {
         return switch (answer) {
             case ClaimAnswer claim -> claim.result().word();
             case WriteAnswer write -> write.result().word();
+            case BeginAnswer.Superseded stale -> "superseded";
+            case BeginAnswer.AlreadyBegun copy -> "already_begun";
             case BeginAnswer.Refused refused -> refused.reason().word();
             case ResolutionAnswer.Applied applied when applied.before() -> "already_applied";
             case FencedCalls.Stored stored -> stored.name().toLowerCase(Locale.ROOT);
@@ -24,5 +30,13 @@ public final class AnswerWord {
                         .replaceAll("(?<=[a-z])(?=[A-Z])", "_")
                         .toLowerCase(Locale.ROOT);
         };
+    }
+
+    /** Asserts that begin-call has refused for this reason, whatever its note says. */
+    public static Consumer<BeginAnswer> stoppedBy(StopReason reason) {
+        return answer -> assertThat(answer)
+                .isInstanceOfSatisfying(
+                        BeginAnswer.Refused.class,
+                        refused -> assertThat(refused.reason()).isEqualTo(reason));
     }
 }

@@ -33,11 +33,8 @@ import org.junit.jupiter.api.Test;
 class CostTest {
     /** The statement of {@link RefundHistory}, which the page calls "history". */
     private static final String HISTORY =
-            "heartbeats, refund_attempts, outflows, payments, provider_controls, database_identity,"
+            "heartbeats, refund_attempts, refund_jobs, outflows, payments, provider_controls, database_identity,"
                     + " provider_observations, observation_matches, unread_evidence";
-
-    private static final String WITH_SIGNS =
-            "refund_jobs, outflows, review_resolutions, " + HISTORY.replace("outflows, ", "");
 
     private static final Path PAGE = Folders.home().resolve("docs/reference/sql.md");
     private static final Pattern ROW = Pattern.compile("(?m)^\\| ([a-z-]+) \\| `(.+)` \\|");
@@ -98,11 +95,8 @@ class CostTest {
         line.forget();
         call.run();
         return line.said().stream()
-                .map(statement -> step + ": "
-                        + Spoken.name(statement)
-                                .orElse(statement)
-                                .replace(HISTORY, "history")
-                                .replace(WITH_SIGNS, "history, signs"))
+                .map(statement ->
+                        step + ": " + Spoken.name(statement).orElse(statement).replace(HISTORY, "history"))
                 .toList();
     }
 

@@ -13,21 +13,26 @@ record ManyRows(StoreFixture store) {
 
     private static final Kind SUCCEEDED =
             new Kind("succeeded", "state, provider_refund_id, closed_at", "'succeeded', name, at");
-    private static final Kind IN_REVIEW =
-            new Kind("unknown", "state, review_reason", "'manual_review', 'outcome_unknown'");
-    private static final Kind QUEUED = new Kind("queued", "state, next_run_at", "'ready', at");
+    private static final Kind IN_REVIEW = new Kind(
+            "unknown",
+            "state, review_reason, waits_for",
+            "'manual_review', 'outcome_unknown', 'review_outcome_unknown'");
+    private static final Kind QUEUED = new Kind("queued", "state, next_run_at, waits_for", "'ready', at, 'provider'");
 
     private static final List<Kind> RARER = List.of(
-            new Kind("approval", "state, hold, approval_required", "'ready', 'approval', TRUE"),
-            new Kind("disputed", "state, hold", "'ready', 'disputed'"),
-            new Kind("turn", "state, hold", "'ready', 'turn'"),
-            new Kind("pending", "state, provider_refund_id, next_run_at", "'ready', name, at + INTERVAL 1 DAY"),
-            new Kind("top-up", "state, low_balance_since, next_run_at", "'ready', at, at + INTERVAL 1 DAY"),
+            new Kind("approval", "state, waits_for, approval_required", "'ready', 'held_approval', TRUE"),
+            new Kind("disputed", "state, waits_for", "'ready', 'held_disputed'"),
+            new Kind("turn", "state, waits_for", "'ready', 'held_turn'"),
+            new Kind(
+                    "pending",
+                    "state, provider_refund_id, next_run_at, waits_for",
+                    "'ready', name, at + INTERVAL 1 DAY, 'provider'"),
+            new Kind("top-up", "state, waits_for, next_run_at", "'ready', 'top_up', at + INTERVAL 1 DAY"),
             new Kind(
                     "refused",
-                    "state, review_reason, low_balance_since",
-                    "'manual_review', 'insufficient_balance', at"),
-            new Kind("returned", "state, provider_refund_id, closed_at", "'returned', name, at"),
+                    "state, review_reason, waits_for",
+                    "'manual_review', 'insufficient_balance', 'review_insufficient_balance'"),
+            new Kind("returned", "state, provider_refund_id, closed_at, waits_for", "'returned', name, at, 'returned'"),
             new Kind(
                     "repaid",
                     "state, provider_refund_id, closed_at, failure_code",
@@ -36,9 +41,9 @@ record ManyRows(StoreFixture store) {
     // "@jobs" stands for the new refunds.
     private static final List<String> OTHER_TABLES = List.of("""
             INSERT INTO payments (scope, payment_id, provider, provider_account, provider_payment_id, currency, captured_minor,
-                disputed, turn_job_id, created_at)
+                disputed, created_at)
             SELECT scope, payment_id, provider, provider_account, payment_id, currency, 10000,
-                hold <=> 'disputed', IF(hold = 'turn', 1, NULL), UTC_TIMESTAMP(6) @jobs""", """
+                waits_for <=> 'held_disputed', UTC_TIMESTAMP(6) @jobs""", """
             INSERT INTO refund_attempts (job_id, attempt, claim_id, kind, worker, claimed_at, called_at, outcome, ended_at, ended_as)
             SELECT id, 1, LPAD(id, 36, '0'), 'send', 'worker-1', closed_at, closed_at, 'succeeded', closed_at, 'completed'
             @jobs AND state = 'succeeded'""", """
@@ -47,7 +52,7 @@ record ManyRows(StoreFixture store) {
             @jobs AND state = 'succeeded'""", """
             INSERT INTO outflows (provider, provider_account, kind, reference, provider_payment_id, source, state, next_look_up_at)
             SELECT 'other', provider_account, 'refund', operation_key, payment_id, 'event', 'reported', created_at
-            @jobs AND hold = 'turn'""", """
+            @jobs AND waits_for = 'held_turn'""", """
             INSERT INTO provider_observations (provider, provider_account, dedup_key, kind, provider_refund_id, outcome, verified,
                 payload, received_at)
             SELECT provider, provider_account, operation_key, 'event', CONCAT('foreign-', id), 'succeeded', FALSE, '{}', created_at
@@ -59,13 +64,13 @@ record ManyRows(StoreFixture store) {
             @jobs AND failure_code = 'paid_another_way'""", """
             INSERT INTO outbox_events (event_id, scope, job_id, type, payload, created_at, next_try_at, dead_at)
             SELECT LPAD(id, 36, '0'), scope, id, 'refund.accepted', '{}', created_at,
-                IF(hold = 'turn', created_at, NULL), IF(hold = 'turn', NULL, created_at) @jobs AND hold IN ('turn', 'approval')""", """
+                IF(waits_for = 'held_turn', created_at, NULL), IF(waits_for = 'held_turn', NULL, created_at) @jobs AND waits_for IN ('held_turn', 'held_approval')""", """
             INSERT INTO review_resolutions (scope, payment_id, job_id, attempt, request_hash, version, status, resolution, effect,
                 evidence, reason, proposed_by, proposed_at)
             SELECT scope, payment_id, id, attempt, request_hash, REPEAT('0', 32), 'waiting', 'send_again', 'send 15.00 EUR',
                 'seen', 'checked', 'ann', created_at @jobs AND waits_for = 'returned'""", """
             INSERT INTO operator_actions (operator, action, scope, operation_key, at)
-            SELECT 'ann', 'ask', scope, operation_key, created_at @jobs AND hold = 'approval'""");
+            SELECT 'ann', 'ask', scope, operation_key, created_at @jobs AND waits_for = 'held_approval'""");
 
     /**
      * Adds {@code common} succeeded refunds, then {@code rarer} of each other kind, and last {@code common} in review and as many queued. A refund's key and
@@ -87,12 +92,12 @@ record ManyRows(StoreFixture store) {
     private void insert(Kind kind, String batch, int count) {
         store.asOwner("""
                 INSERT INTO refund_jobs (scope, operation_key, request_hash, payment_id, provider, provider_account, provider_key,
-                    amount_minor, currency, next_action, created_at, updated_at, %s)
+                    amount_minor, currency, next_action, created_at, updated_at, waiting_since, %s)
                 WITH RECURSIVE few (i) AS (SELECT 0 UNION ALL SELECT i + 1 FROM few WHERE i < 999),
                     names AS (SELECT CONCAT('%s-%s-', a.i * 1000 + b.i) AS name,
                         UTC_TIMESTAMP(6) + INTERVAL a.i * 1000 + b.i MICROSECOND AS at
                         FROM few a, few b WHERE a.i * 1000 < %d AND a.i * 1000 + b.i < %d)
-                SELECT 'shop', name, REPEAT('0', 64), name, 'ledger', 'default', LEFT(SHA2(name, 256), 32), 1500, 'EUR', 'send', at, at, %s FROM names
+                SELECT 'shop', name, REPEAT('0', 64), name, 'ledger', 'default', LEFT(SHA2(name, 256), 32), 1500, 'EUR', 'send', at, at, at, %s FROM names
                 """.formatted(kind.columns(), kind.name(), batch, count, count, kind.values()));
     }
 }

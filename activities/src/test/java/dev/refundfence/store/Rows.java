@@ -172,7 +172,8 @@ public final class Rows {
     public void goesBy(long jobId, String time) {
         execute("UPDATE refund_attempts SET claimed_at = claimed_at - INTERVAL " + time
                 + ", called_at = called_at - INTERVAL " + time + " WHERE job_id = " + jobId);
-        execute("UPDATE refund_jobs SET first_sent_at = first_sent_at - INTERVAL " + time + " WHERE id = " + jobId);
+        execute("UPDATE refund_jobs SET first_sent_at = first_sent_at - INTERVAL " + time
+                + ", waiting_since = waiting_since - INTERVAL " + time + " WHERE id = " + jobId);
         isDue(jobId);
     }
 

@@ -216,7 +216,8 @@ class ScaleTest {
 
     @Test
     void rare_reason_is_not_hidden_by_thousands_of_older_entries() {
-        store.asOwner("UPDATE refund_jobs SET review_reason = 'request_altered' WHERE operation_key = 'unknown-b-999'");
+        store.asOwner(
+                "UPDATE refund_jobs SET review_reason = 'request_altered', waits_for = 'review_request_altered' WHERE operation_key = 'unknown-b-999'");
 
         assertThat(new BacklogCounts(store.transactions).read().reviews()).containsEntry("request_altered", 1L);
         assertThat(new WorkList(store.transactions).page("request_altered", WorkList.Order.AGE, 0, PAGE))
@@ -253,7 +254,7 @@ class ScaleTest {
 
     @Test
     void periodic_tasks_reach_the_far_end_of_a_backlog() {
-        store.asOwner("UPDATE payments SET turn_job_id = NULL WHERE payment_id = 'turn-b-999'");
+        store.asOwner("UPDATE payments SET disputed = FALSE WHERE payment_id = 'disputed-b-998'");
         store.asOwner(
                 "UPDATE payments SET created_at = created_at - INTERVAL 1 DAY WHERE payment_id = 'disputed-b-999'");
         store.asOwner(

@@ -32,6 +32,7 @@ import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.rules.CallResult;
 import dev.refundfence.rules.Decision;
 import dev.refundfence.rules.Decision.Why;
+import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.store.database.DatabaseLogin;
@@ -48,6 +49,7 @@ import dev.refundfence.store.job.FencedWrites;
 import dev.refundfence.store.job.ForcedDecisions;
 import dev.refundfence.store.job.PermitBalances;
 import dev.refundfence.store.operations.DatabaseWatch;
+import dev.refundfence.store.payment.LockedPayment;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.review.Proposal;
@@ -65,6 +67,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jooq.DSLContext;
 
 /** A migrated schema, the store over it as the application's user, and shortcuts that bring refunds into a state. */
 public final class StoreFixture implements AutoCloseable {
@@ -112,6 +115,7 @@ public final class StoreFixture implements AutoCloseable {
         this.pool = pool;
         close = pool::close;
         transactions = new Transactions(pool);
+        transactions.failOnDeadlock();
         rows = new Rows(transactions);
         payments = new Payments(transactions);
         acceptances = new RefundIntake(transactions, StoreFixture::contract);
@@ -219,10 +223,10 @@ public final class StoreFixture implements AutoCloseable {
     public void queueCopiesOf(long jobId, int count) {
         rows.execute(
                 "INSERT INTO refund_jobs (scope, operation_key, request_hash, payment_id, provider, provider_account,"
-                        + " provider_key, amount_minor, currency, state, next_action, lane, next_run_at, created_at, updated_at)"
+                        + " provider_key, amount_minor, currency, state, next_action, lane, next_run_at, created_at, updated_at, waits_for, waiting_since)"
                         + " WITH RECURSIVE number (n) AS (SELECT 0 UNION ALL SELECT n + 1 FROM number WHERE n < 199)"
                         + " SELECT scope, CONCAT(operation_key, '-', a.n * 200 + b.n + 1), request_hash, payment_id, provider, provider_account,"
-                        + " UUID(), amount_minor, currency, state, next_action, lane, next_run_at, created_at, updated_at"
+                        + " UUID(), amount_minor, currency, state, next_action, lane, next_run_at, created_at, updated_at, waits_for, waiting_since"
                         + " FROM refund_jobs, number a, number b WHERE id = " + jobId + " AND a.n * 200 + b.n < "
                         + count
                         + " ORDER BY a.n, b.n");
@@ -412,5 +416,12 @@ public final class StoreFixture implements AutoCloseable {
     public void close() {
         close.run();
         close = () -> {};
+    }
+
+    /** Computes the payment's balance and cases anew, as after a change of its rows. */
+    public static PaymentBooks recount(DSLContext sql, String scope, String paymentId) {
+        LockedPayment payment = LockedPayment.lockExisting(sql, scope, paymentId);
+        payment.recount();
+        return payment.books();
     }
 }

@@ -15,8 +15,6 @@ import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.StopReason;
-import dev.refundfence.rules.BeginAnswer;
-import dev.refundfence.rules.DifferenceRules;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -83,18 +81,19 @@ public final class DifferenceCheck {
     }
 
     private void refund(Money shown, RefundedTotal before) throws InterruptedException {
-        BeginAnswer.Refused stopped =
-                DifferenceRules.refusal(before, new Money(before.minor(), captured.currency()), false);
+
         if (!shown.equals(captured)) {
             note(
                     Promise.AMOUNTS,
                     BROKEN,
                     "The provider shows the payment as " + shown + ", not as " + captured + ". Check --captured.");
-        } else if (stopped != null) {
+        } else if (before.capture() != RefundedTotal.Capture.DONE || before.pending()) {
             note(
                     Promise.AMOUNTS,
                     NOT_CHECKABLE,
-                    "No refund was made: " + stopped.note() + ". Take another payment, or try tomorrow.");
+                    "No refund was made: "
+                            + (before.pending() ? "another refund is still on its way" : "the payment is not captured")
+                            + ". Take another payment, or try tomorrow.");
         } else if (contract.account()
                 .waitForBatch(Instant.now(), contract.longestCall())
                 .isPositive()) {

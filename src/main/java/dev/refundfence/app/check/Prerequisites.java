@@ -9,7 +9,7 @@ import dev.refundfence.app.check.Finding.Verdict;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.RefundedTotal;
-import dev.refundfence.provider.StopReason;
+import dev.refundfence.rules.SendRules;
 import java.util.List;
 
 /** Judges what stands first under "Set it up" on a provider's page, from a test payment that was taken as the shop's real ones are. */
@@ -21,8 +21,9 @@ final class Prerequisites {
     static Finding of(ProviderGateway gateway, PaymentRead read) {
         return switch (read) {
             case PaymentRead.NoAnswer missing -> {
-                StopReason.Effect effect = missing.notSent().reason().effect();
-                yield effect == StopReason.Effect.REVIEW || effect == StopReason.Effect.FAIL
+                SendRules.Effect effect =
+                        SendRules.consequence(missing.notSent().reason()).effect();
+                yield effect == SendRules.Effect.REVIEW || effect == SendRules.Effect.FAIL
                         ? unrefundable(missing.notSent().why())
                         : finding(NOT_CHECKABLE, "The payment could not be read.");
             }

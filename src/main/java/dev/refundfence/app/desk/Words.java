@@ -38,6 +38,8 @@ final class Words {
             Resolution.LOOK_UP_AGAIN,
             "provider_unreachable",
             Resolution.SEND_AGAIN,
+            "internal_fault",
+            Resolution.SEND_AGAIN,
             "refused_for_now",
             Resolution.SEND_AGAIN);
 

@@ -93,15 +93,20 @@ class RefundMetrics implements MetricListener {
     }
 
     private void onBeginCall(BeginAnswer answer) {
-        if (!(answer instanceof BeginAnswer.Refused refused)) {
-            return;
-        }
-        count("refund.calls.refused", "why", refused.reason().word());
-        if (refused.reason() == StopReason.SUPERSEDED) {
-            count("refund.stale.attempts.blocked", "cause", "begin");
-        }
-        if (refused.reason() == StopReason.KEY_TOO_OLD) {
-            count("refund.key.expired");
+        switch (answer) {
+            case BeginAnswer.Begun begun -> {}
+            case BeginAnswer.ReadFirst read -> {}
+            case BeginAnswer.AlreadyBegun copy -> count("refund.calls.refused", "why", "already_begun");
+            case BeginAnswer.Superseded stale -> {
+                count("refund.calls.refused", "why", "superseded");
+                count("refund.stale.attempts.blocked", "cause", "begin");
+            }
+            case BeginAnswer.Refused refused -> {
+                count("refund.calls.refused", "why", refused.reason().word());
+                if (refused.reason() == StopReason.KEY_TOO_OLD) {
+                    count("refund.key.expired");
+                }
+            }
         }
     }
 

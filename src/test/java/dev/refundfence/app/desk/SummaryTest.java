@@ -2,10 +2,9 @@ package dev.refundfence.app.desk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.core.Money;
 import dev.refundfence.provider.BankDetailsWait;
 import dev.refundfence.provider.RefundedTotal;
-import dev.refundfence.rules.DifferenceRules;
+import dev.refundfence.rules.ClaimFacts;
 import dev.refundfence.rules.Hold;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.PaymentBooks.Entry;
@@ -82,8 +81,7 @@ class SummaryTest {
     @Test
     void a_refund_that_waits_for_the_capture_says_so() {
         var total = new RefundedTotal(RefundedTotal.Capture.AWAITED, 0, false, Map.of(), "");
-        String why = "not sent: "
-                + DifferenceRules.refusal(total, new Money(0, "EUR"), false).note();
+        String why = "not sent: " + ClaimFacts.stopByTotal(total, 0).note();
 
         Summary summary = Summary.of(story(refund("ready", why, null), null, List.of()), READER);
 

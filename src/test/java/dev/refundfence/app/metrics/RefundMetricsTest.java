@@ -15,6 +15,7 @@ import dev.refundfence.refund.Fence;
 import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.rules.Decision;
 import dev.refundfence.rules.Decision.Why;
+import dev.refundfence.store.AnswerWord;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import java.time.Duration;
 import java.util.List;
@@ -92,7 +93,7 @@ class RefundMetricsTest {
         scene.change(first.jobId(), "first_sent_at = first_sent_at - INTERVAL 11 YEAR");
 
         Fence again = scene.claimed(first.jobId());
-        assertThat(scene.begin(again, NextAction.SEND)).isEqualTo(new BeginAnswer.Refused(StopReason.KEY_TOO_OLD));
+        assertThat(scene.begin(again, NextAction.SEND)).satisfies(AnswerWord.stoppedBy(StopReason.KEY_TOO_OLD));
 
         assertThat(scene.count("refund.key.expired")).isEqualTo(1);
         assertThat(scene.count("refund.calls.refused", "why", "key_too_old")).isEqualTo(1);

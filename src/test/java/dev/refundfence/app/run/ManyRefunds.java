@@ -16,7 +16,7 @@ final class ManyRefunds {
     private static final String JOBS = """
             INSERT INTO refund_jobs (id, scope, operation_key, request_hash, payment_id, provider, provider_account, provider_key,
                 amount_minor, currency, reason, state, next_action, attempt, next_run_at, first_sent_at,
-                provider_refund_id, review_reason, failure_code, hold, approval_required, created_at, updated_at, closed_at,
+                provider_refund_id, review_reason, failure_code, waits_for, approval_required, waiting_since, created_at, updated_at, closed_at,
                 moved_minor, ended_unpaid)
             WITH RECURSIVE few (i) AS (SELECT 0 UNION ALL SELECT i + 1 FROM few WHERE i < 249),
                 numbers AS (SELECT @low + a.i * 250 + b.i AS n FROM few a, few b WHERE @low + a.i * 250 + b.i <= @high),
@@ -30,7 +30,9 @@ final class ManyRefunds {
                     WHEN kind IN (13, 14) THEN 'ready' WHEN kind = 15 THEN 'returned' ELSE 'succeeded' END,
                 IF(kind = 14, 'reconcile', 'send'), 1, IF(kind = 14, @now + INTERVAL 1 DAY, NULL), IF(kind = 13, NULL, at),
                 IF(kind BETWEEN 1 AND 13, NULL, CONCAT('re_', name)), IF(kind IN (11, 12), 'outcome_unknown', NULL),
-                IF(kind BETWEEN 1 AND 10, 'card_closed', NULL), IF(kind = 13, 'approval', NULL), kind = 13, at, at,
+                IF(kind BETWEEN 1 AND 10, 'card_closed', NULL),
+                ELT(kind - 10, 'review_outcome_unknown', 'review_outcome_unknown', 'held_approval', 'provider', 'returned'),
+                kind = 13, at, at, at,
                 IF(kind BETWEEN 11 AND 14, NULL, at),
                 IF(kind BETWEEN 1 AND 14, NULL, IF(n % 23 = 0, 1999, 100 + n * 7919 % 30011)), kind BETWEEN 1 AND 10 OR kind = 15
             FROM refunds ORDER BY n""";

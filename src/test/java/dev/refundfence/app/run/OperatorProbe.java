@@ -85,7 +85,7 @@ record OperatorProbe(Stack stack) {
     void awaitRest(Shop shop, String scope, String payment) {
         // One statement, because the end of a look-up can reopen a review.
         String busy = "SELECT (" + HINTS + " AND o.scope = ? AND o.payment_id = ?) + (SELECT COUNT(*) FROM refund_jobs"
-                + " WHERE scope = ? AND payment_id = ? AND state IN ('ready', 'running') AND hold IS NULL)";
+                + " WHERE scope = ? AND payment_id = ? AND state IN ('ready', 'running') AND waits_for NOT LIKE 'held%')";
         shop.awaitZero(
                 "hints and refunds of " + payment + " that are in progress",
                 () -> owner().sql(busy)

@@ -162,7 +162,7 @@ class OtherProvidersIT {
 
         scene.ask("fixed-2");
         String stopped = "SELECT COUNT(*) FROM refund_attempts a JOIN refund_jobs j ON j.id = a.job_id"
-                + " WHERE j.scope = ? AND j.operation_key = 'fixed-2' AND a.stop_reason = 'outside_reported'";
+                + " WHERE j.scope = ? AND j.operation_key = 'fixed-2' AND a.stop_reason = 'other_money_unconfirmed'";
         shop.await(
                 "a stopped send",
                 "fixed-2",

@@ -81,13 +81,15 @@ public final class PlainSql {
 
     /** All columns of the table, in the order in which {@link #fill} reads them. */
     public static String columns(Table<?> table) {
-        return Stream.of(table.fields()).map(Field::getName).collect(Collectors.joining(", "));
+        return Stream.of(table.fields())
+                .map(field -> table.getName() + "." + field.getName())
+                .collect(Collectors.joining(", "));
     }
 
-    /** Fills {@code row} from the result's first columns and returns it. */
-    public static <R extends TableRecord<R>> R fill(R row, ResultSet result) throws SQLException {
+    /** Fills {@code row} from the result's columns that follow the first {@code skipped}, and returns it. */
+    public static <R extends TableRecord<R>> R fill(R row, ResultSet result, int skipped) throws SQLException {
         for (int i = 0; i < row.size(); i++) {
-            Object value = result.getObject(i + 1);
+            Object value = result.getObject(skipped + i + 1);
             set(row, row.field(i), value instanceof LocalDateTime utc ? utc.toInstant(ZoneOffset.UTC) : value);
         }
         row.touched(false);

@@ -1,10 +1,14 @@
 package dev.refundfence.store.database;
 
+import dev.refundfence.sql.DatabaseFailedException;
 import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.sql.TransactionRunner;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayDeque;
 import java.util.Objects;
+import java.util.Queue;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.jooq.DSLContext;
@@ -20,10 +24,12 @@ public final class Transactions extends TransactionRunner {
     /** A row that stays locked through this many lock waits indicates a bug. */
     static final int ROUNDS = 4;
 
-    /** Higher, because a deadlock is detected at once and only means contention. */
-    private static final int DEADLOCK_ROUNDS = 20;
+    // The order of locks prevents deadlocks within a payment. InnoDB's checks of unique keys can still cause one
+    // between payments.
+    private static final int DEADLOCK_ROUNDS = 4;
 
     private final DataSource dataSource;
+    private volatile int deadlockRounds = DEADLOCK_ROUNDS;
     private final MetricListener listener;
     private final Witnesses witnesses = new Witnesses();
 
@@ -93,14 +99,65 @@ public final class Transactions extends TransactionRunner {
         }
     }
 
+    /** Runs {@code action} in the transaction of {@code sql}, after its work and only if that is to be committed. */
+    public static void beforeCommit(DSLContext sql, Runnable action) {
+        BeforeCommit.of(sql).add(action);
+    }
+
+    private record BeforeCommit(Queue<Runnable> actions) {
+        static Queue<Runnable> of(DSLContext sql) {
+            return ((BeforeCommit)
+                            sql.data().computeIfAbsent(BeforeCommit.class, key -> new BeforeCommit(new ArrayDeque<>())))
+                    .actions;
+        }
+    }
+
+    /** Rolls a transaction back that needs a lock for which it must not wait. The work starts again, after {@code firstLocks}. */
+    public static final class StartAgain extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        private final transient Consumer<DSLContext> firstLocks;
+
+        public StartAgain(Consumer<DSLContext> firstLocks, Throwable busy) {
+            super(busy);
+            this.firstLocks = firstLocks;
+        }
+    }
+
+    /** Makes every deadlock fail its transaction, so that a test notices a wrong order of locks. */
+    public void failOnDeadlock() {
+        deadlockRounds = 1;
+    }
+
     @Override
     public <T> T run(Function<DSLContext, TransactionResult<T>> work) {
+        Consumer<DSLContext> firstLocks = sql -> {};
+        for (int tries = 1; ; tries++) {
+            try {
+                return run(firstLocks, work);
+            } catch (StartAgain again) {
+                if (tries == ROUNDS) {
+                    throw new DatabaseFailedException(
+                            "nothing was committed: further payments were locked each time", again);
+                }
+                firstLocks = again.firstLocks;
+            }
+        }
+    }
+
+    private <T> T run(Consumer<DSLContext> firstLocks, Function<DSLContext, TransactionResult<T>> work) {
         return super.run(sql -> {
             sql.data(Transactions.class, this);
+
             afterCommit(sql, PausePoint.COMMITTED::reach);
             PausePoint.TRANSACTION_OPEN.reach();
+            firstLocks.accept(sql);
             TransactionResult<T> result = work.apply(sql);
             if (result.commits()) {
+                Queue<Runnable> beforeCommit = BeforeCommit.of(sql);
+                while (!beforeCommit.isEmpty()) {
+                    beforeCommit.remove().run();
+                }
                 // Last, so that no other lock is waited for under this one.
                 if (sql.data(Witnesses.class) == null) {
                     witnesses.raiseHeartbeat(sql);
@@ -119,7 +176,7 @@ public final class Transactions extends TransactionRunner {
     @Override
     protected int maxTries(int errorCode) {
         return switch (errorCode) {
-            case DEADLOCK -> DEADLOCK_ROUNDS;
+            case DEADLOCK -> deadlockRounds;
             case LOCK_WAIT_TIMEOUT -> requestPool.get() == null ? ROUNDS : 1;
             default -> 1;
         };

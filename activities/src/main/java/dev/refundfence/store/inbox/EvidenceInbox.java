@@ -18,7 +18,6 @@ import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.schema.tables.records.OutflowsRecord;
-import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DuplicateKeyException;
 import dev.refundfence.store.database.MetricEvent;
@@ -32,18 +31,17 @@ import dev.refundfence.store.job.EvidenceRule;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.LockedRefund;
 import dev.refundfence.store.payment.LockedOutflow;
+import dev.refundfence.store.payment.LockedPayment;
 import dev.refundfence.store.payment.Origin;
 import dev.refundfence.store.payment.Outflows;
 import dev.refundfence.store.payment.UnmatchedLines;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import org.jooq.Condition;
 import org.jooq.DSLContext;
+import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -134,8 +132,7 @@ public final class EvidenceInbox {
     // It may have been refuted or dismissed then, and be true now.
     private void countAgain(Origin origin, ProviderEvent.About about, ReportedRefund told) {
         transactions.write(sql -> {
-            Long jobId = find(sql, origin, about);
-            LockedRefund refund = jobId == null ? null : LockedRefund.lock(sql, jobId);
+            LockedRefund refund = lockRefund(sql, origin, about);
             return EvidenceRule.count(sql, refund, told, origin, told.outcome());
         });
     }
@@ -175,18 +172,13 @@ public final class EvidenceInbox {
             Transactions.reportAfterCommit(sql, new MetricEvent.Observed("settlement", false));
         }
         Origin origin = source.origin(Outflow.Source.SETTLEMENT).asHint();
-        // A file takes no money off a payment's books, by a move or a reversal. So one recount of each payment is
-        // enough.
-        Map<List<String>, LockedOutflow> changed = new LinkedHashMap<>();
+
         for (ReportedRefund line : UnmatchedLines.add(
                 sql, origin, lines.stream().map(SettlementLine::reported).toList())) {
             LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.REFUND, line.providerRefundId());
             outflow.learn(line, origin, null);
-            if (outflow.save()) {
-                changed.put(outflow.payment(), outflow);
-            }
+            outflow.save();
         }
-        changed.values().forEach(LockedOutflow::recount);
         return stored;
     }
 
@@ -241,9 +233,9 @@ public final class EvidenceInbox {
     public void followUp(
             EvidenceSource source, PaymentQuery query, List<ProviderEvent> listed, @Nullable PaymentHint total) {
         transactions.write(sql -> {
-            Outflows.lockPayments(sql, query.provider(), query.account(), List.of(query.providerPaymentId()))
+            LockedPayment.lock(sql, query.provider(), query.account(), List.of(query.providerPaymentId()))
                     .forEach(payment ->
-                            ListedRefunds.followUp(sql, source.origin(Outflow.Source.EVENT), payment, listed, total));
+                            ListedRefunds.followUp(payment, source.origin(Outflow.Source.EVENT), listed, total));
             return true;
         });
     }
@@ -271,12 +263,9 @@ public final class EvidenceInbox {
 
     // The read before a first send finds what was said about a payment before it was registered.
     private static int count(DSLContext sql, Origin origin, PaymentHint hint) {
-        List<PaymentsRecord> payments = sql.fetch(
-                PAYMENTS,
-                PAYMENTS.PROVIDER.eq(origin.provider()),
-                PAYMENTS.PROVIDER_ACCOUNT.eq(origin.account()),
-                PAYMENTS.PROVIDER_PAYMENT_ID.in(hint.providerPaymentIds()));
-        payments.forEach(payment -> Outflows.hint(sql, origin, payment, hint));
+        List<LockedPayment> payments =
+                LockedPayment.lock(sql, origin.provider(), origin.account(), hint.providerPaymentIds());
+        payments.forEach(payment -> Outflows.hint(payment, origin, hint));
         // A provider whose webhooks are proof may have no such read.
         if (payments.isEmpty() && origin.grade() == Origin.Grade.PROOF) {
             hint.providerPaymentIds()
@@ -318,8 +307,7 @@ public final class EvidenceInbox {
     }
 
     private static InboxAnswer insert(DSLContext sql, Origin origin, String dedupKey, ProviderEvent event) {
-        Long jobId = find(sql, origin, event.about());
-        LockedRefund refund = jobId == null ? null : LockedRefund.lock(sql, jobId);
+        LockedRefund refund = lockRefund(sql, origin, event.about());
         ReportedRefund told = event.refund();
         InboxAnswer answer;
         if (refund == null) {
@@ -360,8 +348,10 @@ public final class EvidenceInbox {
     static InboxAnswer.Matched apply(LockedRefund refund, NewObservation.Source origin, ProviderEvent event) {
         ProviderOutcome outcome = event.meaning().apply(refund.order());
         long id = append(refund.sql, origin, event, refund.row.getId(), refund.row.getProviderKey(), outcome);
-        EvidenceRule.arrived(
-                refund, new Observation(id, origin.kind(), null, outcome, origin.verified(), refund.now()));
+        if (!refund.state().isClosed()) {
+            EvidenceRule.arrived(
+                    refund, new Observation(id, origin.kind(), null, outcome, origin.verified(), refund.now()));
+        }
         return new InboxAnswer.Matched(id, Jobs.request(refund.row));
     }
 
@@ -378,29 +368,27 @@ public final class EvidenceInbox {
         return ObservationLog.append(sql, new NewObservation(origin, about, outcome, event.reply()));
     }
 
-    /** The refund that has this key, or else the one that this provider's refund pays. Reads without a lock. */
-    static @Nullable Long find(DSLContext sql, Origin origin, ProviderEvent.About about) {
-        Long byKey = about.providerKey() == null
-                ? null
-                : find(sql, origin, REFUND_JOBS.PROVIDER_KEY.eq(about.providerKey()));
+    /** The refund that has this key, or else the one that this provider's refund pays; null if there is neither. */
+    static @Nullable LockedRefund lockRefund(DSLContext sql, Origin origin, ProviderEvent.About about) {
+        String key = about.providerKey();
         String id = about.providerRefundId();
-        if (byKey != null || id == null) {
-            return byKey;
-        }
-        OutflowsRecord outflow = Outflows.findRefund(sql, origin.provider(), origin.account(), id);
-        if (outflow == null) {
-            return find(sql, origin, REFUND_JOBS.PROVIDER_REFUND_ID.eq(id));
-        }
-        return Outflows.isLinkTrusted(outflow) ? outflow.getJobId() : null;
+        LockedRefund byKey =
+                key == null ? null : LockedRefund.lockByProviderKey(sql, origin.provider(), origin.account(), key);
+        Long jobId = byKey != null || id == null ? null : paidBy(sql, origin, id);
+        return jobId == null ? byKey : LockedRefund.lock(sql, jobId);
     }
 
-    private static @Nullable Long find(DSLContext sql, Origin source, Condition named) {
-        return sql.select(REFUND_JOBS.ID)
-                .from(REFUND_JOBS)
-                .where(REFUND_JOBS.PROVIDER.eq(source.provider()))
-                .and(REFUND_JOBS.PROVIDER_ACCOUNT.eq(source.account()))
-                .and(named)
-                .fetchOne(REFUND_JOBS.ID);
+    private static @Nullable Long paidBy(DSLContext sql, Origin origin, String providerRefundId) {
+        OutflowsRecord outflow = Outflows.findRefund(sql, origin.provider(), origin.account(), providerRefundId);
+        if (outflow != null) {
+            return Outflows.isLinkTrusted(outflow) ? outflow.getJobId() : null;
+        }
+        return sql.fetchValue(
+                REFUND_JOBS.ID,
+                DSL.and(
+                        REFUND_JOBS.PROVIDER.eq(origin.provider()),
+                        REFUND_JOBS.PROVIDER_ACCOUNT.eq(origin.account()),
+                        REFUND_JOBS.PROVIDER_REFUND_ID.eq(providerRefundId)));
     }
 
     private static String dedupKey(EvidenceSource source, String id) {

@@ -8,9 +8,8 @@ import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Outflow;
-import dev.refundfence.schema.tables.records.PaymentsRecord;
-import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.payment.Cases;
+import dev.refundfence.store.payment.LockedPayment;
 import dev.refundfence.store.payment.Origin;
 import dev.refundfence.store.payment.Outflows;
 import java.util.List;
@@ -26,20 +25,16 @@ final class ListedRefunds {
 
     private ListedRefunds() {}
 
-    /** Has the confirmed refunds polled that the list lacks, and counts the rest of the total. The payment must be locked. */
+    /** Has the confirmed refunds polled that the list lacks, and counts the rest of the total.  */
     static void followUp(
-            DSLContext sql,
-            Origin origin,
-            PaymentsRecord payment,
-            List<ProviderEvent> listed,
-            @Nullable PaymentHint total) {
+            LockedPayment payment, Origin origin, List<ProviderEvent> listed, @Nullable PaymentHint total) {
         Set<String> ids =
                 listed.stream().map(event -> event.about().providerRefundId()).collect(Collectors.toSet());
-        Cases.watchOutflows(sql, payment, it -> it.kind() == Outflow.Kind.REFUND && !ids.contains(it.reference()));
+        Cases.watchOutflows(payment, it -> it.kind() == Outflow.Kind.REFUND && !ids.contains(it.reference()));
         // A total that operators have decided on is not counted again. Otherwise each read would undo their decision,
         // and the refund could never be sent.
-        if (total != null && !Balances.books(sql, payment).isDecided(total.refunded())) {
-            Outflows.hint(sql, origin, payment, total);
+        if (total != null && !payment.books().isDecided(total.refunded())) {
+            Outflows.hint(payment, origin, total);
         }
     }
 

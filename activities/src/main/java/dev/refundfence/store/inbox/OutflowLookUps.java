@@ -20,7 +20,6 @@ import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.OutflowStatus;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.schema.tables.records.OutflowsRecord;
-import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.TransactionResult;
@@ -32,6 +31,7 @@ import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.LockedRefund;
 import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.payment.LockedOutflow;
+import dev.refundfence.store.payment.LockedPayment;
 import dev.refundfence.store.payment.Origin;
 import dev.refundfence.store.payment.Outflows;
 import dev.refundfence.store.payment.Payment;
@@ -110,9 +110,7 @@ public final class OutflowLookUps {
         for (Record payment : transactions.read(sql -> disputed.next(sql, isDue, RollingScan.WINDOW))) {
             transactions.write(sql -> {
                 Outflows.readAgain(
-                        sql,
-                        sql.fetchSingle(
-                                PAYMENTS, Balances.is(payment.get(PAYMENTS.SCOPE), payment.get(PAYMENTS.PAYMENT_ID))));
+                        LockedPayment.lockExisting(sql, payment.get(PAYMENTS.SCOPE), payment.get(PAYMENTS.PAYMENT_ID)));
                 return true;
             });
         }
@@ -176,8 +174,7 @@ public final class OutflowLookUps {
         transactions.write(sql -> {
             OutflowsRecord seen =
                     sql.fetchSingle(OUTFLOWS, OUTFLOWS.ID.eq(claim.outflow().id()));
-            Long jobId = EvidenceInbox.find(sql, origin(seen, true, contract), shown.about());
-            LockedRefund refund = jobId == null ? null : LockedRefund.lock(sql, jobId);
+            LockedRefund refund = EvidenceInbox.lockRefund(sql, origin(seen, true, contract), shown.about());
             if (refund != null) {
                 OrphanMatcher.matchAll(refund, told.providerRefundId());
             }
@@ -217,7 +214,7 @@ public final class OutflowLookUps {
                         && contract.terms().readsPayment()) {
                     // Somebody may now pay it another way, so find out first whether it failed because of other money.
                     var unknown = new PaymentHint(List.of(), new Money(0, refund.row.getCurrency()));
-                    Outflows.hint(sql, origin, refund.payment(), Objects.requireNonNullElse(hint, unknown));
+                    Outflows.hint(refund.payment, origin, Objects.requireNonNullElse(hint, unknown));
                 }
             } else if (changed && outflow.row().getScope() != null) {
                 // Nothing is kept about other payments' refunds beyond their first report.
@@ -237,8 +234,8 @@ public final class OutflowLookUps {
         if (total == null && !isNewsFromOutside) {
             return;
         }
-        PaymentsRecord payment = Balances.lock(sql, row.getScope(), row.getPaymentId());
-        PaymentBooks books = Balances.books(sql, payment);
+        LockedPayment payment = LockedPayment.lockExisting(sql, row.getScope(), row.getPaymentId());
+        PaymentBooks books = payment.allBooks();
         boolean mayReplaceAnother = isNewsFromOutside
                 && books.outflows().stream()
                         .anyMatch(other -> other.id() == row.getId()
@@ -247,7 +244,7 @@ public final class OutflowLookUps {
         if (mayReplaceAnother
                 || (total != null
                         && (total.minor() < books.refundedAtProvider() || books.unexplained(total.minor()) > 0))) {
-            Outflows.readAgain(sql, payment);
+            Outflows.readAgain(payment);
         }
     }
 
@@ -274,9 +271,10 @@ public final class OutflowLookUps {
     /** Ends a look-up at a provider without keys. A total that covers our records proves each refund in them, and a lower one doubts each. */
     public void writeTotal(Claim claim, RefundedTotal total, ProviderContract contract) {
         Payment of = Objects.requireNonNull(claim.payment());
-        PaymentsRecord payment = transactions.read(sql -> sql.fetchSingle(PAYMENTS, Balances.is(of.at())));
-        long booked = transactions.read(sql -> DifferenceRules.booked(Balances.books(sql, payment)));
-        boolean isSettled = payment.getTurnJobId() == null && !total.pending();
+        PaymentBooks books = transactions.read(
+                sql -> Objects.requireNonNull(LockedPayment.lock(sql, of.at())).books());
+        long booked = DifferenceRules.booked(books);
+        boolean isSettled = !books.isTurnTaken() && !total.pending();
         Outflow outflow = claim.outflow();
         write(claim, null, contract, locked -> {
             OutflowStatus status = locked.outflow().status();

@@ -14,9 +14,8 @@ import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.EvidenceRule;
 import dev.refundfence.store.job.LockOuts;
-import dev.refundfence.store.payment.Balances;
+import dev.refundfence.store.payment.LockedPayment;
 import dev.refundfence.store.payment.Origin;
-import dev.refundfence.store.payment.Outflows;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -47,15 +46,15 @@ public final class RefundedTotals {
      */
     public boolean count(PaymentQuery query, Money captured, RefundedTotal total) {
         return transactions.run(sql -> {
-            List<PaymentsRecord> found =
-                    Outflows.lockPayments(sql, query.provider(), query.account(), List.of(query.providerPaymentId()));
-            if (found.isEmpty() || !found.getFirst().getCurrency().equals(captured.currency())) {
+            List<LockedPayment> found =
+                    LockedPayment.lock(sql, query.provider(), query.account(), List.of(query.providerPaymentId()));
+            if (found.isEmpty() || !found.getFirst().row.getCurrency().equals(captured.currency())) {
                 return TransactionResult.rollBack(false);
             }
-            PaymentsRecord payment = found.getFirst();
-            PaymentBooks books = Balances.books(sql, payment);
+            PaymentsRecord payment = found.getFirst().row;
+            PaymentBooks books = found.getFirst().allBooks();
             long rise = total.minor() - DifferenceRules.booked(books);
-            if (rise <= 0 || total.pending() || payment.getTurnJobId() != null) {
+            if (rise <= 0 || total.pending() || books.isTurnTaken()) {
                 return TransactionResult.rollBack(rise == 0 && !total.pending());
             }
             Map<String, Long> named = DifferenceRules.unknown(total, books);

@@ -23,7 +23,6 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jooq.DSLContext;
-import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +37,7 @@ public final class IntakePreview {
     private final Map<List<String>, PaymentsRecord> payments = new HashMap<>();
     // The minor units that earlier requests would have taken, by scope and payment.
     private final Map<List<String>, Long> ofPayments = new HashMap<>();
-    // See Balances.undecided; by scope and payment.
+    // The minor units that await an approval or are only reported, by scope and payment.
     private final Map<List<String>, Long> undecided = new HashMap<>();
 
     /** Reads what the answers to these requests need, in a few statements for each scope. */
@@ -67,10 +66,13 @@ public final class IntakePreview {
         }
         List<String> paymentIds =
                 requests.stream().map(RefundRequest::paymentId).toList();
-        sql.fetch(PAYMENTS, PAYMENTS.SCOPE.eq(scope), PAYMENTS.PAYMENT_ID.in(paymentIds))
-                .forEach(row -> payments.put(List.of(scope, row.getPaymentId()), row));
-        Balances.undecided(sql, scope, paymentIds, DSL.noCondition())
+        List<PaymentsRecord> found = sql.fetch(PAYMENTS, PAYMENTS.SCOPE.eq(scope), PAYMENTS.PAYMENT_ID.in(paymentIds));
+        found.forEach(row -> payments.put(List.of(scope, row.getPaymentId()), row));
+        Balances.undecided(sql, scope, paymentIds)
                 .forEach((paymentId, minor) -> undecided.put(List.of(scope, paymentId), minor));
+        Balances.books(sql, scope, found.stream().filter(row -> !row.getPlain()).toList())
+                .forEach((paymentId, books) ->
+                        undecided.merge(List.of(scope, paymentId), books.sums().reported(), Long::sum));
         return true;
     }
 
@@ -102,7 +104,7 @@ public final class IntakePreview {
                 }
                 // The earlier requests would await an approval, so they make no refusal final.
                 yield reserved + request.amount().minor() > payment.refundableMinor()
-                        ? RefundIntake.balanceRefusal(Balances.refusal(
+                        ? RefundIntake.balanceRefusal(RefundIntake.shortage(
                                 valid.payment(),
                                 undecidedMinor,
                                 request.amount().minor()))

@@ -1,6 +1,6 @@
 package dev.refundfence.store.intake;
 
-import static dev.refundfence.schema.Tables.PAYMENTS;
+import static dev.refundfence.schema.Tables.DATABASE_IDENTITY;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -26,16 +26,16 @@ import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.database.OperatorActions;
-import dev.refundfence.store.database.PlainSql;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.database.Witnesses;
 import dev.refundfence.store.job.Admissions;
 import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.Lane;
 import dev.refundfence.store.job.Transitions;
 import dev.refundfence.store.payment.Balances;
-import java.sql.ResultSet;
-import java.sql.SQLException;
+import dev.refundfence.store.payment.LockedPayment;
+import dev.refundfence.store.payment.Payments.StoredPayment;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +44,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jooq.DSLContext;
+import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,8 +56,6 @@ import org.slf4j.LoggerFactory;
 public final class RefundIntake {
 
     private static final Logger LOG = LoggerFactory.getLogger(RefundIntake.class);
-    private static final String FIND_PAYMENT = "SELECT " + PlainSql.columns(PAYMENTS) + ", UTC_TIMESTAMP(6) AS db_now"
-            + " FROM payments WHERE scope = ? AND payment_id = ?";
 
     private final Transactions transactions;
     private final Function<String, @Nullable ProviderContract> contracts;
@@ -141,15 +140,27 @@ public final class RefundIntake {
         // A stored refusal may be that of an operator's request under the same key, which alone leaves no debt.
         if (operator == null
                 && (answer instanceof Conflict || answer instanceof Refused || joinsAnOperator(request, answer))) {
-            transactions.write(
-                    sql -> Balances.noteRefusal(sql, request.key().scope().value(), request.paymentId()));
+            transactions.write(sql -> noteRefusal(sql, request));
         }
         transactions.report(new MetricEvent.RefundRequested(answer));
         return answer;
     }
 
+    /** Stores the time of the caller's first refused request, which changes what is a case. Returns whether this is the first. */
+    private static boolean noteRefusal(DSLContext sql, RefundRequest request) {
+        LockedPayment payment = LockedPayment.lock(sql, request.key().scope().value(), request.paymentId());
+        if (payment == null || payment.row.getFirstRefusedAt() != null) {
+            return false;
+        }
+        payment.row.setFirstRefusedAt(payment.lockedAt);
+        if (!payment.row.getPlain()) {
+            payment.recount();
+        }
+        return true;
+    }
+
     /**
-     * Accepts a caller's refund that is new and needs no second look, and commits {@code alongside} with it. For any other request, or
+     * Accepts a caller's refund that is new, and commits {@code alongside} with it. For any other request, or
      * if {@code alongside} violates a unique key, it stores nothing and returns null; {@link #accept} then has the answer.
      */
     public @Nullable Accepted tryToAccept(RefundRequest request, Consumer<DSLContext> alongside) {
@@ -157,9 +168,12 @@ public final class RefundIntake {
         try {
             answer = transactions.run(sql -> {
                 alongside.accept(sql);
-                return store(sql, request, null, isAboveApprovalLimit(request.amount()), null);
+                AcceptAnswer stored = store(sql, request, null).value();
+                return stored instanceof Accepted
+                        ? TransactionResult.commit(stored)
+                        : TransactionResult.rollBack(stored);
             });
-        } catch (DuplicateKeyException | ApprovalNeededException | Balances.NotReservedException unusual) {
+        } catch (DuplicateKeyException repeated) {
             return null;
         }
         if (answer instanceof Accepted accepted) {
@@ -198,9 +212,9 @@ public final class RefundIntake {
 
     private AcceptAnswer storeOrReplay(RefundRequest request, @Nullable String operator) {
         try {
-            return storeOrRefuse(request, operator, operator != null || isAboveApprovalLimit(request.amount()));
+            return transactions.run(sql -> store(sql, request, operator));
         } catch (DuplicateKeyException taken) {
-            // Insert first: two SELECT ... FOR UPDATE of a missing row deadlock.
+            // Inserting first spares the usual request a statement.
             AcceptAnswer answer = transactions.read(sql -> replayIfStored(sql, request));
             if (answer == null) {
                 throw taken;
@@ -209,45 +223,57 @@ public final class RefundIntake {
         }
     }
 
-    private AcceptAnswer storeOrRefuse(RefundRequest request, @Nullable String operator, boolean needsApproval) {
-        try {
-            return transactions.run(sql -> store(sql, request, operator, needsApproval, null));
-        } catch (ApprovalNeededException together) {
-            // From the start, because the application may not change approval_required in a row that it has inserted.
-            return storeOrRefuse(request, operator, true);
-        } catch (Balances.NotReservedException refused) {
-            return refused.code.isStored()
-                    ? transactions.run(sql -> store(sql, request, operator, false, refused.code))
-                    : balanceRefusal(refused.code);
+    /** Whether the payment's refunds without an approval would pass the limit. Those with one can only make the payment's sums larger. */
+    private boolean needsApproval(LockedPayment payment, Money amount) {
+        long room = approvalAbove.getOrDefault(amount.currency(), 0L) - amount.minor();
+        boolean surelyFits =
+                payment.row.getPlain() && payment.row.getReservedMinor() + payment.row.getRefundedMinor() <= room;
+        return !approvalAbove.isEmpty()
+                && !surelyFits
+                && (room < 0 || Balances.withoutApproval(payment.sql, payment.row) > room);
+    }
+
+    /** Why the payment cannot take the amount; null if it can. */
+    private static @Nullable RefusalCode refusal(LockedPayment payment, long amountMinor) {
+        PaymentsRecord row = payment.row;
+        if (row.getDisputed()) {
+            return RefusalCode.PAYMENT_DISPUTED;
         }
-    }
-
-    /** With the payment's other refunds, this one is above the approval limit. Rolls the transaction back. */
-    private static final class ApprovalNeededException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-    }
-
-    private boolean isAboveApprovalLimit(Money amount) {
-        return !approvalAbove.isEmpty() && amount.minor() > approvalAbove.getOrDefault(amount.currency(), 0L);
-    }
-
-    private record Found(PaymentsRecord payment, Instant now) {
-        static Found read(ResultSet row) throws SQLException {
-            return new Found(
-                    PlainSql.fill(new PaymentsRecord(), row),
-                    row.getTimestamp("db_now").toInstant());
+        if (amountMinor <= StoredPayment.of(row).refundableMinor()) {
+            return null;
         }
+        long awaitingApproval = Balances.undecided(payment.sql, row.getScope(), List.of(row.getPaymentId()))
+                .getOrDefault(row.getPaymentId(), 0L);
+        return shortage(row, awaitingApproval + payment.books().sums().reported(), amountMinor);
     }
 
-    private TransactionResult<AcceptAnswer> store(
-            DSLContext sql,
-            RefundRequest request,
-            @Nullable String operator,
-            boolean needsApproval,
-            @Nullable RefusalCode refusal) {
-        Found found = PlainSql.query(
-                sql, FIND_PAYMENT, Found::read, request.key().scope().value(), request.paymentId());
-        PaymentsRecord payment = found == null ? null : found.payment();
+    /** An amount that does not fit is refused for good only if it would not fit even without the money that is still undecided. */
+    static RefusalCode shortage(PaymentsRecord payment, long undecidedMinor, long amountMinor) {
+        long taken = payment.getReservedMinor() + payment.getRefundedMinor() + payment.getOutsideMinor();
+        return taken - undecidedMinor + amountMinor <= payment.getCapturedMinor()
+                ? RefusalCode.BALANCE_UNDECIDED
+                : RefusalCode.EXCEEDS_REFUNDABLE;
+    }
+
+    /**
+     * A refund that a failover has lost may have been paid, and have been reported as an outside refund or disputed since. A stored refusal
+     * would call it unpaid, so it is accepted as if it had come before those. Begin-call still sends nothing that does not fit.
+     */
+    private static boolean mayBeLostRequest(LockedPayment payment, long amountMinor) {
+        PaymentsRecord row = payment.row;
+        return row.getReservedMinor() + row.getRefundedMinor() + amountMinor <= row.getCapturedMinor()
+                && payment.sql.fetchExists(
+                        DATABASE_IDENTITY,
+                        DATABASE_IDENTITY
+                                .UNADOPTED
+                                .isTrue()
+                                .or(DATABASE_IDENTITY.DOUBT_UNTIL.gt(payment.lockedAt))
+                                .or(DATABASE_IDENTITY.SERVER.ne(DSL.field(Witnesses.SERVER, String.class))));
+    }
+
+    private TransactionResult<AcceptAnswer> store(DSLContext sql, RefundRequest request, @Nullable String operator) {
+        LockedPayment locked = LockedPayment.lock(sql, request.key().scope().value(), request.paymentId());
+        PaymentsRecord payment = locked == null ? null : locked.row;
         RequestValidation validation =
                 RequestValidation.of(request, payment, payment == null ? null : contracts.apply(payment.getProvider()));
         if (validation instanceof RequestValidation.Invalid invalid) {
@@ -255,9 +281,26 @@ public final class RefundIntake {
             return TransactionResult.rollBack(
                     Objects.requireNonNullElse(replayIfStored(sql, request), invalid.answer()));
         }
-        RefundJobsRecord row = newRow(
-                (RequestValidation.Valid) validation,
-                Objects.requireNonNull(found).now());
+        return store(Objects.requireNonNull(locked), (RequestValidation.Valid) validation, operator);
+    }
+
+    private TransactionResult<AcceptAnswer> store(
+            LockedPayment payment, RequestValidation.Valid valid, @Nullable String operator) {
+        DSLContext sql = payment.sql;
+        RefundRequest request = valid.request();
+        RefusalCode refusal = refusal(payment, request.amount().minor());
+        boolean mayBeLost = refusal != null
+                && operator == null
+                && mayBeLostRequest(payment, request.amount().minor());
+        if (mayBeLost) {
+            refusal = null;
+            payment.recount();
+        }
+        if (refusal != null && !refusal.isStored()) {
+            return TransactionResult.rollBack(
+                    Objects.requireNonNullElse(replayIfStored(sql, request), balanceRefusal(refusal)));
+        }
+        RefundJobsRecord row = newRow(valid, payment.lockedAt);
         if (operator != null) {
             OperatorActions.record(
                     sql,
@@ -271,19 +314,16 @@ public final class RefundIntake {
         if (refusal != null) {
             row.setFailureCode(refusal.word());
             row.setRequestedBy(operator);
-            Transitions.insert(sql, row, Cause.REFUSED);
+            Transitions.insert(payment, row, Cause.REFUSED);
             return TransactionResult.commit(balanceRefusal(refusal));
         }
-        if (needsApproval) {
+        if (operator != null || needsApproval(payment, request.amount())) {
             Holds.requireApproval(row, operator);
         } else {
-            queueOrStart(sql, row, found.payment());
+            queueOrStart(sql, row, payment.row);
         }
-        Transitions.insert(sql, row, Cause.ACCEPTED);
-        // The reservation has locked the payment, so refunds that come at once see each other here.
-        if (!needsApproval && !approvalAbove.isEmpty() && isAboveApprovalLimit(Balances.withoutApproval(sql, row))) {
-            throw new ApprovalNeededException();
-        }
+        Transitions.insert(payment, row, Cause.ACCEPTED);
+
         // An operator's request counts at its approval, so that one operator cannot use up a caller's limit.
         Refused overLimit = operator == null ? limits.count(sql, request, row.getCreatedAt()) : limits.check(request);
         return overLimit == null

@@ -20,7 +20,6 @@ import dev.refundfence.store.evidence.Observation;
 import dev.refundfence.store.evidence.ObservationLog;
 import dev.refundfence.store.evidence.OutcomeColumns;
 import dev.refundfence.store.job.FencedCalls.Stored;
-import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.payment.Origin;
 import dev.refundfence.store.payment.Outflows;
 import java.time.Duration;
@@ -79,8 +78,9 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
             observe(refund, result, result.reply(), late);
         }
         // What was booked meanwhile may turn out not to be our send.
-        if ((notSent != null || outcome instanceof ProviderOutcome.Declined) && (late || refund.hasOutflows())) {
-            Balances.recount(refund.sql, refund.row.getScope(), refund.row.getPaymentId());
+        if ((notSent != null || outcome instanceof ProviderOutcome.Declined)
+                && (late || !refund.outflows().isEmpty())) {
+            refund.payment.recount();
         }
         return late ? Stored.LATE : Stored.IN_TIME;
     }
@@ -164,9 +164,9 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
         }
         Money total = hint == null ? null : hint.refunded();
         if (total != null && (succeeded || result.outcome() instanceof ProviderOutcome.Pending)) {
-            Outflows.compareTotal(refund.sql, origin, refund.payment(), total);
+            Outflows.compareTotal(refund.payment, origin, total);
         } else if (hint != null) {
-            Outflows.hint(refund.sql, origin, refund.payment(), hint);
+            Outflows.hint(refund.payment, origin, hint);
         }
     }
 }

@@ -127,7 +127,7 @@ public final class Claims {
         if (history.claims().stream().anyMatch(claim -> claim.claimId().equals(claimId.toString()))) {
             return refused(Result.SPENT, refund, status);
         }
-        if (refund.row.getHold() != null) {
+        if (Waits.hold(refund.row) != null) {
             return refused(Result.HELD, refund, status);
         }
         if (status.dueIn() == null) {
@@ -173,6 +173,7 @@ public final class Claims {
         RefundJobsRecord row = refund.row;
         boolean takeover = refund.holder() != null;
         if (takeover) {
+            Waits.afterClaim(refund);
             refund.endClaim(Cause.TAKEN_OVER.word());
             Transactions.reportAfterCommit(refund.sql, new MetricEvent.TakenOver());
         }

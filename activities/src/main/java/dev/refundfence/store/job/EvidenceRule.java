@@ -25,6 +25,7 @@ import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.evidence.Observation;
 import dev.refundfence.store.payment.LockedOutflow;
+import dev.refundfence.store.payment.LockedPayment;
 import dev.refundfence.store.payment.Origin;
 import dev.refundfence.store.payment.Outflows;
 import java.time.Instant;
@@ -66,7 +67,7 @@ public final class EvidenceRule {
     }
 
     /**
-     * Applies a report to the outflow that it names, and recounts the payment.
+     * Applies a report to the outflow that it names.
      *
      * @param refund the refund that the report names; null if none
      * @param outcome what the report means for that refund
@@ -77,6 +78,9 @@ public final class EvidenceRule {
             ReportedRefund told,
             Origin origin,
             ProviderOutcome outcome) {
+        if (refund == null) {
+            LockedPayment.lock(sql, origin.provider(), origin.account(), told.providerPaymentIds());
+        }
         LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.REFUND, told.providerRefundId());
         boolean refusedAndPaid = refund != null && isRefusedAndPaid(refund, outflow, told, outcome);
         outflow.learn(told, origin, refund == null ? null : refund.row);
@@ -86,10 +90,10 @@ public final class EvidenceRule {
         }
         if (origin.grade() == Origin.Grade.PROOF && origin.source() == Outflow.Source.EVENT) {
             if (refusedAndPaid) {
-                Outflows.readAgain(sql, Objects.requireNonNull(refund).payment());
+                Outflows.readAgain(Objects.requireNonNull(refund).payment);
             } else if (isPaidAfterItsFailure(outflow.row(), told)) {
-                Outflows.lockPayments(sql, origin.provider(), origin.account(), told.providerPaymentIds())
-                        .forEach(payment -> Outflows.readAgain(sql, payment));
+                LockedPayment.lock(sql, origin.provider(), origin.account(), told.providerPaymentIds())
+                        .forEach(Outflows::readAgain);
             }
         }
         return outflow;
@@ -144,7 +148,7 @@ public final class EvidenceRule {
         if (told != null) {
             count(refund.sql, refund, told, origin, outcome);
         } else if (outcome instanceof ProviderOutcome.Ambiguous(List<String> candidates)) {
-            List<String> payment = List.of(refund.history().providerPaymentId());
+            List<String> payment = List.of(refund.payment.row.getProviderPaymentId());
             for (String candidate : candidates) {
                 var maybe = new ReportedRefund(candidate, payment, null, ReportedRefund.Status.PENDING);
                 count(refund.sql, null, maybe, origin.asHint(), outcome);
@@ -163,7 +167,7 @@ public final class EvidenceRule {
     }
 
     /**
-     * Saves a changed outflow and recounts its payment. If it was the last confirmed outflow of a succeeded refund, that refund is
+     * Saves a changed outflow. If it was the last confirmed outflow of a succeeded refund, that refund is
      * returned.
      *
      * @param locked the refund that this transaction has locked; null if none
@@ -173,29 +177,17 @@ public final class EvidenceRule {
     public static boolean save(DSLContext sql, @Nullable LockedRefund locked, LockedOutflow outflow, String code) {
         boolean changed = outflow.save();
         Long pays = outflow.outflow().pays();
-        if (pays != null) {
-            boolean isLocked = locked != null && pays.equals(locked.row.getId());
-            if (isLocked) {
-                Objects.requireNonNull(locked).gainedOutflow();
-            }
-            if (outflow.isNewlyReversed()) {
-                // Locked out of order only if it was booked just now. The server then ends a deadlock, and we try
-                // again.
-                returnIfUnpaid(isLocked ? Objects.requireNonNull(locked) : LockedRefund.lock(sql, pays), code);
-            }
+        if (pays != null && outflow.isNewlyReversed()) {
+            returnIfUnpaid(
+                    locked != null && pays.equals(locked.row.getId()) ? locked : LockedRefund.lock(sql, pays), code);
         }
-        outflow.recount();
         return changed;
     }
 
     static void returnIfUnpaid(LockedRefund refund, String code) {
         RefundJobsRecord row = refund.row;
         if (refund.state() == RefundState.SUCCEEDED
-                && !refund.sql.fetchExists(
-                        OUTFLOWS,
-                        Outflows.ofPayment(row.getScope(), row.getPaymentId()),
-                        OUTFLOWS.JOB_ID.eq(row.getId()),
-                        OUTFLOWS.STATE.eq(Outflow.State.CONFIRMED.word()))) {
+                && refund.outflows().stream().noneMatch(Outflow::isConfirmed)) {
             row.setFailureCode(FencedWrites.failureCode(code));
             releaseUnprovenId(refund);
             Transitions.apply(refund, Cause.RETURNED, Transitions.SYSTEM_ACTOR, code);
@@ -269,7 +261,9 @@ public final class EvidenceRule {
         }
         row.setNextAction(NextAction.RECONCILE.word());
         // A hold stops only sends. The claim after the look-up sets it again.
-        row.setHold(null);
+        if (Waits.hold(row) != null) {
+            Waits.end(row);
+        }
     }
 
     /** Whether the observation can affect the outcome of an open refund. */

@@ -17,10 +17,9 @@ import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.rules.BeginAnswer.Begun;
 import dev.refundfence.rules.BeginAnswer.Refused;
 import dev.refundfence.rules.CallResult;
-import dev.refundfence.rules.Doubt;
 import dev.refundfence.rules.Outflow;
-import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.rules.RefundFacts;
+import dev.refundfence.rules.SendFacts;
 import dev.refundfence.rules.SendRules;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.sql.CommitUnknownException;
@@ -86,8 +85,7 @@ public final class FencedCalls {
      * Decides whether this claim's call may be made now. Call the provider only on {@code Begun}, and never after a
      * {@link CommitUnknownException}. The reason for a refusal is stored with the claim, for the write that follows.
      *
-     * <p>If nothing else stops a send but its payment must be read first, the refusal is {@code PAYMENT_UNREAD} and nothing is stored.
-     * The caller then reads {@link #paymentToRead} at the provider, and begins again with the answer.
+     * <p>After {@code ReadFirst} nothing is stored. The caller reads the payment at the provider, and begins again with the answer.
      *
      * @param request renders the request text; must be pure. Returns null if the stored request does not match the
      *     order
@@ -96,9 +94,9 @@ public final class FencedCalls {
     public BeginAnswer begin(
             Fence fence, NextAction kind, PaymentRead read, Function<CallOrder, @Nullable String> request) {
         BeginAnswer answer = transactions.run(sql -> {
-            LockedRefund refund = LockedRefund.lockForCall(sql, fence, this::takesTurns);
+            LockedRefund refund = LockedRefund.lock(sql, fence);
             if (refund == null) {
-                return TransactionResult.rollBack(new Refused(StopReason.SUPERSEDED));
+                return TransactionResult.rollBack(new BeginAnswer.Superseded());
             }
             RefundFacts.Call claim = refund.history().claims().getLast().call();
             if (claim.kind() != kind) {
@@ -106,11 +104,16 @@ public final class FencedCalls {
                         + claim.kind().word() + ", not for " + kind.word() + ": no call");
             }
             if (claim.calledAt() != null) {
-                return TransactionResult.rollBack(new Refused(StopReason.ALREADY_BEGUN));
+                return TransactionResult.rollBack(new BeginAnswer.AlreadyBegun());
             }
-            Refused refusal = refusal(refund, claim, read);
-            if (needsRead(refusal)) {
-                return TransactionResult.rollBack(new Refused(StopReason.PAYMENT_UNREAD));
+            SendFacts facts = CallFacts.read(refund, contract(refund.row), beginWithin, read);
+            Refused refusal = SendRules.stop(facts);
+            if (refusal != null && refusal.reason() == StopReason.PAYMENT_UNREAD && read.equals(PaymentRead.NONE)) {
+                return TransactionResult.rollBack(new BeginAnswer.ReadFirst(
+                        CallFacts.query(refund, facts.payment().unplaced())));
+            }
+            if (refusal != null && refusal.reason() == StopReason.OTHER_MONEY_UNCONFIRMED) {
+                Outflows.hurry(sql, refund.books().awaited());
             }
             if (refusal == null && kind == NextAction.SEND) {
                 refusal = prepareSend(refund, read, request);
@@ -130,15 +133,15 @@ public final class FencedCalls {
             }
             return TransactionResult.commit(refusal == null ? begun(refund) : refusal);
         });
-        if (!needsRead(answer)) {
-            transactions.report(new MetricEvent.CallRequested(answer));
-        }
+        transactions.report(new MetricEvent.CallRequested(answer));
         return answer;
     }
 
-    private boolean takesTurns(String provider) {
-        ProviderContract contract = contracts.apply(provider);
-        return contract != null && contract.goesByDifference();
+    /** Null unless this process is configured for the refund's provider and account. */
+    private @Nullable ProviderContract contract(RefundJobsRecord row) {
+        return row.getProviderAccount().equals(accounts.apply(row.getProvider()))
+                ? contracts.apply(row.getProvider())
+                : null;
     }
 
     private static Begun begun(LockedRefund refund) {
@@ -154,104 +157,19 @@ public final class FencedCalls {
      */
     public Optional<CallResult> judge(Fence fence, long capturedMinor, RefundedTotal total) {
         return transactions.write(sql -> Optional.ofNullable(LockedRefund.lock(sql, fence))
-                .map(refund -> Turns.judge(
+                .map(refund -> TotalLookUps.judge(
                         refund,
                         capturedMinor,
                         total,
                         Objects.requireNonNull(contracts.apply(refund.row.getProvider())))));
     }
 
-    /** Whether begin-call asks for a read of the payment. */
-    public static boolean needsRead(@Nullable BeginAnswer answer) {
-        return answer instanceof Refused refused && refused.reason() == StopReason.PAYMENT_UNREAD;
-    }
-
-    /** What to ask the provider before this claim's send; null if the claim was superseded. */
+    /** What a look-up at a provider without keys asks; null if the claim was superseded. */
     public @Nullable PaymentQuery paymentToRead(Fence fence) {
         return transactions
-                .read(sql -> Optional.ofNullable(LockedRefund.lockForCall(sql, fence, provider -> false))
-                        .map(SendFacts::query))
+                .read(sql -> Optional.ofNullable(LockedRefund.lock(sql, fence))
+                        .map(refund -> CallFacts.query(refund, SendFacts.Unplaced.NONE)))
                 .orElse(null);
-    }
-
-    private @Nullable Refused refusal(LockedRefund refund, RefundFacts.Call claim, PaymentRead read) {
-        RefundJobsRecord row = refund.row;
-        boolean send = claim.kind() == NextAction.SEND;
-        if (send ? !refund.history().unread().isEmpty() : EvidenceRule.hasUnreadProof(refund)) {
-            return new Refused(StopReason.UNREAD_EVIDENCE);
-        }
-        ProviderContract contract = contracts.apply(row.getProvider());
-        if (contract == null || !row.getProviderAccount().equals(accounts.apply(row.getProvider()))) {
-            return new Refused(StopReason.WRONG_ACCOUNT);
-        }
-        if (refund.history().lockOutLeft().isPositive()) {
-            return new Refused(StopReason.LOCKED_OUT);
-        }
-        if (send
-                && contract.account()
-                        .waitForBatch(refund.now(), contract.longestCall())
-                        .isPositive()) {
-            return new Refused(
-                    StopReason.DAILY_BATCH,
-                    "the provider's daily batch runs " + contract.account().noSends());
-        }
-        // A refund in doubt is not held, and is refused below until it has been looked up.
-        if (send && Turns.isTakenByAnother(refund) && !refund.history().mayHaveLostSend(refund.row)) {
-            return new Refused(StopReason.TURN_TAKEN, "another refund of the payment is in flight");
-        }
-        Refused refusal = send ? sendRefusal(refund, contract, read) : null;
-        if (refusal != null && !needsRead(refusal)) {
-            return refusal;
-        }
-        int requestsToSend = needsRead(refusal) ? contract.requestsPerSend() : 1;
-        Duration longest = contract.exchangeTimeout(
-                send ? requestsToSend : contract.lookup().maxRequests());
-        if (refund.now().plus(longest).isAfter(row.getLeaseUntil())) {
-            return new Refused(StopReason.LEASE_TOO_SHORT);
-        }
-        Duration oldest =
-                read instanceof PaymentRead.Shown ? beginWithin.plus(contract.exchangeTimeout(1)) : beginWithin;
-        return refund.now().isAfter(claim.claimedAt().plus(oldest)) ? new Refused(StopReason.CLAIM_TOO_OLD) : refusal;
-    }
-
-    private @Nullable Refused sendRefusal(LockedRefund refund, ProviderContract contract, PaymentRead read) {
-        RefundHistory history = refund.history();
-        RefundFacts facts = history.facts(refund.row);
-        // The key's age is checked here, because backoff, the queue and pauses can delay a call for any time after it
-        // was decided.
-        var route = new SendRules.Route(
-                history.pause(),
-                stoppedByDatabase(refund, facts.doubt(), contract),
-                facts.doubt() != null,
-                facts.isKeyTooOld(contract, refund.now()));
-        SendRules.Payment payment = SendFacts.payment(refund, contract);
-        Refused refusal = SendRules.needsRead(contract, SendFacts.mayBePaidUnseen(refund))
-                ? SendRules.refusal(route, SendFacts.refund(refund), payment, SendFacts.read(refund, read))
-                : SendRules.refusal(route, SendFacts.refund(refund), payment);
-        PaymentBooks books = payment.books();
-        if (refusal != null && refusal.reason() == StopReason.OUTSIDE_REPORTED && books != null) {
-            Outflows.hurry(refund.sql, books.awaited());
-        }
-        return refusal;
-    }
-
-    private @Nullable StopReason stoppedByDatabase(
-            LockedRefund refund, @Nullable Doubt doubt, ProviderContract contract) {
-        if (refund.history().database().changed()) {
-            return StopReason.DATABASE_CHANGED;
-        }
-        if (!transactions.witnesses().holdsLease()
-                || refund.history().database().restarted()) {
-            return StopReason.DATABASE_UNCHECKED;
-        }
-        if (refund.history().mayLostKeyHaveExpired(refund.row, contract)) {
-            return StopReason.LOST_COMMITS;
-        }
-        StopReason inDoubt = doubt == null ? null : doubt.stopsSend(contract, refund.now());
-        if (inDoubt == null && refund.row.getCancelRequested()) {
-            return doubt == null ? StopReason.CANCEL_REQUESTED : StopReason.LOST_COMMITS;
-        }
-        return inDoubt;
     }
 
     /** The first send stores its request, and later sends repeat it byte for byte. */
@@ -267,11 +185,14 @@ public final class FencedCalls {
         if (text == null) {
             return new Refused(StopReason.REQUEST_ALTERED);
         }
-        if (takesTurns(refund.row.getProvider())) {
-            Turns.take(
-                    refund,
-                    Objects.requireNonNull(((PaymentRead.Shown) read).total(), "the adapter must show the total"),
-                    Objects.requireNonNull(contracts.apply(refund.row.getProvider())));
+        ProviderContract contract = Objects.requireNonNull(contract(refund.row));
+        if (contract.goesByDifference()) {
+            // The baseline gives the refund the turn.
+            RefundedTotal baseline =
+                    Objects.requireNonNull(((PaymentRead.Shown) read).total(), "the adapter must show the total");
+            refund.claim.setRefundedMinor(baseline.minor());
+            refund.claim.setPaymentRead(baseline.evidence());
+            refund.claim.setOnlyRefunder(contract.account().onlyRefunder());
         }
         refund.row.setSentRequest(Objects.requireNonNullElse(refund.row.getSentRequest(), text));
         refund.row.setFirstSentAt(Objects.requireNonNullElse(refund.row.getFirstSentAt(), refund.now()));

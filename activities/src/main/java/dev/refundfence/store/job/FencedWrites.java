@@ -8,6 +8,8 @@ import dev.refundfence.core.Bounded;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.Ambiguous;
+import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.CallReport.Verdict;
@@ -153,11 +155,15 @@ public final class FencedWrites {
                     .toList();
         }
         ProviderOutcome current = history.lastOutcome();
-        // For example, a worker stalled before its send, and the payment's refunds cannot be listed. The fence keeps
-        // that worker from sending, so our own records are the answer, unless a report names a refund under this key.
-        if (current instanceof ProviderOutcome.Unknown
+        // For example, a worker stalled before its send, and the look-up gets no answer or finds a dashboard refund of
+        // the same
+        // amount. The fence keeps that worker from sending, so our own records are the answer, unless a report names a
+        // refund
+        // under this key. Begin-call then judges the dashboard's refund like any other.
+        if ((current instanceof Unknown || current instanceof Ambiguous)
                 && history.facts(refund.row).isLookUpOfUnsentRefund()
-                && observations.stream().allMatch(observation -> observation.providerRefundId() == null)) {
+                && observations.stream()
+                        .allMatch(seen -> seen.providerRefundId() == null || seen.outcome() instanceof Ambiguous)) {
             current = new ProviderOutcome.NotFound("our records");
         }
         return EvidenceFold.fold(observations, current, contract.isFailureFinal());
@@ -188,13 +194,14 @@ public final class FencedWrites {
     private String apply(LockedRefund refund, Decision decision, ProviderContract contract) {
         RefundJobsRecord row = refund.row;
         countUnbooked(refund, decision, contract);
-        LowBalances.mark(refund, decision);
+
         switch (decision) {
             case Decision.Complete(String providerRefundId) -> complete(refund, providerRefundId, contract);
             case Decision.Reschedule(NextAction next, Duration after, Decision.Why why) -> {
                 row.setNextAction(next.word());
                 row.setNextRunAt(nextCall(refund, after).truncatedTo(ChronoUnit.MICROS));
                 explain(row, why);
+                noteWait(refund);
                 Transitions.apply(refund, Cause.RESCHEDULED, worker, next.word() + ": " + why.text());
             }
             case Decision.Fail(String code) -> {
@@ -203,11 +210,25 @@ public final class FencedWrites {
             }
             case Decision.Review(ReviewReason reason, Decision.Why why) -> {
                 row.setReviewReason(reason.word());
+                boolean lacksFunds = reason == ReviewReason.INSUFFICIENT_BALANCE;
+                Waits.set(
+                        row, Waits.cause(reason), lacksFunds ? refund.history().lastSendClaimedAt() : refund.now());
                 explain(row, why);
                 Transitions.apply(refund, Cause.REVIEW, worker, reason.word() + ": " + why.text());
             }
         }
         return decision.text();
+    }
+
+    /** A wait for a top-up begins with the send, so that a top-up also releases a refund whose answer was still on its way. */
+    private static void noteWait(LockedRefund refund) {
+        if (!(refund.history().lastOutcome() instanceof ProviderOutcome.Pending pending)) {
+            Waits.afterClaim(refund);
+        } else if (pending.awaitsFunds()) {
+            Waits.set(refund.row, WaitingRefunds.TOP_UP, refund.history().lastSendClaimedAt());
+        } else {
+            Waits.end(refund.row);
+        }
     }
 
     private void complete(LockedRefund refund, String providerRefundId, ProviderContract contract) {
@@ -224,8 +245,8 @@ public final class FencedWrites {
         boolean mayBeReplayed = refund.history().facts(row).maySuccessBeReplayed();
         if (!mayBeReplayed
                 && !watched
-                && !refund.hasOutflows()
-                && Outflows.tryToAddBooked(refund.sql, row, origin.source(), refund.now())) {
+                && refund.outflows().isEmpty()
+                && LockedOutflow.tryToAddBooked(refund.payment, row, origin.source(), refund.now())) {
             Transitions.apply(refund, Cause.COMPLETED, worker, providerRefundId);
             return;
         }
@@ -245,9 +266,9 @@ public final class FencedWrites {
         }
         outflow.bookAs(row, refund.now());
         outflow.save();
-        refund.gainedOutflow();
+
         Transitions.apply(refund, Cause.COMPLETED, worker, providerRefundId);
-        outflow.recount();
+
         // Its failure may have been proven before this success arrived.
         EvidenceRule.returnIfUnpaid(refund, "failed");
     }

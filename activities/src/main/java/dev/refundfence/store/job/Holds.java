@@ -9,23 +9,24 @@ import dev.refundfence.core.Scope;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Hold;
-import dev.refundfence.rules.RefundFacts;
 import dev.refundfence.rules.SendRules;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
-import dev.refundfence.store.payment.Balances;
+import dev.refundfence.store.payment.LockedPayment;
 import dev.refundfence.store.payment.Payment;
+import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds a refund that {@link SendRules} stops for a cause that will pass. Begin-call enforces those rules; a hold only spares the claims
- * that would be refused. A held refund is {@code ready} without a due time. Thread-safe.
+ * Stores {@link SendRules#hold}. Begin-call enforces the stops; a hold only spares the claims that would be refused. A held refund is
+ * {@code ready} without a due time. Thread-safe.
  */
 public final class Holds {
     /** The {@code decision} in {@code refund_approvals} that allows a send. */
@@ -76,7 +77,7 @@ public final class Holds {
     public static void requireApproval(RefundJobsRecord row, @Nullable String requestedBy) {
         row.setApprovalRequired(true);
         row.setRequestedBy(requestedBy);
-        set(row, Hold.APPROVAL);
+        set(row, Hold.APPROVAL, row.getCreatedAt());
         // Whatever needs a person has a workflow, so that it shows in Temporal's UI.
         row.setLane(Lane.NO_CALL.word());
         row.setWakeAt(row.getCreatedAt());
@@ -89,87 +90,84 @@ public final class Holds {
             return false;
         }
         Hold hold = hold(refund);
-        if (Objects.equals(hold == null ? null : hold.word(), row.getHold())) {
+        if (hold == Waits.hold(row)) {
             return false;
         }
         if (hold == null) {
-            row.setHold(null);
+            Waits.end(row);
             row.setPendingReason(null);
             row.setNextRunAt(refund.now().plus(DatabaseClock.between(refund.now(), row.getNotBefore())));
         } else {
-            set(row, hold);
+            set(row, hold, refund.now());
         }
         refund.update();
         return true;
     }
 
-    private static void set(RefundJobsRecord row, Hold hold) {
-        row.setHold(hold.word());
+    private static void set(RefundJobsRecord row, Hold hold, Instant now) {
+        Waits.set(row, Waits.cause(hold), hold == Hold.APPROVAL ? row.getCreatedAt() : now);
         row.setPendingReason(hold.text());
         row.setNextRunAt(null);
     }
 
-    // A refund with an open send is never held: its time limits must keep running, so that a person hears of it. Nor is
-    // one whose send may be lost, which must be looked up, or one whose cancel waits for a claim to carry it out.
+    // A remembered cancel waits for a claim to carry it out.
     private static @Nullable Hold hold(LockedRefund refund) {
-        if (NextAction.of(refund.row.getNextAction()) != NextAction.SEND || refund.row.getCancelRequested()) {
+        RefundJobsRecord row = refund.row;
+        if (NextAction.of(row.getNextAction()) != NextAction.SEND || row.getCancelRequested()) {
             return null;
         }
-        SendRules.Refund order = SendFacts.refund(refund);
-        Hold hold = SendRules.mayBeHeld(order, refund.history().disputed())
-                ? SendRules.hold(order, SendFacts.payment(refund))
+        boolean lacksApproval = lacksApproval(refund);
+        boolean disputed = refund.payment.row.getDisputed();
+        // Every claim asks, and most are spared the books.
+        return lacksApproval || disputed || refund.history().hasOtherRefunds()
+                ? SendRules.hold(refund.books(), row.getId(), refund.history().facts(row), lacksApproval, disputed)
                 : null;
-        if (hold == null && !Turns.isTakenByAnother(refund)) {
-            return null;
-        }
-        RefundFacts facts = refund.history().facts(refund.row);
-        if (hold == null) {
-            return facts.doubt() == null ? Hold.TURN : null;
-        }
-        return facts.openSends().isEmpty() && facts.doubt() == null ? hold : null;
     }
 
-    /**
-     * Sets or lifts the holds of a payment's refunds after its dispute has changed. Idempotent. Returns the ids of the
-     * refunds that changed.
-     */
+    /** Sets or lifts the holds of the payment's refunds, after its dispute or its turn has changed. Returns the ids of those that changed. */
+    public static List<Long> update(LockedPayment payment) {
+        DSLContext sql = payment.sql;
+        return sql
+                .select(REFUND_JOBS.ID)
+                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
+                .where(
+                        REFUND_JOBS.SCOPE.eq(payment.row.getScope()),
+                        REFUND_JOBS.PAYMENT_ID.eq(payment.row.getPaymentId()))
+                .and(REFUND_JOBS.STATE.eq(RefundState.READY.word()))
+                .and(payment.row.getDisputed() ? DSL.noCondition() : REFUND_JOBS.NEXT_RUN_AT.isNull())
+                .orderBy(REFUND_JOBS.ID)
+                .fetch(REFUND_JOBS.ID)
+                .stream()
+                .filter(id -> update(LockedRefund.lock(sql, id)))
+                .toList();
+    }
+
+    /** As {@link #update(LockedPayment)}, in a transaction of its own. Idempotent. */
     public List<Long> recheck(Scope scope, String paymentId) {
-        return recheck(Balances.is(scope.value(), paymentId));
+        return recheck(sql -> LockedPayment.lock(sql, scope.value(), paymentId));
     }
 
-    /** As {@link #recheck(Scope, String)}, by the provider's id of the payment. */
+    /** The same, by the provider's id of the payment. */
     public List<Long> recheck(Payment.At payment) {
-        return recheck(Balances.is(payment));
+        return recheck(sql -> LockedPayment.lock(sql, payment));
+    }
+
+    private List<Long> recheck(Function<DSLContext, @Nullable LockedPayment> lock) {
+        return transactions.write(
+                sql -> Optional.ofNullable(lock.apply(sql)).map(Holds::update).orElse(List.of()));
     }
 
     /**
-     * Lifts the holds whose payment's turn is free, those that outlived their dispute because a process died between the two commits,
-     * and those whose end and send may be among lost commits. Each call goes on where this object's last call ended, and lifts at most
-     * {@code limit} holds of each kind and provider. Returns the refunds' ids.
+     * Lifts the holds that outlived their dispute because a process died between the two commits, and those whose end and send may be
+     * among lost commits. Each call goes on where this object's last call ended, and lifts at most {@code limit} holds of each kind and
+     * provider. Returns the refunds' ids.
      */
     public List<Long> liftLeftOver(int limit) {
-        Condition outlived = REFUND_JOBS.HOLD.eq(Hold.DISPUTED.word()).and(hasPayment(PAYMENTS.DISPUTED.isFalse()));
-        Condition free = REFUND_JOBS.HOLD.eq(Hold.TURN.word()).and(hasPayment(PAYMENTS.TURN_JOB_ID.isNull()));
-        return updateEach(
-                transactions.read(sql -> held.next(sql, outlived.or(free).or(LostCommits.IS_IN_DOUBT), limit)));
-    }
-
-    private static Condition hasPayment(Condition which) {
-        return DSL.exists(DSL.selectOne().from(PAYMENTS).where(IS_PAYMENT_OF_REFUND, which));
-    }
-
-    private List<Long> recheck(Condition payment) {
-        return updateEach(transactions.read(sql -> sql.select(REFUND_JOBS.ID)
-                .from(PAYMENTS)
-                .straightJoin(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
-                .on(IS_PAYMENT_OF_REFUND)
-                .where(payment, REFUND_JOBS.STATE.eq(RefundState.READY.word()))
-                .fetch(REFUND_JOBS.ID)));
-    }
-
-    // Each refund has a transaction of its own, because a refund is locked before its payment and never after.
-    private List<Long> updateEach(List<Long> ids) {
-        return ids.stream()
+        Condition outlived = REFUND_JOBS
+                .WAITS_FOR
+                .eq(Waits.cause(Hold.DISPUTED))
+                .andExists(DSL.selectOne().from(PAYMENTS).where(IS_PAYMENT_OF_REFUND, PAYMENTS.DISPUTED.isFalse()));
+        return transactions.read(sql -> held.next(sql, outlived.or(LostCommits.IS_IN_DOUBT), limit)).stream()
                 .filter(id -> transactions.write(sql -> update(LockedRefund.lock(sql, id))))
                 .toList();
     }

@@ -45,12 +45,13 @@ public final class Jobs {
         return sql.fetchOne(REFUND_JOBS, is(key));
     }
 
-    /** Takes a returned refund off the operators' list. Not fenced, because no decision reads {@code return_handled}. */
-    public static void markReturnHandled(DSLContext sql, long id) {
-        sql.update(REFUND_JOBS)
-                .set(REFUND_JOBS.RETURN_HANDLED, true)
-                .where(REFUND_JOBS.ID.eq(id))
-                .execute();
+    /** Takes a returned refund off the operators' list. Returns whether it was on that list. */
+    public static boolean markReturnHandled(DSLContext sql, long id) {
+        return sql.update(REFUND_JOBS)
+                        .setNull(REFUND_JOBS.WAITS_FOR)
+                        .where(REFUND_JOBS.ID.eq(id), REFUND_JOBS.WAITS_FOR.eq(WaitingRefunds.RETURNED))
+                        .execute()
+                == 1;
     }
 
     public static RefundKey key(RefundJobsRecord row) {

@@ -1,12 +1,9 @@
 package dev.refundfence.store.job;
 
-import static dev.refundfence.schema.Tables.OUTFLOWS;
-
 import dev.refundfence.core.ProviderKey;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.store.payment.Outflows;
 
 /**
  * The one exception to the rule that all sends of a refund carry the same provider key.
@@ -45,10 +42,6 @@ final class KeyRenewal {
         RefundJobsRecord row = refund.row;
         return refund.history().mayHaveLostSend(row)
                 || !refund.history().unread().isEmpty()
-                || refund.sql.fetchExists(
-                        OUTFLOWS,
-                        Outflows.ofPayment(row.getScope(), row.getPaymentId()),
-                        OUTFLOWS.JOB_ID.eq(row.getId()),
-                        OUTFLOWS.STATE.ne(Outflow.State.REVERSED.word()));
+                || refund.outflows().stream().anyMatch(Outflow::counts);
     }
 }

@@ -1,6 +1,5 @@
 package dev.refundfence.store.job;
 
-import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
@@ -10,30 +9,41 @@ import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
-import dev.refundfence.schema.tables.records.PaymentsRecord;
+import dev.refundfence.rules.Outflow;
+import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.PausePoint;
 import dev.refundfence.store.database.PlainSql;
-import dev.refundfence.store.payment.Balances;
+import dev.refundfence.store.payment.LockedPayment;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jooq.DSLContext;
+import org.jooq.TableRecord;
 import org.jspecify.annotations.Nullable;
 
-/** A refund's row, locked for one transaction. This lock is always taken first; the order is refund, attempt, outflow, payment. */
+/** A refund's row, locked for one transaction after its {@link LockedPayment}. Not thread-safe. */
 public final class LockedRefund {
-    private static final String LOCK = "SELECT " + PlainSql.columns(REFUND_JOBS) + " FROM refund_jobs WHERE ";
 
+    // The derived table finds the refund without a lock. The joins then lock the payment first, and the refund second.
+    private static final String LOCK =
+            "SELECT STRAIGHT_JOIN " + LockedPayment.COLUMNS + ", " + PlainSql.columns(REFUND_JOBS)
+                    + " FROM (SELECT id, scope, payment_id FROM refund_jobs WHERE %s LIMIT 1) found"
+                    + " JOIN payments ON payments.scope = found.scope AND payments.payment_id = found.payment_id"
+                    + " JOIN refund_jobs ON refund_jobs.id = found.id%s FOR UPDATE";
+    private static final String JOIN_PAYMENT =
+            " JOIN payments ON payments.scope = refund_jobs.scope AND payments.payment_id = refund_jobs.payment_id";
     private static final String JOIN_CLAIM = " JOIN refund_attempts ON refund_attempts.job_id = refund_jobs.id"
             + " AND refund_attempts.claim_id = refund_jobs.claim_id";
 
     public final DSLContext sql;
+
+    public final LockedPayment payment;
     /** Changes to it are written by {@link #update}. */
     public final RefundJobsRecord row;
 
@@ -41,11 +51,12 @@ public final class LockedRefund {
     final RefundAttemptsRecord claim = new RefundAttemptsRecord();
 
     private @Nullable RefundHistory history;
-    private boolean gainedOutflow;
+
     private boolean isOfItsWorkflow;
 
-    private LockedRefund(DSLContext sql, RefundJobsRecord row) {
-        this.sql = sql;
+    private LockedRefund(LockedPayment payment, RefundJobsRecord row) {
+        this.sql = payment.sql;
+        this.payment = payment;
         this.row = row;
     }
 
@@ -54,18 +65,23 @@ public final class LockedRefund {
         return lock(
                 sql,
                 "scope = ? AND operation_key = ?",
-                key.scope().value(),
-                key.operationKey().value());
+                List.of(key.scope().value(), key.operationKey().value()),
+                null);
+    }
+
+    /** Null if no refund has this key at the provider. */
+    public static @Nullable LockedRefund lockByProviderKey(
+            DSLContext sql, String provider, String account, String providerKey) {
+        return lock(
+                sql,
+                "provider = ? AND provider_account = ? AND provider_key = ?",
+                List.of(provider, account, providerKey),
+                null);
     }
 
     /** Null unless this fence holds the refund. An expired lease still counts until another claim takes over. */
     static @Nullable LockedRefund lock(DSLContext sql, Fence fence) {
-        return forItsWorkflow(lock(
-                sql,
-                "id = ? AND attempt = ? AND claim_id = ?",
-                fence.jobId(),
-                fence.attempt().number(),
-                fence.claimId().toString()));
+        return forItsWorkflow(lock(sql, "id = ?", List.of(fence.jobId()), fence));
     }
 
     /** Null if there is no such refund. */
@@ -80,55 +96,60 @@ public final class LockedRefund {
         return refund;
     }
 
-    /** The same, for a provider call, which also needs its {@link #signs}. {@code takesTurns}: by provider, whether the payment is locked too. */
-    static @Nullable LockedRefund lockForCall(DSLContext sql, Fence fence, Predicate<String> takesTurns) {
-        LockedRefund refund = lock(sql, fence);
-        if (refund != null) {
-            if (takesTurns.test(refund.row.getProvider())) {
-                Balances.lock(sql, refund.row.getScope(), refund.row.getPaymentId());
-            }
-            refund.history = RefundHistory.read(sql, refund.row, true);
-        }
-        return refund;
-    }
-
     /** Locks by an id that was read from this database, so the row exists. */
     public static LockedRefund lock(DSLContext sql, long jobId) {
-        return Objects.requireNonNull(lock(sql, "id = ?", jobId), "refunds are never deleted");
+        return Objects.requireNonNull(lock(sql, "id = ?", List.of(jobId), null), "refunds are never deleted");
     }
 
-    // Reads only this table: a join would miss what was committed to the others while it waited for the lock.
-    private static @Nullable LockedRefund lock(DSLContext sql, String where, Object... values) {
-        RefundJobsRecord row = PlainSql.query(
-                sql, LOCK + where + " FOR UPDATE", rows -> PlainSql.fill(new RefundJobsRecord(), rows), values);
+    // Reads no other table: a join would miss what was committed there while this statement waited for the lock.
+    private static @Nullable LockedRefund lock(
+            DSLContext sql, String where, List<Object> named, @Nullable Fence fence) {
+        if (!LockedPayment.takeFirstLock(sql)) {
+            PlainSql.query(
+                    sql,
+                    "SELECT scope, payment_id FROM refund_jobs WHERE " + where,
+                    found -> LockedPayment.lockExisting(sql, found.getString(1), found.getString(2)),
+                    named.toArray());
+        }
+        List<Object> values = new ArrayList<>(named);
+        if (fence != null) {
+            Collections.addAll(values, fence.attempt().number(), fence.claimId().toString());
+        }
+        LockedRefund refund = PlainSql.query(
+                sql,
+                LOCK.formatted(where, fence == null ? "" : " WHERE attempt = ? AND claim_id = ?"),
+                rows -> {
+                    LockedPayment payment = LockedPayment.of(sql, rows);
+                    return new LockedRefund(
+                            payment, PlainSql.fill(new RefundJobsRecord(), rows, payment.row.size() + 1));
+                },
+                values.toArray());
         PausePoint.ROW_LOCKED.reach();
-        return row == null ? null : new LockedRefund(sql, row);
+        return refund;
     }
 
     /** Everything else about the refund, read at the first use. */
     public RefundHistory history() {
         if (history == null) {
             history = RefundHistory.read(sql, row);
+            if (!history.hasOtherRefunds() && !history.hasOutflows()) {
+                payment.hasOnly(history.inBooks(row.original()));
+            }
         }
         return history;
     }
 
-    RefundHistory.Signs signs() {
-        return Objects.requireNonNull(history().signs(), "the refund was not locked for a call");
+    /** Its payment's books, which have this refund by itself. */
+    public PaymentBooks books() {
+        history();
+        return payment.books(row.getId());
     }
 
-    /** Whether any outflow pays it, apart from one that its own completion adds. */
-    boolean hasOutflows() {
-        return gainedOutflow || history().hasOutflows();
-    }
-
-    void gainedOutflow() {
-        gainedOutflow = true;
-    }
-
-    /** Its payment, read without a lock. */
-    public PaymentsRecord payment() {
-        return sql.fetchSingle(PAYMENTS, Balances.is(row.getScope(), row.getPaymentId()));
+    /** The outflows that name this refund, whether or not they count. */
+    List<Outflow> outflows() {
+        return books().outflows().stream()
+                .filter(outflow -> row.getId().equals(outflow.pays()))
+                .toList();
     }
 
     public Instant now() {
@@ -153,7 +174,7 @@ public final class LockedRefund {
 
     /** The data for a provider call. */
     public CallOrder order() {
-        return Jobs.order(row, history().providerPaymentId());
+        return Jobs.order(row, payment.row.getProviderPaymentId());
     }
 
     /** Ends the current claim, if any. {@link #update} must follow. */
@@ -201,7 +222,7 @@ public final class LockedRefund {
         }
         row.setLane(Lane.next(this).word());
         if (Jobs.dueAt(row) == null) {
-            if (!isOfItsWorkflow && (row.touched(REFUND_JOBS.STATE) || row.touched(REFUND_JOBS.HOLD))) {
+            if (!isOfItsWorkflow && (row.touched(REFUND_JOBS.STATE) || row.touched(REFUND_JOBS.WAITS_FOR))) {
                 row.setWakeAt(now());
             }
         } else if (holder() == null) {
@@ -210,42 +231,27 @@ public final class LockedRefund {
     }
 
     /**
-     * Writes the changed columns. The WHERE clause is the fence: state, attempt and claim id must be as they were read, and a call
-     * is begun only once.
+     * Writes the changed columns of the refund, its claim and its payment. The WHERE clause is the fence: state, attempt and claim id must
+     * be as they were read, and a call is begun only once.
      */
     void update() {
-        var unused = update(null);
-    }
-
-    /**
-     * The same statement also frees the refund's reservation and books {@code refundedMinor}, unless that is null. Only for a refund that
-     * has closed, and has no other outflows.
-     *
-     * @return whether it did; if not, the payment needs a {@link Balances#recount}
-     */
-    boolean update(@Nullable Long refundedMinor) {
         row.setUpdatedAt(now());
         requeue();
         List<@Nullable Object> values = new ArrayList<>();
-        boolean withClaim = claim.touched();
         String text = "UPDATE refund_jobs"
-                + (withClaim ? JOIN_CLAIM : "")
-                + (refundedMinor == null ? "" : Balances.JOIN_PLAIN_PAYMENT)
-                + PlainSql.assignments(values, row, claim);
-        if (refundedMinor != null) {
-            text += Balances.SETTLE;
-            values.add(refundedMinor);
-        }
-        text += " WHERE id = ? AND state = ? AND refund_jobs.attempt = ? AND refund_jobs.claim_id <=> ?"
+                + (claim.touched() ? JOIN_CLAIM : "")
+                + (payment.row.touched() ? JOIN_PAYMENT : "")
+                + PlainSql.assignments(values, row, claim, payment.row)
+                + " WHERE id = ? AND state = ? AND refund_jobs.attempt = ? AND refund_jobs.claim_id <=> ?"
                 + (claim.touched(REFUND_ATTEMPTS.CALLED_AT) ? " AND called_at IS NULL" : "");
         Stream.of(REFUND_JOBS.ID, REFUND_JOBS.STATE, REFUND_JOBS.ATTEMPT, REFUND_JOBS.CLAIM_ID)
                 .forEach(column -> values.add(row.original(column)));
-        int payments = PlainSql.execute(sql, text, values.toArray()) - (withClaim ? 2 : 1);
-        if (payments < 0) {
+        List<TableRecord<?>> written = Stream.<TableRecord<?>>of(row, claim, payment.row)
+                .filter(TableRecord::touched)
+                .toList();
+        if (PlainSql.execute(sql, text, values.toArray()) != written.size()) {
             throw new IllegalStateException("refund " + Jobs.key(row) + " changed under its lock; nothing is written");
         }
-        row.touched(false);
-        claim.touched(false);
-        return payments == 1;
+        written.forEach(record -> record.touched(false));
     }
 }

@@ -5,11 +5,9 @@ import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
 import dev.refundfence.core.NextAction;
-import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Cause;
-import dev.refundfence.rules.Decision;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
@@ -24,7 +22,7 @@ import org.jooq.Select;
 import org.jooq.impl.DSL;
 
 /**
- * The refunds that wait because the merchant's balance at their provider is too low. They all have a {@code low_balance_since}. One that
+ * The refunds that wait because the merchant's balance at their provider is too low. Each waits since its last send was claimed. One that
  * the provider has refused is in review as {@code insufficient_balance}. One that the provider has queued is polled as usual, because the
  * provider pays it unasked.
  *
@@ -33,6 +31,9 @@ import org.jooq.impl.DSL;
  * enough. Thread-safe.
  */
 public final class LowBalances {
+
+    private static final List<String> CAUSES =
+            List.of(WaitingRefunds.TOP_UP, Waits.cause(ReviewReason.INSUFFICIENT_BALANCE));
 
     // A refund with a waiting proposal stays in review, because the proposal may end it or pay it in another way.
     private static final Condition IS_REFUSED = REFUND_JOBS
@@ -55,7 +56,8 @@ public final class LowBalances {
     private static final Field<String> RELEASED_BY = DSL.field(DSL.select(PROVIDER_CONTROLS.TOPPED_UP_BY)
             .from(PROVIDER_CONTROLS)
             .where(PROVIDER_CONTROLS.PROVIDER.eq(REFUND_JOBS.PROVIDER))
-            .and(REFUND_JOBS.LOW_BALANCE_SINCE.le(PROVIDER_CONTROLS.TOPPED_UP_AT))
+            .and(REFUND_JOBS.WAITS_FOR.in(CAUSES))
+            .and(REFUND_JOBS.WAITING_SINCE.le(PROVIDER_CONTROLS.TOPPED_UP_AT))
             .and(IS_REFUSED.or(IS_QUEUED_AND_UNPOLLED)));
 
     private final Transactions transactions;
@@ -90,9 +92,9 @@ public final class LowBalances {
                         REFUND_JOBS.CURRENCY,
                         DSL.count(),
                         DSL.sum(REFUND_JOBS.AMOUNT_MINOR),
-                        DSL.min(REFUND_JOBS.LOW_BALANCE_SINCE))
+                        DSL.min(REFUND_JOBS.WAITING_SINCE))
                 .from(WaitingRefunds.rows(refunds))
-                .where(REFUND_JOBS.LOW_BALANCE_SINCE.isNotNull())
+                .where(REFUND_JOBS.WAITS_FOR.in(CAUSES))
                 .groupBy(REFUND_JOBS.PROVIDER, REFUND_JOBS.CURRENCY)
                 .orderBy(REFUND_JOBS.PROVIDER, REFUND_JOBS.CURRENCY)
                 .fetch(row -> new LowBalance(
@@ -100,29 +102,7 @@ public final class LowBalances {
     }
 
     private static boolean waitsForTopUp(WaitingRefunds.Group group) {
-        return group.waitsFor().equals(WaitingRefunds.TOP_UP)
-                || group.waitsFor().equals(WaitingRefunds.REVIEW + ReviewReason.INSUFFICIENT_BALANCE.word());
-    }
-
-    /**
-     * Sets or clears {@code low_balance_since} in the locked row, as the holder's decision says. It gets the time of the send and not that of the
-     * refusal, so a top-up also releases a refund whose refusal was still on its way.
-     */
-    static void mark(LockedRefund refund, Decision decision) {
-        boolean waited = refund.row.getLowBalanceSince() != null;
-        boolean waits = switch (decision) {
-            case Decision.Review review -> review.reason() == ReviewReason.INSUFFICIENT_BALANCE;
-            // A look-up without an answer changes nothing.
-            case Decision.Reschedule later ->
-                refund.history().lastOutcome() instanceof ProviderOutcome.Pending pending
-                        ? pending.awaitsFunds()
-                        : waited;
-            case Decision.Complete paid -> false;
-            case Decision.Fail ended -> false;
-        };
-        if (waits || waited) {
-            refund.row.setLowBalanceSince(waits ? refund.history().lastSendClaimedAt() : null);
-        }
+        return CAUSES.contains(group.waitsFor());
     }
 
     /**

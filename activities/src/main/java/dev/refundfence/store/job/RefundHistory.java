@@ -6,8 +6,11 @@ import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Attempt;
+import dev.refundfence.rules.Cause;
 import dev.refundfence.rules.LockOut;
+import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.rules.RefundFacts;
+import dev.refundfence.rules.SendRules;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.PlainSql;
@@ -17,6 +20,7 @@ import dev.refundfence.store.evidence.EvidenceFold;
 import dev.refundfence.store.evidence.Observation;
 import dev.refundfence.store.evidence.ObservationLog;
 import dev.refundfence.store.evidence.OutcomeColumns;
+import dev.refundfence.store.payment.Balances;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Timestamp;
@@ -39,13 +43,11 @@ import org.jspecify.annotations.Nullable;
  * Everything that a decision needs besides the refund's row, read in one statement after the row is locked.
  *
  * @param now the database's time
- * @param exceeded whether the payment's open refunds and what was given back add up to more than was captured
- * @param irregular whether the payment has outflows that are not plain
- * @param hasOutflows whether any outflow pays this refund
- * @param signs null unless it was read for a provider call
+ * @param hasOtherRefunds whether the payment has other refunds that are not {@code summed}
+ * @param hasOutflows whether the payment has an outflow that pays this refund or none
+ * @param hasUnplacedAlike whether there are {@link UnplacedRefunds} of this amount or of an unknown one
  * @param pause why sends to the provider are paused; null if they are not
  * @param pauseChangedAt when sends were last paused or resumed; null if never
- * @param turn the id of the payment's refund that has the {@linkplain Turns turn}; null if none has
  * @param lockOuts the provider's since the refund was accepted, the oldest first
  * @param database what the database may have lost
  * @param claims oldest first
@@ -56,14 +58,12 @@ import org.jspecify.annotations.Nullable;
 public record RefundHistory(
         Instant now,
         String providerPaymentId,
-        boolean disputed,
-        boolean exceeded,
-        boolean irregular,
+        boolean hasOtherRefunds,
         boolean hasOutflows,
-        @Nullable Signs signs,
+        boolean hasUnplacedAlike,
         @Nullable String pause,
         @Nullable Instant pauseChangedAt,
-        @Nullable Long turn,
+
         List<LockOut> lockOuts,
         LostCommits database,
         List<Claim> claims,
@@ -72,13 +72,20 @@ public record RefundHistory(
         Map<Observation, Instant> unread) {
 
     // One row for each claim and each observation.
-    private static final String COLUMNS_AND_TABLES = LostCommits.COLUMNS + """
-            UTC_TIMESTAMP(6) AS db_now, p.provider_payment_id, p.disputed, p.excess_minor, p.irregular_outflows,
-                EXISTS (SELECT 1 FROM outflows f WHERE f.scope = p.scope AND f.payment_id = p.payment_id AND f.job_id = ?)
-                    AS has_outflows, p.turn_job_id, s.changed_at, s.locked_until,
+    private static final String QUERY = "SELECT " + LostCommits.COLUMNS + """
+            UTC_TIMESTAMP(6) AS db_now, p.provider_payment_id,
+                EXISTS (SELECT 1 FROM refund_jobs j FORCE INDEX (ix_refund_jobs_payment)
+                    WHERE j.scope = p.scope AND j.payment_id = p.payment_id AND j.summed = FALSE AND j.id <> ?) AS other_refunds,
+                EXISTS (SELECT 1 FROM outflows f FORCE INDEX (ix_outflows_payment)
+                    WHERE f.scope = p.scope AND f.payment_id = p.payment_id AND (f.job_id = ? OR f.job_id IS NULL)) AS outflows,
+                EXISTS (SELECT 1 FROM outflows f FORCE INDEX (ix_outflows_provider_payment)
+                    WHERE f.provider_payment_id IS NULL AND f.scope IS NULL AND (f.amount_minor = ? OR f.amount_minor IS NULL)
+                        AND f.state = 'reported' AND f.provider = p.provider AND f.provider_account = p.provider_account
+                        AND f.next_look_up_at IS NOT NULL) AS unplaced,
+                s.changed_at, s.locked_until,
                 IF(s.sends_paused, COALESCE(s.pause_reason, 'sends_paused'), NULL) AS pause,
                 a.attempt, a.claim_id, a.kind, a.claimed_at, a.called_at, a.stop_reason, a.detail, a.retry_after_ms,
-                a.outcome AS call_outcome, o.id, o.dedup_key, o.kind AS source, o.attempt AS reply_to, o.outcome, o.provider_refund_id, o.detail AS words,
+                a.outcome AS call_outcome, a.refunded_minor, a.ended_as, o.id, o.dedup_key, o.kind AS source, o.attempt AS reply_to, o.outcome, o.provider_refund_id, o.detail AS words,
                 o.provider_key, o.review_reason, o.replayed, o.verified, o.received_at, u.since
             FROM payments p
             LEFT JOIN provider_controls s ON s.provider = p.provider
@@ -91,41 +98,14 @@ public record RefundHistory(
             LEFT JOIN unread_evidence u ON u.job_id = k.job_id AND u.observation_id = k.observation
             WHERE p.scope = ? AND p.payment_id = ?""";
 
-    private static final String QUERY = "SELECT " + COLUMNS_AND_TABLES;
-
-    // These subqueries make the statement half as dear again, so claims and writes go without them.
-    private static final String QUERY_WITH_SIGNS = """
-            SELECT (p.first_refused_at IS NOT NULL
-                    OR EXISTS (SELECT 1 FROM refund_jobs j FORCE INDEX (ix_refund_jobs_payment)
-                        WHERE j.scope = p.scope AND j.payment_id = p.payment_id AND j.ended_unpaid = 1)
-                    OR EXISTS (SELECT 1 FROM refund_jobs j FORCE INDEX (ix_refund_jobs_payment)
-                        WHERE j.scope = p.scope AND j.payment_id = p.payment_id AND j.ended_unpaid = 0 AND j.refused = 1)
-                    OR EXISTS (SELECT 1 FROM outflows f FORCE INDEX (ix_outflows_payment)
-                        WHERE f.scope = p.scope AND f.payment_id = p.payment_id AND f.job_id IS NULL)
-                    OR EXISTS (SELECT 1 FROM review_resolutions r WHERE r.job_id = ?)) AS may_be_settled,
-                EXISTS (SELECT 1 FROM outflows f FORCE INDEX (ix_outflows_provider_payment)
-                    WHERE f.provider_payment_id IS NULL AND f.scope IS NULL AND (f.amount_minor = ? OR f.amount_minor IS NULL)
-                    AND f.state = 'reported' AND f.provider = p.provider AND f.provider_account = p.provider_account
-                    AND f.next_look_up_at IS NOT NULL) AS unplaced,
-            """ + COLUMNS_AND_TABLES;
-
-    /**
-     * Reasons to think that the debt was paid by hand.
-     *
-     * @param mayBeSettled whether a request for the payment is unpaid, money has been reported outside, even if it came back, or this
-     *     refund was decided in a review
-     * @param unplaced whether there are {@link UnplacedRefunds} of this amount or of an unknown one
-     */
-    record Signs(boolean mayBeSettled, boolean unplaced) {
-
-        boolean any() {
-            return mayBeSettled || unplaced;
-        }
-    }
-
-    /** A row of {@code refund_attempts}. */
+    /** A row of {@code refund_attempts}. {@code hasTotal}: whether it has read the refunded total at a provider without keys. */
     record Claim(
-            String claimId, RefundFacts.Call call, @Nullable String detail, Duration retryAfter) {
+            String claimId,
+            RefundFacts.Call call,
+            @Nullable String detail,
+            Duration retryAfter,
+            boolean hasTotal,
+            boolean endedInReview) {
 
         /** Until its claim ends, the outcome of a successful send is only in its reply. {@code reply}: null if there is none. */
         Claim answered(@Nullable String reply) {
@@ -136,26 +116,19 @@ public record RefundHistory(
                             new RefundFacts.Call(
                                     call.attempt(), call.kind(), call.claimedAt(), call.calledAt(), reply, null),
                             detail,
-                            retryAfter);
+                            retryAfter,
+                            hasTotal,
+                            endedInReview);
         }
     }
 
     /** Without a lock, it is for display only. */
     public static RefundHistory read(DSLContext sql, RefundJobsRecord job) {
-        return read(sql, job, false);
-    }
-
-    static RefundHistory read(DSLContext sql, RefundJobsRecord job, boolean withSigns) {
         long id = job.getId();
-        List<Object> values = new ArrayList<>(withSigns ? List.of(id, job.getAmountMinor()) : List.of());
         Witnesses witnesses = Transactions.of(sql).witnesses();
-        values.addAll(witnesses.values());
-        values.addAll(List.of(id, id, id, id, job.getScope(), job.getPaymentId()));
-        RefundHistory history = PlainSql.query(
-                sql,
-                withSigns ? QUERY_WITH_SIGNS : QUERY,
-                rows -> of(rows, withSigns, witnesses, job),
-                values.toArray());
+        List<Object> values = new ArrayList<>(witnesses.values());
+        values.addAll(List.of(id, id, job.getAmountMinor(), id, id, id, job.getScope(), job.getPaymentId()));
+        RefundHistory history = PlainSql.query(sql, QUERY, rows -> of(rows, witnesses, job), values.toArray());
         if (history == null) {
             throw new IllegalStateException(
                     "the payment of refund " + Jobs.key(job) + " is missing: run ./refunds verify");
@@ -168,19 +141,15 @@ public record RefundHistory(
         return history;
     }
 
-    private static RefundHistory of(ResultSet rows, boolean withSigns, Witnesses witnesses, RefundJobsRecord job)
-            throws SQLException {
+    private static RefundHistory of(ResultSet rows, Witnesses witnesses, RefundJobsRecord job) throws SQLException {
         RefundHistory history = new RefundHistory(
                 rows.getTimestamp("db_now").toInstant(),
                 rows.getString("provider_payment_id"),
-                rows.getBoolean("disputed"),
-                rows.getLong("excess_minor") > 0,
-                rows.getInt("irregular_outflows") > 0,
-                rows.getBoolean("has_outflows"),
-                withSigns ? new Signs(rows.getBoolean("may_be_settled"), rows.getBoolean("unplaced")) : null,
+                rows.getBoolean("other_refunds"),
+                rows.getBoolean("outflows"),
+                rows.getBoolean("unplaced"),
                 rows.getString("pause"),
                 timeOrNull(rows, "changed_at"),
-                rows.getObject("turn_job_id", Long.class),
                 new ArrayList<>(),
                 LostCommits.of(rows, witnesses),
                 new ArrayList<>(),
@@ -227,7 +196,9 @@ public record RefundHistory(
                 row.getString("claim_id"),
                 call,
                 row.getString("detail"),
-                Duration.ofMillis(row.getLong("retry_after_ms")));
+                Duration.ofMillis(row.getLong("retry_after_ms")),
+                row.getObject("refunded_minor") != null,
+                Cause.REVIEW.word().equals(row.getString("ended_as")));
     }
 
     private static Observation observation(ResultSet row) throws SQLException {
@@ -278,7 +249,22 @@ public record RefundHistory(
                 calls,
                 pauseChangedAt,
                 database.doubt(job, now),
-                lockOuts);
+                lockOuts,
+                Waits.ofStoppedCalls(job));
+    }
+
+    /** The refund as the books of a plain payment have it. No rule reads there what an approver was shown, or the refund's own unanswered sends. */
+    PaymentBooks.Refund inBooks(RefundJobsRecord job) {
+        return Balances.refund(job, null, job.getFirstSentAt() != null && !maySendHavePaid(), tookTurn(), null);
+    }
+
+    /** See {@link PaymentBooks.Refund#hasTurn}. */
+    boolean tookTurn() {
+        return claims.stream().anyMatch(claim -> claim.call().kind() == NextAction.SEND && claim.hasTotal());
+    }
+
+    boolean wasInReview() {
+        return claims.stream().anyMatch(Claim::endedInReview);
     }
 
     /** The observations without the refusals of earlier provider keys, and without any report of a refund that failed under such a key. */
@@ -376,9 +362,9 @@ public record RefundHistory(
         String why = Objects.requireNonNullElse(
                 claim.detail(), call.isUnsent() ? "no call was begun" : "no answer is stored");
         if (call.isUnsent()) {
-            StopReason reason = Objects.requireNonNullElse(call.stopReason(), StopReason.UNREACHABLE);
+            StopReason reason = Objects.requireNonNullElse(call.stopReason(), StopReason.STALLED);
             // Unknown already here, so that it is ranked as that among the other evidence.
-            return reason.effect() == StopReason.Effect.LOOK_UP
+            return SendRules.consequence(reason).effect() == SendRules.Effect.LOOK_UP
                     ? new ProviderOutcome.Unknown(why)
                     : new ProviderOutcome.NotSent(reason, why, claim.retryAfter());
         }

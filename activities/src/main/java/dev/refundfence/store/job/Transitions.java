@@ -12,6 +12,8 @@ import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.database.Witnesses;
 import dev.refundfence.store.outbox.RefundEvent;
 import dev.refundfence.store.payment.Balances;
+import dev.refundfence.store.payment.LockedPayment;
+import dev.refundfence.store.payment.Outflows;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -40,12 +42,13 @@ public final class Transitions {
 
     private Transitions() {}
 
-    /**
-     * Stores a new refund. Throws {@link DuplicateKeyException} if its key is taken, and
-     * {@link Balances.NotReservedException} if the amount cannot be reserved.
-     */
-    public static void insert(DSLContext sql, RefundJobsRecord row, Cause cause) {
+    /** Stores a new refund of this payment. Throws {@link DuplicateKeyException} if its key is taken. */
+    public static void insert(LockedPayment payment, RefundJobsRecord row, Cause cause) {
+        DSLContext sql = payment.sql;
         RefundTransitions.Row transition = RefundTransitions.of(null, cause);
+        if (row.getWaitsFor() == null) {
+            Waits.end(row);
+        }
         enter(row, transition.to(), row.getCreatedAt());
         row.setRefused(cause == Cause.REFUSED);
         List<@Nullable Object> values = new ArrayList<>();
@@ -53,12 +56,11 @@ public final class Transitions {
         row.setId(PlainSql.insert(sql, text, values.toArray()));
         String actor = Objects.requireNonNullElse(row.getRequestedBy(), "caller " + row.getScope());
         record(sql, row, transition, actor, row.getFailureCode());
-        // Last, because all refunds of the payment wait for this lock until the commit.
         if (transition.money() == RefundTransitions.Booking.RESERVE) {
-            Balances.reserve(sql, row);
-            // The payment's other sends must see an operator's refund from now on.
+            payment.reserve(row.getAmountMinor());
+            // An operator's refund ends the payment's plainness.
             if (row.getRequestedBy() != null) {
-                Balances.recount(sql, row.getScope(), row.getPaymentId());
+                payment.recount();
             }
         }
     }
@@ -70,10 +72,10 @@ public final class Transitions {
         if (to != RefundState.RUNNING) {
             refund.endClaim(cause.word());
         }
-        enter(refund.row, to, refund.now());
-        if (refund.row.getLowBalanceSince() != null && (to.isClosed() || cause == Cause.SEND_AGAIN)) {
-            refund.row.setLowBalanceSince(null);
+        if (transition.from() == RefundState.MANUAL_REVIEW) {
+            Waits.end(refund.row);
         }
+        enter(refund.row, to, refund.now());
         if (to.isClosed() && (to != RefundState.SUCCEEDED || refund.row.getRefused())) {
             refund.row.setEndedUnpaid(true);
             refund.row.setRefused(false);
@@ -83,21 +85,25 @@ public final class Transitions {
         if (to.isClosed() || (transition.from() == RefundState.RUNNING && to != RefundState.RUNNING)) {
             EvidenceRule.markRead(refund);
         }
-        updateAndSettle(refund, transition.money());
-        Turns.releaseIfOver(refund);
+        if (transition.money() != RefundTransitions.Booking.NONE) {
+            refund.payment.change(
+                    refund.row.getId(), books -> books.with(refund.history().inBooks(refund.row)));
+        }
+        refund.update();
+        passTurnOn(refund, transition);
         record(refund.sql, refund.row, transition, actor, reason);
     }
 
-    private static void updateAndSettle(LockedRefund refund, RefundTransitions.Booking money) {
-        RefundJobsRecord row = refund.row;
-        Long plain = switch (money) {
-            case BOOK -> !refund.hasOutflows() && refund.history().maySendHavePaid() ? row.getAmountMinor() : null;
-            case RELEASE -> refund.hasOutflows() ? null : 0L;
-            case NONE, RESERVE, RECOUNT -> null;
-        };
-        boolean settled = refund.update(plain);
-        if (!settled && money != RefundTransitions.Booking.NONE && money != RefundTransitions.Booking.RESERVE) {
-            Balances.recount(refund.sql, row.getScope(), row.getPaymentId());
+    /** See {@link PaymentBooks.Refund#hasTurn}. */
+    private static void passTurnOn(LockedRefund refund, RefundTransitions.Row transition) {
+        RefundState from = Objects.requireNonNull(transition.from());
+        RefundHistory history = refund.history();
+        if (history.tookTurn() && !from.isClosed() && (transition.to().isClosed() || !history.maySendHavePaid())) {
+            Holds.update(refund.payment);
+            // No read could count a rise while this refund had the turn, and its request may still be carried out.
+            if (transition.to() != RefundState.SUCCEEDED && history.maySendHavePaid()) {
+                Outflows.keepReading(refund.payment);
+            }
         }
     }
 
@@ -105,9 +111,7 @@ public final class Transitions {
         // A returned refund keeps the time of its success.
         boolean keepsTime = state == RefundState.RETURNED || state.word().equals(row.getState());
         row.setState(state.word());
-        if (state != RefundState.READY && row.getHold() != null) {
-            row.setHold(null);
-        }
+
         if (state == RefundState.MANUAL_REVIEW) {
             row.setNextRunAt(null);
         } else {
@@ -118,6 +122,9 @@ public final class Transitions {
             row.setNotBefore(null);
             row.setPendingReason(null);
             row.setClosedAt(keepsTime ? row.getClosedAt() : now);
+            boolean isOwed = state == RefundState.RETURNED
+                    && !Cause.PAID_ANOTHER_WAY.word().equals(row.getFailureCode());
+            Waits.set(row, isOwed ? WaitingRefunds.RETURNED : null, now);
         }
     }
 

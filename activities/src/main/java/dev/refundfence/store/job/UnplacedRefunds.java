@@ -4,6 +4,7 @@ import static dev.refundfence.schema.Tables.OUTFLOWS;
 
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.rules.Outflow;
+import dev.refundfence.rules.SendFacts;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.payment.Outflows;
 import java.time.Instant;
@@ -28,15 +29,20 @@ public record UnplacedRefunds(DSLContext sql, Condition which) {
                         .and(OUTFLOWS.NEXT_LOOK_UP_AT.isNotNull()));
     }
 
-    /** Those that concern a send. For the usual refund they have its amount, or an unknown one. */
-    static UnplacedRefunds ofSend(LockedRefund refund) {
+    /** Whether any concerns a send. For the usual refund it must have the refund's amount, or an unknown one. */
+    static SendFacts.Unplaced ofSend(LockedRefund refund, ProviderContract contract, Instant askedAt) {
+        boolean mayBePaidByHand =
+                refund.books().hasHadTrouble() || refund.history().wasInReview();
+        if (!mayBePaidByHand && !refund.history().hasUnplacedAlike()) {
+            return SendFacts.Unplaced.NONE;
+        }
         UnplacedRefunds all = ofAnyAmount(refund.sql, refund.row);
         Condition alike = OUTFLOWS.AMOUNT_MINOR.eq(refund.row.getAmountMinor()).or(OUTFLOWS.AMOUNT_MINOR.isNull());
-        return refund.signs().mayBeSettled() ? all : new UnplacedRefunds(refund.sql, all.which.and(alike));
-    }
-
-    boolean exist() {
-        return sql.fetchExists(OUTFLOWS, which);
+        UnplacedRefunds unplaced = mayBePaidByHand ? all : new UnplacedRefunds(refund.sql, all.which.and(alike));
+        if (!refund.sql.fetchExists(OUTFLOWS, unplaced.which)) {
+            return SendFacts.Unplaced.NONE;
+        }
+        return unplaced.areAwaited(contract, askedAt) ? SendFacts.Unplaced.AWAITED : SendFacts.Unplaced.LISTED;
     }
 
     /**

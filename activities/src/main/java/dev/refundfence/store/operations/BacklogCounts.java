@@ -14,6 +14,7 @@ import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.LowBalances;
 import dev.refundfence.store.job.LowBalances.LowBalance;
 import dev.refundfence.store.job.WaitingRefunds;
+import dev.refundfence.store.job.Waits;
 import dev.refundfence.store.operations.BacklogCounts.Backlog.Jobs;
 import dev.refundfence.store.review.Orphans;
 import dev.refundfence.store.review.Reviews;
@@ -24,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
@@ -48,6 +50,9 @@ public final class BacklogCounts {
             .filter(state -> !state.isClosed())
             .toList();
 
+    private static final int OLDEST_AMONG = 50;
+    private static final Field<Long> OLDEST =
+            DSL.field("TIMESTAMPDIFF(SECOND, MIN({0}), {1})", Long.class, REFUND_JOBS.CREATED_AT, DatabaseClock.NOW);
     private static final Field<Long> LONGEST_WAIT =
             DSL.field("TIMESTAMPDIFF(SECOND, MIN({0}), {1})", Long.class, REFUND_JOBS.WAITING_SINCE, DatabaseClock.NOW);
 
@@ -224,12 +229,16 @@ public final class BacklogCounts {
     private static Map<String, Long> oldest(DSLContext sql) {
         Map<String, Long> oldest = new HashMap<>();
         providers(sql).forEach(provider -> oldest.put(provider, 0L));
+        // A stopped refund's wait is younger than the refund, so the oldest refund need not be the first of its group.
         var first = WaitingRefunds.oldest(
-                sql, group -> group.waitsFor().equals(WaitingRefunds.PROVIDER), DSL.noCondition(), 1);
-        oldest.putAll(sql.select(REFUND_JOBS.PROVIDER, LONGEST_WAIT)
+                sql,
+                group -> group.waitsFor().equals(WaitingRefunds.PROVIDER) || Waits.stopReason(group.waitsFor()) != null,
+                DSL.noCondition(),
+                OLDEST_AMONG);
+        oldest.putAll(sql.select(REFUND_JOBS.PROVIDER, OLDEST)
                 .from(WaitingRefunds.rows(first))
                 .groupBy(REFUND_JOBS.PROVIDER)
-                .fetchMap(REFUND_JOBS.PROVIDER, LONGEST_WAIT));
+                .fetchMap(REFUND_JOBS.PROVIDER, OLDEST));
         return oldest;
     }
 
@@ -247,16 +256,15 @@ public final class BacklogCounts {
 
     /** The aggregate over the {@code limit} oldest refunds of each hold and provider. */
     private static Map<String, Long> ofHeld(DSLContext sql, Field<Long> aggregate, int limit) {
-        Map<String, Long> byHold = new HashMap<>();
-        Stream.of(Hold.values()).forEach(hold -> byHold.put(hold.word(), 0L));
+
         var held = WaitingRefunds.oldest(
                 sql, group -> group.waitsFor().startsWith(WaitingRefunds.HELD), DSL.noCondition(), limit);
-        byHold.putAll(sql.select(REFUND_JOBS.HOLD, aggregate)
+        Map<String, Long> byCause = sql.select(REFUND_JOBS.WAITS_FOR, aggregate)
                 .from(WaitingRefunds.rows(held))
-                .where(REFUND_JOBS.HOLD.isNotNull())
-                .groupBy(REFUND_JOBS.HOLD)
-                .fetchMap(REFUND_JOBS.HOLD, aggregate));
-        return byHold;
+                .groupBy(REFUND_JOBS.WAITS_FOR)
+                .fetchMap(REFUND_JOBS.WAITS_FOR, aggregate);
+        return Stream.of(Hold.values())
+                .collect(Collectors.toMap(Hold::word, hold -> byCause.getOrDefault(Waits.cause(hold), 0L)));
     }
 
     private static Map<String, Boolean> paused(DSLContext sql) {

@@ -11,6 +11,7 @@ import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.payment.Cases;
+import dev.refundfence.store.payment.LockedPayment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,12 +32,8 @@ public final class BookAudit {
 
     private static final int PAGE = 500;
 
-    private static final List<Field<? extends Number>> SUMS = List.of(
-            PAYMENTS.RESERVED_MINOR,
-            PAYMENTS.REFUNDED_MINOR,
-            PAYMENTS.OUTSIDE_MINOR,
-            PAYMENTS.EXCESS_MINOR,
-            PAYMENTS.REPORTED_MINOR);
+    private static final List<Field<? extends Number>> SUMS =
+            List.of(PAYMENTS.RESERVED_MINOR, PAYMENTS.REFUNDED_MINOR, PAYMENTS.OUTSIDE_MINOR, PAYMENTS.EXCESS_MINOR);
 
     private final Transactions transactions;
 
@@ -61,7 +58,8 @@ public final class BookAudit {
         while (!page.isEmpty()) {
             for (PaymentsRecord doubtful : doubtful(page)) {
                 found.addAll(transactions.read(sql -> {
-                    PaymentsRecord payment = Balances.lock(sql, doubtful.getScope(), doubtful.getPaymentId());
+                    PaymentsRecord payment =
+                            LockedPayment.lockExisting(sql, doubtful.getScope(), doubtful.getPaymentId()).row;
                     return compare(payment, Balances.books(sql, payment), Cases.of(sql, payment));
                 }));
             }
@@ -117,7 +115,7 @@ public final class BookAudit {
     private static List<BookDifference> compare(PaymentsRecord stored, PaymentBooks books, List<CasesRecord> cases) {
         String where = "payment " + stored.getScope() + "/" + stored.getPaymentId();
         PaymentsRecord right = stored.original();
-        Balances.set(right, books.sums());
+        Balances.set(right, books);
         List<BookDifference> found = new ArrayList<>();
         for (Field<? extends Number> sum : SUMS) {
             if (!right.get(sum).equals(stored.get(sum))) {
@@ -128,13 +126,9 @@ public final class BookAudit {
                         stored.get(sum).longValue()));
             }
         }
-        // Too high a count only costs a send some statements.
-        if (stored.getIrregularOutflows() < right.getIrregularOutflows()) {
-            found.add(new BookDifference(
-                    "number of irregular outflows",
-                    where,
-                    right.getIrregularOutflows(),
-                    stored.getIrregularOutflows()));
+        // The opposite only costs a send some statements.
+        if (stored.getPlain() && !right.getPlain()) {
+            found.add(new BookDifference("plain", where, 0, 1));
         }
         Set<String> due = books.cases().stream().map(Cases::digest).collect(Collectors.toSet());
         if (!due.equals(cases.stream().map(CasesRecord::getDigest).collect(Collectors.toSet()))) {

@@ -3,7 +3,6 @@ package dev.refundfence.store.operations;
 import static dev.refundfence.schema.Tables.DATABASE_IDENTITY;
 import static dev.refundfence.schema.Tables.PROVIDER_CONTROLS;
 
-import dev.refundfence.provider.StopReason;
 import dev.refundfence.schema.tables.records.DatabaseIdentityRecord;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
@@ -38,6 +37,8 @@ import org.slf4j.LoggerFactory;
  * <p>Methods throw the store's exceptions, and {@link Owner.UnavailableException}. Thread-safe.
  */
 public final class DatabaseWatch {
+
+    private static final String PAUSE_REASON = "database_changed";
 
     private static final Logger LOG = LoggerFactory.getLogger(DatabaseWatch.class);
 
@@ -374,7 +375,7 @@ public final class DatabaseWatch {
     public boolean pauseIfUnadopted(String provider) {
         // Under the lock: otherwise a check from before the adoption could pause what an operator has just resumed.
         return transactions.run(sql -> Identity.lock(sql).row.getUnadopted()
-                ? ProviderControls.pauseBecause(sql, StopReason.DATABASE_CHANGED.word(), provider)
+                ? ProviderControls.pauseBecause(sql, PAUSE_REASON, provider)
                 : TransactionResult.rollBack(false));
     }
 
@@ -463,7 +464,7 @@ public final class DatabaseWatch {
                 .where(PROVIDER_CONTROLS.SENDS_PAUSED.isTrue())
                 // An operator's pause stays, whatever its words.
                 .and(PROVIDER_CONTROLS.CHANGED_BY.eq(Transitions.SYSTEM_ACTOR))
-                .and(PROVIDER_CONTROLS.PAUSE_REASON.eq(StopReason.DATABASE_CHANGED.word()))
+                .and(PROVIDER_CONTROLS.PAUSE_REASON.eq(PAUSE_REASON))
                 .fetch()
                 .forEach(pause -> ProviderControls.change(sql, pause.value1(), Change.resume(pause.value2()), by));
         return TransactionResult.commit(true);

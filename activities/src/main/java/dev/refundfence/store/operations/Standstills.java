@@ -9,6 +9,7 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
+import dev.refundfence.rules.SendRules;
 import dev.refundfence.schema.tables.records.ProviderControlsRecord;
 import dev.refundfence.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jooq.Condition;
@@ -60,10 +62,13 @@ public final class Standstills {
     private static final List<String> NO_ANSWER = List.of("unknown", "not_sent");
     // Enough for two sends and the look-ups after each.
     private static final int CLAIMS_READ = 12;
+    private static final Set<ReviewReason> OUTAGES =
+            Set.of(ReviewReason.PROVIDER_UNREACHABLE, ReviewReason.INTERNAL_FAULT);
+
     private static final List<String> OWN_CAUSES = Arrays.stream(StopReason.values())
             .filter(stop -> stop == StopReason.TURN_TAKEN
-                    || (stop.reviewReason() != ReviewReason.PROVIDER_UNREACHABLE
-                            && stop.reviewReason() != ReviewReason.REFUSED_FOR_NOW))
+                    || (!OUTAGES.contains(SendRules.consequence(stop).review())
+                            && SendRules.consequence(stop).review() != ReviewReason.REFUSED_FOR_NOW))
             .map(StopReason::word)
             .toList();
 
@@ -326,8 +331,8 @@ public final class Standstills {
                 return NO_ANSWER.contains(Objects.requireNonNullElse(attempt.getOutcome(), "unknown"));
             }
             // A wait that concerns this refund alone, such as for its payment's capture, has another review reason.
-            StopReason stop = StopReason.of(attempt.getStopReason());
-            return stop.effect() == StopReason.Effect.WAIT && stop.reviewReason() == ReviewReason.PROVIDER_UNREACHABLE;
+            SendRules.Consequence stop = SendRules.consequence(StopReason.of(attempt.getStopReason()));
+            return stop.effect() == SendRules.Effect.RETRY && OUTAGES.contains(stop.review());
         }
     }
 

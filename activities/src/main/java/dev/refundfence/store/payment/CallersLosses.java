@@ -1,7 +1,5 @@
 package dev.refundfence.store.payment;
 
-import static dev.refundfence.schema.Tables.PAYMENTS;
-
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.Dispute.Status;
@@ -11,6 +9,7 @@ import dev.refundfence.rules.OutflowStatus;
 import dev.refundfence.sql.DuplicateKeyException;
 import dev.refundfence.store.database.Transactions;
 import java.util.List;
+import java.util.Objects;
 import org.jooq.DSLContext;
 
 /** The lost disputes that a payment's caller reports, where the provider does not. */
@@ -37,17 +36,15 @@ final class CallersLosses {
     }
 
     private static boolean clearFlag(DSLContext sql, Payment.At at) {
-        return sql.update(PAYMENTS)
-                        .set(PAYMENTS.DISPUTED, false)
-                        .where(Balances.is(at))
-                        .execute()
-                == 1;
+        Objects.requireNonNull(LockedPayment.lock(sql, at)).row.setDisputed(false);
+        return true;
     }
 
     private static void repeat(Transactions transactions, Payment payment, String id, Money lost, boolean clearsFlag) {
         Payment.At at = payment.at();
         var origin = new Origin(at.provider(), at.account(), Outflow.Source.CALLER, Origin.Grade.HINT, false);
         transactions.write(sql -> {
+            LockedPayment.lock(sql, at);
             LockedOutflow outflow = LockedOutflow.lockOrAdd(
                     sql,
                     origin,
@@ -63,9 +60,7 @@ final class CallersLosses {
             if (!outflow.outflow().counts()) {
                 outflow.hint(OutflowStatus.NONE.hinted(ReportedRefund.Status.SUCCEEDED, false, false, outflow.now()));
             }
-            boolean changed = outflow.save();
-            outflow.recount();
-            return changed;
+            return outflow.save();
         });
     }
 }

@@ -36,8 +36,10 @@ public final class Cases {
         return Sha256.hex(open.reason() + " " + open.refundId() + " " + open.outflowId() + " " + open.facts());
     }
 
-    /** Operators may have accepted a difference because of a dispute, which is now won. The payment must be locked. */
-    static void reopen(DSLContext sql, PaymentsRecord payment) {
+    /** Operators may have accepted a difference because of a dispute, which is now won.  */
+    static void reopen(LockedPayment locked) {
+        DSLContext sql = locked.sql;
+        PaymentsRecord payment = locked.row;
         sql.update(CASES)
                 .set(CASES.ACCEPTED, false)
                 .where(CASES.SCOPE.eq(payment.getScope()), CASES.PAYMENT_ID.eq(payment.getPaymentId()))
@@ -48,16 +50,18 @@ public final class Cases {
      * Has these confirmed outflows of the locked payment polled. Its cases rest on them from now on. No money has changed, so each
      * case keeps its id and its acceptance.
      */
-    public static void watchOutflows(DSLContext sql, PaymentsRecord payment, Predicate<Outflow> which) {
-        PaymentBooks books = Balances.books(sql, payment);
+    public static void watchOutflows(LockedPayment payment, Predicate<Outflow> which) {
+        DSLContext sql = payment.sql;
+        payment.write();
+        PaymentBooks books = payment.allBooks();
         books.outflows().stream().filter(Outflow::isConfirmed).filter(which).forEach(confirmed -> {
             LockedOutflow outflow = LockedOutflow.lock(sql, confirmed.id());
             outflow.watch();
             outflow.save();
         });
         List<String> before = books.cases().stream().map(Cases::digest).toList();
-        List<PaymentBooks.Case> after = Balances.books(sql, payment).cases();
-        for (CasesRecord stored : of(sql, payment)) {
+        List<PaymentBooks.Case> after = payment.allBooks().cases();
+        for (CasesRecord stored : of(sql, payment.row)) {
             int at = before.indexOf(stored.getDigest());
             if (at >= 0) {
                 // The application's user may not update what a case rests on.

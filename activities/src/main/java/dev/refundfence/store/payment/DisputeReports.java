@@ -29,13 +29,9 @@ public final class DisputeReports {
     public static List<Instant> eventDates(DSLContext sql, PaymentsRecord payment) {
         return sql.select(DISPUTE_REPORTS.EVENT_AT)
                 .from(DISPUTE_REPORTS)
-                .where(ofPayment(at(payment)), DISPUTE_REPORTS.EVENT_AT.isNotNull())
+                .where(ofPayment(Balances.at(payment)), DISPUTE_REPORTS.EVENT_AT.isNotNull())
                 .orderBy(DISPUTE_REPORTS.EVENT_AT)
                 .fetch(DISPUTE_REPORTS.EVENT_AT);
-    }
-
-    static Payment.At at(PaymentsRecord payment) {
-        return new Payment.At(payment.getProvider(), payment.getProviderAccount(), payment.getProviderPaymentId());
     }
 
     /** The columns that a later report of the same status renews. */

@@ -2,7 +2,6 @@ package dev.refundfence.store.payment;
 
 import static dev.refundfence.schema.Tables.DISPUTE_REPORTS;
 import static dev.refundfence.schema.Tables.OUTFLOWS;
-import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.store.payment.DisputeReports.after;
 import static dev.refundfence.store.payment.DisputeReports.deciding;
 import static dev.refundfence.store.payment.DisputeReports.find;
@@ -39,7 +38,6 @@ import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Result;
 import org.jooq.impl.DSL;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a payment in line with its provider's reports of disputes, in whatever order they and the payment arrive. An open
@@ -65,7 +63,7 @@ public final class Disputes {
      * causes a read. It may also be a second loss, which operators did not see when they dismissed the first.
      */
     private static boolean storeOvertaken(DSLContext sql, Payment.At at, Dispute event) {
-        PaymentsRecord payment = lock(sql, at);
+        LockedPayment payment = LockedPayment.lock(sql, at);
         if (payment == null) {
             return false;
         }
@@ -85,7 +83,7 @@ public final class Disputes {
         Long storedMinor = Objects.requireNonNull(find(reports, event.status())).getAmountMinor();
         if (event.amount() != null
                 && !Objects.equals(storedMinor, event.amount().minor())) {
-            Outflows.readAgain(sql, payment);
+            Outflows.readAgain(payment);
         }
         return booked;
     }
@@ -132,7 +130,7 @@ public final class Disputes {
 
     /** If something else was reported or decided while the read was under way, only a new read can tell which is newer. */
     private static boolean readAgainIfOvertaken(DSLContext sql, Payment.At at, Dispute shown, Duration took) {
-        PaymentsRecord payment = lock(sql, at);
+        LockedPayment payment = LockedPayment.lock(sql, at);
         Instant now = DatabaseClock.read(sql);
         Function<Field<Instant>, Condition> meanwhile =
                 time -> time.gt(now.minus(took)).and(time.lt(now));
@@ -152,13 +150,12 @@ public final class Disputes {
                         || (shown.status() == Status.WON && sql.fetchExists(OUTFLOWS, confirmedAgainstAWin)))) {
             return false;
         }
-        Outflows.readAgain(sql, payment);
+        Outflows.readAgain(payment);
         return true;
     }
 
     static boolean insert(DSLContext sql, Payment.At at, Dispute dispute, boolean shown) {
-        // Locked first, so that two reports about one payment take turns.
-        lock(sql, at);
+        LockedPayment.lock(sql, at);
         List<DisputeReportsRecord> earlier =
                 sql.fetch(DISPUTE_REPORTS, ofPayment(at), DISPUTE_REPORTS.DISPUTE_ID.eq(dispute.id()));
         Instant reportedAt = shown ? after(earlier, DatabaseClock.read(sql)) : dispute.reportedAt();
@@ -185,7 +182,7 @@ public final class Disputes {
                     .execute();
         }
         // Again, because a registration that began meanwhile may have missed this report.
-        PaymentsRecord payment = lock(sql, at);
+        LockedPayment payment = LockedPayment.lock(sql, at);
         if (payment != null) {
             apply(sql, payment, dispute, earlier, shown);
         } else {
@@ -213,24 +210,19 @@ public final class Disputes {
                     origin,
                     null);
             outflow.save();
-            outflow.recount();
         }
     }
 
     /** {@code earlier}: the dispute's reports before this one. */
     private static void apply(
-            DSLContext sql,
-            PaymentsRecord payment,
-            Dispute dispute,
-            List<DisputeReportsRecord> earlier,
-            boolean shown) {
-        Map<String, Result<DisputeReportsRecord>> disputes = reports(sql, DisputeReports.at(payment));
+            DSLContext sql, LockedPayment payment, Dispute dispute, List<DisputeReportsRecord> earlier, boolean shown) {
+        Map<String, Result<DisputeReportsRecord>> disputes = reports(sql, Balances.at(payment.row));
         List<DisputeReportsRecord> reports = Objects.requireNonNull(disputes.get(dispute.id()));
         Status status = standing(reports);
         boolean changed = earlier.isEmpty() || standing(earlier) != status;
         boolean isResult = dispute.status() != Status.OPEN && !dispute.id().startsWith(OF_CALLER);
         if (changed || status == Status.OPEN) {
-            flag(sql, payment, disputes.values(), isResult);
+            flag(payment.row, disputes.values(), isResult);
         }
         // The others are booked already, and booking them again would hold the lock longer with each dispute.
         boolean moved = false;
@@ -241,17 +233,17 @@ public final class Disputes {
         }
         boolean isWin = status == Status.WON && (changed || (dispute.status() == Status.WON && !shown));
         if (isWin) {
-            Cases.reopen(sql, payment);
+            Cases.reopen(payment);
         }
-        if (isWin || (dispute.id().startsWith(OF_CALLER) && hasProvidersResult(sql, payment, disputes.values()))) {
-            Outflows.doubtCallersLosses(sql, payment);
+        if (isWin || (dispute.id().startsWith(OF_CALLER) && hasProvidersResult(sql, payment.row, disputes.values()))) {
+            Outflows.doubtCallersLosses(payment);
         }
         // Events and reads are dated by two clocks, and a slow read can be older than an event that came meanwhile.
         boolean overturns = (changed || moved) && !earlier.isEmpty() && (shown || !is(deciding(earlier), Status.OPEN));
         // A late event or a slow read of a win may be older than a second chargeback that a file has shown.
         boolean freesMoney = moved && status == Status.WON;
         if (status != dispute.status() || overturns || freesMoney || (!shown && DisputeReports.isUnclear(reports))) {
-            Outflows.readAgain(sql, payment);
+            Outflows.readAgain(payment);
         }
     }
 
@@ -270,28 +262,22 @@ public final class Disputes {
     static boolean applyEarlier(DSLContext sql, Payment.At at) {
         Collection<Result<DisputeReportsRecord>> disputes = reports(sql, at).values();
         if (!disputes.isEmpty()) {
-            PaymentsRecord payment = sql.fetchSingle(PAYMENTS, Balances.is(at));
-            flag(sql, payment, disputes, false);
+            LockedPayment payment = Objects.requireNonNull(LockedPayment.lock(sql, at));
+            flag(payment.row, disputes, false);
             disputes.forEach(reports -> book(sql, payment, reports, false));
             // Only a read can tell whether such an old result is the last word.
             if (disputes.stream().anyMatch(reports -> !is(deciding(reports), Status.OPEN))) {
-                Outflows.readAgain(sql, payment);
+                Outflows.readAgain(payment);
             }
         }
         return !disputes.isEmpty();
     }
 
     private static void flag(
-            DSLContext sql,
-            PaymentsRecord payment,
-            Collection<Result<DisputeReportsRecord>> reports,
-            boolean mayClear) {
+            PaymentsRecord payment, Collection<Result<DisputeReportsRecord>> reports, boolean mayClear) {
         boolean open = reports.stream().anyMatch(dispute -> standing(dispute) == Status.OPEN);
-        sql.update(PAYMENTS)
-                .set(PAYMENTS.DISPUTE_OPEN, open)
-                .set(PAYMENTS.DISPUTED, open || (payment.getDisputed() && !mayClear))
-                .where(Balances.is(payment.getScope(), payment.getPaymentId()))
-                .execute();
+        payment.setDisputeOpen(open);
+        payment.setDisputed(open || (payment.getDisputed() && !mayClear));
     }
 
     /**
@@ -301,7 +287,8 @@ public final class Disputes {
      * @param isNews whether a result has just been reported. A loss then beats any decision of operators, and a win an earlier one
      */
     private static boolean book(
-            DSLContext sql, PaymentsRecord payment, List<DisputeReportsRecord> reports, boolean isNews) {
+            DSLContext sql, LockedPayment locked, List<DisputeReportsRecord> reports, boolean isNews) {
+        PaymentsRecord payment = locked.row;
         DisputeReportsRecord deciding = deciding(reports);
         boolean ofCaller = deciding.getDisputeId().startsWith(OF_CALLER);
         String reference = reference(deciding.getDisputeId(), payment.getScope(), payment.getPaymentId());
@@ -336,14 +323,10 @@ public final class Disputes {
                 origin,
                 null);
         boolean changed = outflow.save();
-        outflow.recount();
+
         if (!ofCaller && !was.isConfirmed() && outflow.outflow().isConfirmed()) {
-            Outflows.doubtCallersLosses(sql, payment);
+            Outflows.doubtCallersLosses(locked);
         }
         return changed;
-    }
-
-    private static @Nullable PaymentsRecord lock(DSLContext sql, Payment.At payment) {
-        return sql.selectFrom(PAYMENTS).where(Balances.is(payment)).forUpdate().fetchOne();
     }
 }

@@ -1,7 +1,6 @@
 package dev.refundfence.store.payment;
 
 import static dev.refundfence.schema.Tables.OUTFLOWS;
-import static dev.refundfence.schema.Tables.PAYMENTS;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.ReportedRefund;
@@ -13,43 +12,50 @@ import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.PlainSql;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
-import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An outflow's row, locked for one transaction. The lock order is refund, attempt, outflow, payment. Change it, then {@link #save} it,
- * then {@link #recount} its payment.
- */
+/** An outflow's row, locked for one transaction after its {@link LockedPayment}. Change it, then {@link #save} it. Not thread-safe. */
 public final class LockedOutflow {
+
+    private static final String LOCK =
+            "SELECT " + PlainSql.columns(OUTFLOWS) + ", UTC_TIMESTAMP(6) FROM outflows WHERE ";
 
     private final DSLContext sql;
     private final OutflowsRecord row;
     private final Instant now;
     private final OutflowsRecord before;
-    private boolean changed;
+
     private boolean hinted;
 
-    private LockedOutflow(DSLContext sql, OutflowsRecord row) {
+    private LockedOutflow(DSLContext sql, ResultSet selected) throws SQLException {
         this.sql = sql;
-        this.row = row;
-        this.now = DatabaseClock.read(sql);
+        this.row = PlainSql.fill(sql.newRecord(OUTFLOWS), selected, 0);
+        this.now = selected.getTimestamp(row.size() + 1).toInstant();
         this.before = row.original();
     }
 
     /** Locks by an id that was read from this database, so the row exists. */
     public static LockedOutflow lock(DSLContext sql, long id) {
-        return lock(sql, OUTFLOWS.ID.eq(id));
+        lockPayment(sql, sql.fetchSingle(OUTFLOWS, OUTFLOWS.ID.eq(id)));
+        return Objects.requireNonNull(lock(sql, "id = ?", id));
     }
 
-    /** Locks that outflow. If it is new, nothing is known about it yet. */
+    /** Locks that outflow. If it is new, nothing is known about it yet. Lock the payment first that it is thought to be of. */
     public static LockedOutflow lockOrAdd(DSLContext sql, Origin origin, Outflow.Kind kind, String reference) {
+        String which = "provider = ? AND provider_account = ? AND kind = ? AND reference = ?";
+        LockedOutflow known = lock(sql, which, origin.provider(), origin.account(), kind.word(), reference);
+        if (known != null) {
+            return known;
+        }
         // The update changes nothing, but takes the exclusive lock. INSERT IGNORE would take a shared one and deadlock.
         PlainSql.execute(
                 sql,
@@ -60,12 +66,55 @@ public final class LockedOutflow {
                 kind.word(),
                 reference,
                 origin.source().word());
-        return lock(sql, Outflows.is(origin.provider(), origin.account(), kind, reference));
+        return Objects.requireNonNull(lock(sql, which, origin.provider(), origin.account(), kind.word(), reference));
     }
 
-    private static LockedOutflow lock(DSLContext sql, Condition which) {
-        return new LockedOutflow(
-                sql, sql.selectFrom(OUTFLOWS).where(which).forUpdate().fetchSingle());
+    private static @Nullable LockedOutflow lock(DSLContext sql, String which, Object... values) {
+        LockedPayment.takeFirstLock(sql);
+        LockedOutflow outflow =
+                PlainSql.query(sql, LOCK + which + " FOR UPDATE", rows -> new LockedOutflow(sql, rows), values);
+        if (outflow != null) {
+            lockPayment(sql, outflow.row);
+        }
+        return outflow;
+    }
+
+    private static @Nullable LockedPayment lockPayment(DSLContext sql, OutflowsRecord row) {
+        return row.getScope() == null ? null : LockedPayment.lockExisting(sql, row.getScope(), row.getPaymentId());
+    }
+
+    /** Books the usual refund, whose outflow nobody has reported before, with one statement. Returns false if one has. */
+    public static boolean tryToAddBooked(
+            LockedPayment payment, RefundJobsRecord job, Outflow.Source source, Instant now) {
+        OutflowsRecord row = new OutflowsRecord();
+        row.setProvider(job.getProvider());
+        row.setProviderAccount(job.getProviderAccount());
+        row.setKind(Outflow.Kind.REFUND.word());
+        row.setReference(job.getProviderRefundId());
+        row.setScope(job.getScope());
+        row.setPaymentId(job.getPaymentId());
+        row.setJobId(job.getId());
+        row.setAssigned(false);
+        row.setAmountMinor(job.getAmountMinor());
+        row.setCurrency(job.getCurrency());
+        row.setSource(source.word());
+        row.setWatched(false);
+        Outflows.store(row, new OutflowStatus(Outflow.State.CONFIRMED, Status.SUCCEEDED, false, null));
+        row.setCountedAt(now);
+        row.setConfirmedAt(now);
+        row.setBookedAt(now);
+        List<@Nullable Object> values = new ArrayList<>();
+        String text = "INSERT INTO outflows" + PlainSql.assignments(values, row)
+                + " ON DUPLICATE KEY UPDATE attempt = attempt + 1";
+        payment.books(job.getId());
+        // The server counts an inserted row as one and a changed row as two.
+        boolean isNew = PlainSql.execute(payment.sql, text, values.toArray()) == 1;
+        if (isNew) {
+            // Plain books compare no ids, and other books are read anew.
+            row.setId(0L);
+            payment.change(job.getId(), books -> books.with(Outflows.of(row)));
+        }
+        return isNew;
     }
 
     /** For reading; changes go through the other methods. */
@@ -205,10 +254,9 @@ public final class LockedOutflow {
         boolean onItsPayment = job != null
                 && (!idsDecide
                         || paymentIds.isEmpty()
-                        || sql.fetchExists(
-                                PAYMENTS,
-                                Balances.is(job.getScope(), job.getPaymentId()),
-                                PAYMENTS.PROVIDER_PAYMENT_ID.in(paymentIds)));
+                        || paymentIds.contains(LockedPayment.lockExisting(sql, job.getScope(), job.getPaymentId())
+                                .row
+                                .getProviderPaymentId()));
         if (onItsPayment) {
             pay(Objects.requireNonNull(job));
         } else if (!paymentIds.isEmpty()) {
@@ -221,9 +269,9 @@ public final class LockedOutflow {
                     .set(OUTFLOWS.OTHER_PAYMENT_ID, row.getOtherPaymentId())
                     .where(OUTFLOWS.ID.eq(row.getId()))
                     .execute();
-            List<PaymentsRecord> named =
-                    Outflows.lockPayments(sql, row.getProvider(), row.getProviderAccount(), paymentIds);
-            belongTo(named.isEmpty() ? null : named.getFirst());
+            List<LockedPayment> named =
+                    LockedPayment.lock(sql, row.getProvider(), row.getProviderAccount(), paymentIds);
+            belongTo(named.isEmpty() ? null : named.getFirst().row);
             if (!Outflows.isLinkTrusted(before)) {
                 payNone();
             }
@@ -317,7 +365,7 @@ public final class LockedOutflow {
                         && (ids.isEmpty() || Outflows.mayLackAnId(outflow().source(), ids)));
     }
 
-    /** Writes the row and its outgoing event. Call it once. Returns whether anything changed that our records rest on. */
+    /** Writes the row and its outgoing event, and tells its payment. Call it once. Returns whether anything changed that our records rest on. */
     public boolean save() {
         Outflow was = Outflows.of(before);
         // It may begin to count for its payment long after we first heard of it.
@@ -329,11 +377,13 @@ public final class LockedOutflow {
         }
         Outflow is = outflow();
         boolean moved = !paymentOf(before).equals(paymentOf(row));
-        changed = moved
+        boolean changed = moved
                 || !was.facts().equals(is.facts())
                 || was.isDismissedButInDoubt() != is.isDismissedButInDoubt()
                 || was.status().isOverdue() != is.status().isOverdue()
-                || (isEarlier(was, is) && (row.getBookedAt() == null || Outflows.isPaymentIrregular(sql, row)))
+                || (isEarlier(was, is)
+                        && (row.getBookedAt() == null
+                                || !Objects.requireNonNull(payment()).row.getPlain()))
                 || !Objects.equals(before.getBookedAt(), row.getBookedAt());
         // What operators said about it before does not cover another payment or amount.
         boolean isNew = moved
@@ -359,9 +409,31 @@ public final class LockedOutflow {
         if (changed || hinted) {
             row.setAttempt(row.getAttempt() + 1);
         }
-        row.update();
+        if (!row.equals(before)) {
+            tellPayments(changed, moved);
+            row.update();
+        }
         OutsideEvents.publish(sql, before, row, moved, now);
         return changed;
+    }
+
+    private void tellPayments(boolean changed, boolean moved) {
+        LockedPayment left = lockPayment(sql, before);
+        if (left != null && moved) {
+            left.recount();
+        }
+        LockedPayment payment = payment();
+        if (payment == null) {
+            return;
+        }
+        Long pays = row.getJobId();
+        if (!changed) {
+            payment.forgetBooks();
+        } else if (pays != null && (left == null || pays.equals(before.getJobId()))) {
+            payment.change(pays, books -> books.with(outflow()));
+        } else {
+            payment.recount();
+        }
     }
 
     private static boolean isEarlier(Outflow was, Outflow is) {
@@ -380,16 +452,9 @@ public final class LockedOutflow {
         return Outflows.of(before).isConfirmed() && !outflow().counts();
     }
 
-    /** The scope and id of its payment; empty if it has none. */
-    public List<String> payment() {
-        return paymentOf(row);
-    }
-
-    /** Recounts its payment, and the one that it has left, if {@link #save} changed anything. */
-    public void recount() {
-        if (changed) {
-            Balances.recountEach(sql, Stream.of(paymentOf(before), paymentOf(row)));
-        }
+    /** Null if it has no payment. */
+    public @Nullable LockedPayment payment() {
+        return lockPayment(sql, row);
     }
 
     private static List<String> paymentOf(OutflowsRecord row) {

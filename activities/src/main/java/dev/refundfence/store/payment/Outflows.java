@@ -16,9 +16,7 @@ import dev.refundfence.schema.tables.records.OutflowsRecord;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
-import dev.refundfence.store.database.PlainSql;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -75,11 +73,6 @@ public final class Outflows {
                 PAYMENTS.PROVIDER_ACCOUNT.eq(row.getProviderAccount()),
                 PAYMENTS.PROVIDER_PAYMENT_ID.in(told.providerPaymentIds()),
                 Balances.is(scope, paymentId).not());
-    }
-
-    static boolean isPaymentIrregular(DSLContext sql, OutflowsRecord row) {
-        return sql.fetchExists(
-                PAYMENTS, Balances.is(row.getScope(), row.getPaymentId()), PAYMENTS.IRREGULAR_OUTFLOWS.gt(0));
     }
 
     /** A refund made outside may have counted as unexplained money before the provider named it. Null if none counts. */
@@ -148,30 +141,6 @@ public final class Outflows {
         row.setOverdue(doubt != null && doubt.overdue());
     }
 
-    /** Books the usual refund, whose outflow nobody has reported before, with one statement. Returns false if one has. */
-    public static boolean tryToAddBooked(DSLContext sql, RefundJobsRecord job, Outflow.Source source, Instant now) {
-        // The server counts an inserted row as one and a changed row as two.
-        return 1
-                == PlainSql.execute(
-                        sql,
-                        "INSERT INTO outflows (provider, provider_account, kind, reference, scope, payment_id, job_id,"
-                                + " amount_minor, currency, source, state, proven, counted_at, confirmed_at, booked_at)"
-                                + " VALUES (?, ?, 'refund', ?, ?, ?, ?, ?, ?, ?, 'confirmed', 'succeeded', ?, ?, ?)"
-                                + " ON DUPLICATE KEY UPDATE attempt = attempt + 1",
-                        job.getProvider(),
-                        job.getProviderAccount(),
-                        job.getProviderRefundId(),
-                        job.getScope(),
-                        job.getPaymentId(),
-                        job.getId(),
-                        job.getAmountMinor(),
-                        job.getCurrency(),
-                        source.word(),
-                        now,
-                        now,
-                        now);
-    }
-
     /** The locked refund is no longer booked as any outflow. */
     public static void unbook(DSLContext sql, RefundJobsRecord job) {
         sql.update(OUTFLOWS)
@@ -191,26 +160,25 @@ public final class Outflows {
     }
 
     /** After the provider's result of a dispute: a loss that the caller has reported may be that very dispute. No look-up can tell, so it ends as a case. */
-    public static void doubtCallersLosses(DSLContext sql, PaymentsRecord payment) {
-        for (Outflow loss : Balances.books(sql, payment).outflows()) {
+    public static void doubtCallersLosses(LockedPayment payment) {
+        for (Outflow loss : payment.books().outflows()) {
             if (loss.source() == Outflow.Source.CALLER && loss.counts()) {
-                LockedOutflow outflow = LockedOutflow.lock(sql, loss.id());
+                LockedOutflow outflow = LockedOutflow.lock(payment.sql, loss.id());
                 outflow.hint(
                         outflow.outflow().status().hinted(ReportedRefund.Status.FAILED, false, true, outflow.now()));
                 outflow.save();
-                outflow.recount();
             }
         }
     }
 
     /** Makes a read of the payment due, without counting any money. */
-    public static void readAgain(DSLContext sql, PaymentsRecord payment) {
-        read(sql, payment, payment.getProviderPaymentId());
+    public static void readAgain(LockedPayment payment) {
+        read(payment.sql, payment.row, payment.row.getProviderPaymentId());
     }
 
     /** As {@link #readAgain}, and further reads follow until the contract's {@code pending-for} has passed. */
-    public static void keepReading(DSLContext sql, PaymentsRecord payment) {
-        read(sql, payment, Outflow.pollReference(payment.getProviderPaymentId()));
+    public static void keepReading(LockedPayment payment) {
+        read(payment.sql, payment.row, Outflow.pollReference(payment.row.getProviderPaymentId()));
     }
 
     private static void read(DSLContext sql, PaymentsRecord payment, String reference) {
@@ -227,11 +195,12 @@ public final class Outflows {
         if (providerPaymentIds.isEmpty()) {
             return;
         }
-        List<PaymentsRecord> named = lockPayments(sql, row.getProvider(), row.getProviderAccount(), providerPaymentIds);
+        List<LockedPayment> named =
+                LockedPayment.lock(sql, row.getProvider(), row.getProviderAccount(), providerPaymentIds);
         named.stream()
-                .filter(payment -> !(payment.getScope().equals(row.getScope())
-                        && payment.getPaymentId().equals(row.getPaymentId())))
-                .forEach(payment -> readAgain(sql, payment));
+                .filter(payment -> !(payment.row.getScope().equals(row.getScope())
+                        && payment.row.getPaymentId().equals(row.getPaymentId())))
+                .forEach(Outflows::readAgain);
         if (named.isEmpty()) {
             providerPaymentIds.stream()
                     .filter(id -> !paymentIds(row).contains(id))
@@ -246,15 +215,15 @@ public final class Outflows {
         unexplained.learn(
                 new ReportedRefund(providerPaymentId, List.of(providerPaymentId), null, Status.UNKNOWN), origin, null);
         unexplained.save();
-        unexplained.recount();
     }
 
     /** Counts a provider's word about a payment, and makes the read of that payment due. */
-    public static void hint(DSLContext sql, Origin origin, PaymentsRecord payment, PaymentHint hint) {
+    public static void hint(LockedPayment locked, Origin origin, PaymentHint hint) {
+        PaymentsRecord payment = locked.row;
         Money total = hint.refunded();
         Money unexplained = total;
         if (total != null && total.currency().equals(payment.getCurrency())) {
-            PaymentBooks books = Balances.books(sql, payment);
+            PaymentBooks books = locked.books();
             // A lower total may hide a return, and so may an equal one beside a new refund, and zero may be a refund
             // that was taken for a released rest.
             if (total.minor() > 0 && total.minor() == books.refundedAtProvider() && !books.expectsAChange()) {
@@ -263,7 +232,7 @@ public final class Outflows {
             unexplained = new Money(Math.min(books.unexplained(total.minor()), Money.MAX_MINOR), total.currency());
         }
         String reference = Outflow.unexplainedReference(payment.getProviderPaymentId(), hint.disputeId());
-        count(sql, origin, payment, reference, unexplained);
+        count(locked.sql, origin, payment, reference, unexplained);
     }
 
     /**
@@ -271,15 +240,14 @@ public final class Outflows {
      * and the total is 70.00. The other 30.00 were unknown to the checks before the send and may have paid the same debt, so they are a
      * case at once.
      */
-    public static void compareTotal(DSLContext sql, Origin origin, PaymentsRecord payment, Money total) {
-        PaymentBooks books = Balances.books(sql, payment);
+    public static void compareTotal(LockedPayment payment, Origin origin, Money total) {
+        PaymentBooks books = payment.books();
         if (books.unexplained(total.minor()) > 0 && !books.isDecided(total)) {
-            hint(sql, origin, payment, new PaymentHint(List.of(), total));
-            LockedOutflow excess =
-                    LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.UNEXPLAINED, payment.getProviderPaymentId());
+            hint(payment, origin, new PaymentHint(List.of(), total));
+            LockedOutflow excess = LockedOutflow.lockOrAdd(
+                    payment.sql, origin, Outflow.Kind.UNEXPLAINED, payment.row.getProviderPaymentId());
             excess.set(excess.outflow().status().overdue());
             excess.save();
-            excess.recount();
         }
     }
 
@@ -287,15 +255,13 @@ public final class Outflows {
     public static void uncollected(DSLContext sql, Origin origin, WebhookMessage.Uncollected event) {
         String id = event.providerPaymentId();
         String reference = Outflow.uncollectedReference(id, event.eventType());
-        PaymentsRecord payment =
-                sql.fetchOne(PAYMENTS, Balances.is(new Payment.At(origin.provider(), origin.account(), id)));
-        if (payment != null && !isOnlyTheRest(event.amount(), payment)) {
-            count(sql, origin, payment, reference, null);
+        LockedPayment payment = LockedPayment.lock(sql, new Payment.At(origin.provider(), origin.account(), id));
+        if (payment != null && !isOnlyTheRest(event.amount(), payment.row)) {
+            count(sql, origin, payment.row, reference, null);
         } else if (payment == null && event.wasAuthorised()) {
             LockedOutflow orphan = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.UNEXPLAINED, reference);
             orphan.learn(new ReportedRefund(reference, List.of(id), event.amount(), Status.UNKNOWN), origin, null);
             orphan.save();
-            orphan.recount();
         }
     }
 
@@ -307,7 +273,6 @@ public final class Outflows {
             LockedOutflow outflow = LockedOutflow.lock(sql, id);
             outflow.set(OutflowStatus.NONE);
             outflow.save();
-            outflow.recount();
         }
     }
 
@@ -335,7 +300,6 @@ public final class Outflows {
         OutflowStatus status = was.counts() ? was.status() : OutflowStatus.NONE;
         outflow.hint(status.hinted(Status.UNKNOWN, false, true, outflow.now()));
         outflow.save();
-        outflow.recount();
     }
 
     /** Counts what was reported before this transaction registered the payment. Returns whether there is any. */
@@ -355,7 +319,8 @@ public final class Outflows {
                 .toList();
         for (long id : ids) {
             LockedOutflow outflow = LockedOutflow.lock(sql, id);
-            PaymentsRecord payment = sql.fetchSingle(PAYMENTS, Balances.is(at));
+            LockedPayment locked = Objects.requireNonNull(LockedPayment.lock(sql, at));
+            PaymentsRecord payment = locked.row;
             boolean isUncollected = Outflow.uncollectedBy(outflow.row().getReference()) != null;
             if (isUncollected && isOnlyTheRest(outflow.outflow().amount(), payment)) {
                 continue;
@@ -365,26 +330,13 @@ public final class Outflows {
                 outflow.setAmount(null);
             }
             outflow.save();
-            outflow.recount();
+
             // A file's reversal may be for a part only of a loss that we never heard of.
             if (outflow.outflow().kind() == Outflow.Kind.DISPUTE
                     && outflow.row().getCountedAt() == null) {
-                readAgain(sql, sql.fetchSingle(PAYMENTS, Balances.is(at)));
+                readAgain(locked);
             }
         }
         return !ids.isEmpty();
-    }
-
-    /** The registered ones among these payments. The lock waits for a payment that is being registered. */
-    public static List<PaymentsRecord> lockPayments(
-            DSLContext sql, String provider, String account, Collection<String> providerPaymentIds) {
-        return providerPaymentIds.isEmpty()
-                ? List.of()
-                : sql.selectFrom(PAYMENTS.forceIndex("uk_payments_one_owner"))
-                        .where(PAYMENTS.PROVIDER.eq(provider))
-                        .and(PAYMENTS.PROVIDER_ACCOUNT.eq(account))
-                        .and(PAYMENTS.PROVIDER_PAYMENT_ID.in(providerPaymentIds))
-                        .forUpdate()
-                        .fetch();
     }
 }

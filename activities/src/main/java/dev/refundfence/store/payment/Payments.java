@@ -13,6 +13,7 @@ import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.payment.Payments.StoredPayment;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
@@ -153,15 +154,14 @@ public final class Payments {
      */
     public Optional<StoredPayment> dispute(Scope scope, String paymentId, boolean disputed) {
         return transactions.write(sql -> {
-            sql.update(PAYMENTS)
-                    .set(PAYMENTS.DISPUTED, disputed)
-                    .set(PAYMENTS.DISPUTE_CLEARED_AT, disputed ? PAYMENTS.DISPUTE_CLEARED_AT : DatabaseClock.NOW)
-                    .where(PAYMENTS.SCOPE.eq(scope.value()))
-                    .and(PAYMENTS.PAYMENT_ID.eq(paymentId))
-                    .and(PAYMENTS.DISPUTED.ne(disputed))
-                    .execute();
-            return Optional.ofNullable(Balances.find(sql, scope.value(), paymentId))
-                    .map(StoredPayment::of);
+            LockedPayment payment = LockedPayment.lock(sql, scope.value(), paymentId);
+            if (payment != null && payment.row.getDisputed() != disputed) {
+                payment.row.setDisputed(disputed);
+                if (!disputed) {
+                    payment.row.setDisputeClearedAt(DatabaseClock.read(sql));
+                }
+            }
+            return Optional.ofNullable(payment).map(locked -> StoredPayment.of(locked.row));
         });
     }
 
@@ -184,6 +184,7 @@ public final class Payments {
     }
 
     private static RegisterAnswer insert(DSLContext sql, Payment payment) {
+        LockedPayment.takeFirstLock(sql);
         sql.insertInto(PAYMENTS)
                 .set(PAYMENTS.SCOPE, payment.scope().value())
                 .set(PAYMENTS.PAYMENT_ID, payment.paymentId())
@@ -197,9 +198,11 @@ public final class Payments {
         Payment.At at = payment.at();
         boolean changed = Outflows.adopt(sql, at);
         changed |= Disputes.applyEarlier(sql, at);
-        return new RegisterAnswer.Registered(
-                changed
-                        ? StoredPayment.of(sql.fetchSingle(PAYMENTS, Balances.is(at)))
-                        : new StoredPayment(payment, 0, 0, 0, 0, false));
+        if (!changed) {
+            return new RegisterAnswer.Registered(new StoredPayment(payment, 0, 0, 0, 0, false));
+        }
+        LockedPayment stored = Objects.requireNonNull(LockedPayment.lock(sql, at));
+        stored.write();
+        return new RegisterAnswer.Registered(StoredPayment.of(stored.row));
     }
 }

@@ -7,7 +7,6 @@ import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.schema.tables.records.OutflowsRecord;
-import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.store.database.PlainSql;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -26,13 +25,17 @@ public final class UnmatchedLines {
     private UnmatchedLines() {}
 
     /**
-     * Stores lines of a settlement file that match none of our refunds; at most 1,000. Those of other payments take three
+     * Stores lines of a settlement file that match none of our refunds; at most 1,000. Those of other payments take four
      * statements together.
      *
      * @return those that may be of our payments or differ from what is stored, which the caller must still
      *     {@linkplain LockedOutflow#learn apply}
      */
     public static List<ReportedRefund> add(DSLContext sql, Origin origin, List<ReportedRefund> lines) {
+        List<String> named = lines.stream()
+                .flatMap(line -> line.providerPaymentIds().stream())
+                .toList();
+        LockedPayment.lock(sql, origin.provider(), origin.account(), named);
         List<@Nullable Object> values = new ArrayList<>();
         for (ReportedRefund line : lines.stream()
                 .sorted(Comparator.comparing(ReportedRefund::providerRefundId))
@@ -62,11 +65,9 @@ public final class UnmatchedLines {
                         + " hinted_at) VALUES " + String.join(", ", Collections.nCopies(lines.size(), row))
                         + " ON DUPLICATE KEY UPDATE attempt = attempt",
                 values.toArray());
-        List<String> named = lines.stream()
-                .flatMap(line -> line.providerPaymentIds().stream())
-                .toList();
-        Set<String> ours = Outflows.lockPayments(sql, origin.provider(), origin.account(), named).stream()
-                .map(PaymentsRecord::getProviderPaymentId)
+        // Again, because a registration that began meanwhile may have missed these rows.
+        Set<String> ours = LockedPayment.lock(sql, origin.provider(), origin.account(), named).stream()
+                .map(payment -> payment.row.getProviderPaymentId())
                 .collect(Collectors.toSet());
         Map<String, OutflowsRecord> stored = sql.selectFrom(OUTFLOWS.forceIndex("uk_outflows_once"))
                 .where(Outflows.ofAccount(origin.provider(), origin.account(), Outflow.Kind.REFUND))

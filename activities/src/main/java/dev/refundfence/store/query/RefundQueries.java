@@ -13,11 +13,13 @@ import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Scope;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.rules.Hold;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.evidence.ObservationLog;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.RefundHistory;
+import dev.refundfence.store.job.Waits;
 import dev.refundfence.store.review.Approvals;
 import dev.refundfence.store.review.OtherRefunds;
 import dev.refundfence.store.review.Reviews;
@@ -25,6 +27,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jooq.Condition;
@@ -301,7 +304,7 @@ public final class RefundQueries {
                 evidence,
                 transitions,
                 resolutions,
-                row.getHold(),
+                Optional.ofNullable(Waits.hold(row)).map(Hold::word).orElse(null),
                 row.getRequestedBy(),
                 Approvals.decisions(sql, jobId));
     }

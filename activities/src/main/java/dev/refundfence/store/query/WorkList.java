@@ -17,6 +17,7 @@ import dev.refundfence.store.database.OperatorActions.Kind;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.WaitingRefunds;
+import dev.refundfence.store.job.Waits;
 import dev.refundfence.store.review.OtherRefunds;
 import dev.refundfence.store.review.Reviews;
 import java.math.BigDecimal;
@@ -150,7 +151,7 @@ public final class WorkList {
             Set<Long> asked = sql.select(REFUND_JOBS.ID)
                     .from(REFUND_JOBS)
                     .where(REFUND_JOBS.ID.in(items.stream().map(Item::id).toList()))
-                    .and(REFUND_JOBS.HOLD.eq(Hold.APPROVAL.word()))
+                    .and(REFUND_JOBS.WAITS_FOR.eq(Waits.cause(Hold.APPROVAL)))
                     .and(REFUND_JOBS.REQUESTED_BY.equalIgnoreCase(operator))
                     .fetchSet(REFUND_JOBS.ID);
             return items.stream()
@@ -197,15 +198,14 @@ public final class WorkList {
                     .fetch();
             int handled = 0;
             for (RefundJobsRecord row : open) {
-                int inserted = sql.insertInto(HANDLED_RETURNS)
-                        .set(HANDLED_RETURNS.JOB_ID, row.getId())
-                        .set(HANDLED_RETURNS.HANDLED_BY, operator)
-                        .set(HANDLED_RETURNS.REASON, reason)
-                        .set(HANDLED_RETURNS.AT, DatabaseClock.NOW)
-                        .onDuplicateKeyIgnore()
-                        .execute();
-                if (inserted > 0) {
-                    Jobs.markReturnHandled(sql, row.getId());
+                if (Jobs.markReturnHandled(sql, row.getId())) {
+                    sql.insertInto(HANDLED_RETURNS)
+                            .set(HANDLED_RETURNS.JOB_ID, row.getId())
+                            .set(HANDLED_RETURNS.HANDLED_BY, operator)
+                            .set(HANDLED_RETURNS.REASON, reason)
+                            .set(HANDLED_RETURNS.AT, DatabaseClock.NOW)
+                            .onDuplicateKeyIgnore()
+                            .execute();
                     OperatorActions.record(
                             sql, new Action(operator, Kind.HANDLE_RETURN, About.refund(row), null, reason));
                     handled++;

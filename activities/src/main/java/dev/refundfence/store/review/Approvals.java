@@ -24,7 +24,7 @@ import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.LockedRefund;
 import dev.refundfence.store.job.Transitions;
 import dev.refundfence.store.job.WaitingRefunds;
-import dev.refundfence.store.payment.Balances;
+import dev.refundfence.store.job.Waits;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -162,7 +162,7 @@ public final class Approvals {
                     .from(WaitingRefunds.rows(ids.apply(sql)))
                     .straightJoin(PAYMENTS)
                     .on(PAYMENTS.SCOPE.eq(REFUND_JOBS.SCOPE), PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))
-                    .where(REFUND_JOBS.HOLD.eq(Hold.APPROVAL.word()))
+                    .where(REFUND_JOBS.WAITS_FOR.eq(Waits.cause(Hold.APPROVAL)))
                     .orderBy(REFUND_JOBS.WAITING_SINCE, REFUND_JOBS.ID)
                     .limit(limit)
                     .fetch();
@@ -209,8 +209,7 @@ public final class Approvals {
             if (row.getRequestedBy() != null && !staff.has(row.getRequestedBy(), Staff.Role.REVIEWER)) {
                 return Answer.AUTHOR_REMOVED;
             }
-            long outside = Balances.lock(refund.sql, row.getScope(), row.getPaymentId())
-                    .getOutsideMinor();
+            long outside = refund.payment.row.getOutsideMinor();
             OtherRefunds others =
                     OtherRefunds.of(refund.sql, List.of(row.getId())).getOrDefault(row.getId(), OtherRefunds.NONE);
             if (!digest.equals(shownDigest(orderDigest(refund), outside, others))) {
@@ -223,7 +222,7 @@ public final class Approvals {
             Holds.update(refund);
             if (row.getRequestedBy() != null) {
                 // What is a case depends on which refunds the approver was shown.
-                Balances.recount(refund.sql, row.getScope(), row.getPaymentId());
+                refund.payment.recount();
             }
             boolean isOverLimit = refund.row.getRequestedBy() != null
                     && limits.count(refund.sql, Jobs.request(refund.row), refund.now()) != null;

@@ -11,9 +11,7 @@ import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.rules.DifferenceRules;
 import dev.refundfence.rules.Outflow.Kind;
-import dev.refundfence.rules.SendRules.Unseen;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
-import dev.refundfence.store.job.UnansweredSends;
 import dev.refundfence.store.job.UnplacedRefunds;
 import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
 import dev.refundfence.store.review.ResolutionAnswer.Refused;
@@ -59,8 +57,7 @@ record ReadRules(Situation situation, ProviderContract contract) {
     }
 
     private boolean hasTheTurn() {
-        return situation.job() != null
-                && situation.row().getId().equals(situation.payment().getTurnJobId());
+        return situation.job() != null && situation.refund().hasTurn();
     }
 
     // Nothing tells us when a send without a key is carried out after the review has opened.
@@ -98,10 +95,13 @@ record ReadRules(Situation situation, ProviderContract contract) {
         // The payment is locked, so no look-up can place a refund on it between its books and this statement.
         if (UnplacedRefunds.ofAnyAmount(situation.sql(), situation.row()).areAwaited(contract, askedAt)) {
             return new Refused(
-                    Obstacle.MAY_BE_PAID, Unseen.UNPLACED_REFUND.text() + ": try again when it has been looked up");
+                    Obstacle.MAY_BE_PAID,
+                    "a refund was reported whose payment is not known yet: try again when it has been looked up");
         }
-        return UnansweredSends.mayArrive(situation.sql(), situation.row(), contract, askedAt)
-                ? new Refused(Obstacle.MAY_BE_PAID, Unseen.UNANSWERED_SEND.text() + ": try again later")
+        return situation.books().mayUnansweredSendArrive(situation.refund(), contract, askedAt)
+                ? new Refused(
+                        Obstacle.MAY_BE_PAID,
+                        "a send of another refund of this payment got no answer, and may still be carried out: try again later")
                 : null;
     }
 

@@ -21,9 +21,9 @@ import dev.refundfence.store.job.EvidenceRule;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.LockedRefund;
 import dev.refundfence.store.job.Transitions;
-import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.payment.Cases;
 import dev.refundfence.store.payment.LockedOutflow;
+import dev.refundfence.store.payment.LockedPayment;
 import dev.refundfence.store.payment.Origin;
 import dev.refundfence.store.payment.Outflows;
 import dev.refundfence.store.review.ResolutionAnswer.Applied;
@@ -33,8 +33,7 @@ import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a resolution that its rules have allowed under the same locks. An outflow is locked after its payment here, which is out of
- * order; the server ends the rare deadlock, and the transaction is tried again.
+ * Writes a resolution that its rules have allowed under the same locks.
  *
  * @param locked the refund that the resolution is about, or that its outflow pays; null if neither
  */
@@ -74,7 +73,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
         Situation situation = rules.situation();
         if (situation.isShort(situation.storedCase(caseId))) {
             // Any of them may stand in for the missing money.
-            Cases.watchOutflows(sql(), situation.payment(), any -> true);
+            Cases.watchOutflows(payment(), any -> true);
         }
     }
 
@@ -89,7 +88,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
     // No webhook would tell of a refund in the dashboard, which may still be pending or may not show yet.
     private void watchBesideTransfer() {
         if (rules.contract().goesByDifference()) {
-            Outflows.keepReading(sql(), rules.situation().payment());
+            Outflows.keepReading(payment());
         }
     }
 
@@ -117,7 +116,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
                 if (cause == Cause.BOTH_OWED) {
                     answerBothOwed();
                     if (!rules.resumesSend()) {
-                        Balances.recount(sql(), row.getScope(), row.getPaymentId());
+
                         return;
                     }
                 }
@@ -201,6 +200,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
                 .set(SUSPECT_ANSWERS.PAID, paid)
                 .set(SUSPECT_ANSWERS.AT, DatabaseClock.NOW)
                 .execute();
+        payment().recount();
     }
 
     /** The transfer that counts for the refund already, or else this proposal's own. */
@@ -237,6 +237,10 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
         PaymentsRecord payment = rules.situation().payment();
         return new Origin(
                 payment.getProvider(), payment.getProviderAccount(), Outflow.Source.OPERATOR, Origin.Grade.HINT, true);
+    }
+
+    private LockedPayment payment() {
+        return rules.situation().lockedPayment();
     }
 
     private DSLContext sql() {

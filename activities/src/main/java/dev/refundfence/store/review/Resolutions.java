@@ -21,6 +21,7 @@ import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.LockedRefund;
 import dev.refundfence.store.job.RefundHistory;
 import dev.refundfence.store.payment.Balances;
+import dev.refundfence.store.payment.LockedPayment;
 import dev.refundfence.store.payment.Outflows;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.ResolutionAnswer.Applied;
@@ -317,20 +318,21 @@ public final class Resolutions {
     private static @Nullable Locked lock(
             DSLContext sql, Subject subject, @Nullable Long outflow, ReadRules.@Nullable Read read) {
         if (subject instanceof Subject.OfPayment(Scope scope, String paymentId)) {
-            if (Balances.find(sql, scope.value(), paymentId) == null) {
+            LockedPayment payment = LockedPayment.lock(sql, scope.value(), paymentId);
+            if (payment == null) {
                 return null;
             }
             Long pays = sql.fetchValue(
                     OUTFLOWS.JOB_ID, OUTFLOWS.ID.eq(outflow).and(Outflows.ofPayment(scope.value(), paymentId)));
             LockedRefund refund = pays == null ? null : LockedRefund.lock(sql, pays);
-            return new Locked(refund, Situation.read(sql, Balances.lock(sql, scope.value(), paymentId), null), read);
+            return new Locked(refund, Situation.read(sql, payment.row, null), read);
         }
         LockedRefund refund = LockedRefund.lock(sql, ((Subject.OfRefund) subject).key());
         if (refund == null) {
             return null;
         }
-        PaymentsRecord payment = Balances.lock(sql, refund.row.getScope(), refund.row.getPaymentId());
-        return new Locked(refund, Situation.read(sql, payment, new Situation.Job(refund.row, refund.history())), read);
+        return new Locked(
+                refund, Situation.read(sql, refund.payment.row, new Situation.Job(refund.row, refund.history())), read);
     }
 
     private static @Nullable Situation peek(DSLContext sql, Subject subject) {

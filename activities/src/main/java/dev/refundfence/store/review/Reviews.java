@@ -150,7 +150,7 @@ public final class Reviews {
             Select<Record1<Long>> proposalIds) {
         Condition inReview = REFUND_JOBS.STATE.isNotDistinctFrom(RefundState.MANUAL_REVIEW.word());
         Select<Record> all = listed(
-                        REFUND_JOBS.REVIEW_REASON, REFUND_JOBS.AMOUNT_MINOR, REFUND_JOBS.UPDATED_AT, waiting())
+                        REFUND_JOBS.REVIEW_REASON, REFUND_JOBS.AMOUNT_MINOR, REFUND_JOBS.WAITING_SINCE, waiting())
                 .from(WaitingRefunds.rows(refunds)
                         .straightJoin(PAYMENTS)
                         .on(isPayment(REFUND_JOBS.SCOPE, REFUND_JOBS.PAYMENT_ID)))

@@ -21,6 +21,7 @@ import dev.refundfence.store.job.RefundHistory;
 import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.payment.Cases;
 import dev.refundfence.store.payment.DisputeReports;
+import dev.refundfence.store.payment.LockedPayment;
 import dev.refundfence.store.payment.Outflows;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -33,7 +34,7 @@ import org.jooq.Record1;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The facts that a decision rests on. They are consistent if the refund and the payment were locked before they were read.
+ * The facts that a decision rests on. They are consistent if the payment was locked before they were read.
  *
  * @param disputed by the payment's flag or by the provider's word, which the caller cannot clear
  * @param job null for a decision about the payment
@@ -71,7 +72,13 @@ record Situation(
 
     /** The same, after this transaction has changed something. */
     Situation readAgain() {
+        lockedPayment().write();
         return read(sql, payment, job);
+    }
+
+    /** Only in a transaction that decides. */
+    LockedPayment lockedPayment() {
+        return LockedPayment.lockExisting(sql, payment.getScope(), payment.getPaymentId());
     }
 
     /** The same facts, for the refund that this outflow pays; null if it pays none or is not of this payment. */

@@ -162,7 +162,7 @@ class TransactionTest {
 
     private static void crossing(String mine, String yours, CyclicBarrier bothHoldOne, AtomicInteger rounds) {
         boolean[] met = {false};
-        store.transactions.write(sql -> {
+        new Transactions(store.pool).write(sql -> {
             rounds.incrementAndGet();
             reserve(sql, mine, 1);
             if (!met[0]) {

@@ -18,7 +18,7 @@ import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.rules.BeginAnswer;
+import dev.refundfence.store.AnswerWord;
 import dev.refundfence.store.Blocked;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.Together;
@@ -163,7 +163,7 @@ class ClaimsTest {
                 store.transactions, StoreFixture::contract, provider -> "acct_other", StoreFixture.BEGIN_WITHIN);
 
         assertThat(calls.begin(claim.fence(), claim.refund().nextAction(), order -> "request"))
-                .isEqualTo(new BeginAnswer.Refused(StopReason.WRONG_ACCOUNT));
+                .satisfies(AnswerWord.stoppedBy(StopReason.WRONG_ACCOUNT));
         return store.writes.write(claim.fence()).refund().state();
     }
 

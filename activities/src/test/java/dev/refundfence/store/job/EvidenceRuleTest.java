@@ -12,10 +12,10 @@ import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
-import dev.refundfence.rules.BeginAnswer.Refused;
 import dev.refundfence.rules.Decision;
 import dev.refundfence.rules.Decision.Why;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.AnswerWord;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.evidence.OutcomeColumns;
 import dev.refundfence.store.payment.Payments.StoredPayment;
@@ -149,7 +149,7 @@ class EvidenceRuleTest {
 
         store.evidenceArrived(job, StoreFixture.succeeded(fence), true);
         Fence next = store.claimed(job);
-        assertThat(store.begin(next, RECONCILE)).isEqualTo(new Refused(StopReason.UNREAD_EVIDENCE));
+        assertThat(store.begin(next, RECONCILE)).satisfies(AnswerWord.stoppedBy(StopReason.LOOK_UP_FIRST));
         assertThat(store.writes.write(next).refund().state()).isEqualTo(RefundState.SUCCEEDED);
         assertThat(store.rows.unread(job)).isEmpty();
     }

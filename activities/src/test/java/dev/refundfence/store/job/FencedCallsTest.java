@@ -70,7 +70,7 @@ class FencedCallsTest {
     void begin_twice_lets_only_the_first_through() {
         Fence fence = store.held();
         assertThat(store.begin(fence, NextAction.SEND)).isInstanceOf(Begun.class);
-        assertThat(store.begin(fence, NextAction.SEND)).isEqualTo(new Refused(StopReason.ALREADY_BEGUN));
+        assertThat(store.begin(fence, NextAction.SEND)).isEqualTo(new BeginAnswer.AlreadyBegun());
     }
 
     @Test
@@ -80,23 +80,21 @@ class FencedCallsTest {
                 .mapToObj(i -> Together.call(() -> store.begin(fence, NextAction.SEND)))
                 .toList());
         assertThat(answers).filteredOn(Begun.class::isInstance).hasSize(1);
-        assertThat(answers)
-                .filteredOn(new Refused(StopReason.ALREADY_BEGUN)::equals)
-                .hasSize(11);
+        assertThat(answers).filteredOn(new BeginAnswer.AlreadyBegun()::equals).hasSize(11);
     }
 
     @Test
     void sender_that_wakes_after_a_takeover_does_not_send() {
         Fence lost = store.held();
         store.takenOver(lost);
-        assertThat(store.begin(lost, NextAction.SEND)).isEqualTo(new Refused(StopReason.SUPERSEDED));
+        assertThat(store.begin(lost, NextAction.SEND)).isEqualTo(new BeginAnswer.Superseded());
         assertThat(store.rows.attempt(lost).getCalledAt()).isNull();
     }
 
     @Test
     void claim_id_that_was_never_given_begins_nothing() {
         Fence fence = store.held();
-        assertThat(store.begin(Rows.foreign(fence), NextAction.SEND)).isEqualTo(new Refused(StopReason.SUPERSEDED));
+        assertThat(store.begin(Rows.foreign(fence), NextAction.SEND)).isEqualTo(new BeginAnswer.Superseded());
     }
 
     @Test
@@ -121,9 +119,10 @@ class FencedCallsTest {
                 store.transactions, StoreFixture::contract, provider -> "acct_other", StoreFixture.BEGIN_WITHIN);
         Fence send = store.held();
         Fence lookUp = store.takenOver(store.held());
-        assertThat(other.begin(send, NextAction.SEND, order -> "")).isEqualTo(new Refused(StopReason.WRONG_ACCOUNT));
+        assertThat(other.begin(send, NextAction.SEND, order -> ""))
+                .satisfies(AnswerWord.stoppedBy(StopReason.WRONG_ACCOUNT));
         assertThat(other.begin(lookUp, NextAction.RECONCILE, order -> ""))
-                .isEqualTo(new Refused(StopReason.WRONG_ACCOUNT));
+                .satisfies(AnswerWord.stoppedBy(StopReason.WRONG_ACCOUNT));
     }
 
     @Test
@@ -144,7 +143,7 @@ class FencedCallsTest {
     void disputed_payment_begins_no_send_but_look_ups() {
         Fence send = store.held();
         store.rows.dispute(store.rows.job(send.jobId()).getPaymentId());
-        assertThat(store.begin(send, NextAction.SEND)).isEqualTo(new Refused(StopReason.DISPUTED));
+        assertThat(store.begin(send, NextAction.SEND)).satisfies(AnswerWord.stoppedBy(StopReason.DISPUTED));
         Fence taken = store.takenOver(send);
         assertThat(store.begin(taken, NextAction.RECONCILE)).isInstanceOf(Begun.class);
     }
@@ -154,7 +153,7 @@ class FencedCallsTest {
         Fence again = resending(new Unknown("timeout"));
         // Key life 24 h, less 2 s slack, 6 s exchange and 1 h in flight.
         store.rows.changeTime(again.jobId(), REFUND_JOBS.FIRST_SENT_AT, "UTC_TIMESTAMP(6) - INTERVAL 82793 SECOND");
-        assertThat(store.begin(again, NextAction.SEND)).isEqualTo(new Refused(StopReason.KEY_TOO_OLD));
+        assertThat(store.begin(again, NextAction.SEND)).satisfies(AnswerWord.stoppedBy(StopReason.KEY_TOO_OLD));
         store.rows.changeTime(again.jobId(), REFUND_JOBS.FIRST_SENT_AT, "UTC_TIMESTAMP(6) - INTERVAL 82700 SECOND");
         assertThat(store.begin(again, NextAction.SEND)).isInstanceOf(Begun.class);
     }
@@ -177,11 +176,11 @@ class FencedCallsTest {
     void lease_that_does_not_cover_the_exchange_begins_nothing() {
         Fence fence = store.held();
         store.rows.changeTime(fence.jobId(), REFUND_JOBS.LEASE_UNTIL, "UTC_TIMESTAMP(6) + INTERVAL 5 SECOND");
-        assertThat(store.begin(fence, NextAction.SEND)).isEqualTo(new Refused(StopReason.LEASE_TOO_SHORT));
+        assertThat(store.begin(fence, NextAction.SEND)).satisfies(AnswerWord.stoppedBy(StopReason.STALLED));
         // A look-up may take three requests of six seconds each.
         Fence taken = store.takenOver(fence);
         store.rows.changeTime(fence.jobId(), REFUND_JOBS.LEASE_UNTIL, "UTC_TIMESTAMP(6) + INTERVAL 17 SECOND");
-        assertThat(store.begin(taken, NextAction.RECONCILE)).isEqualTo(new Refused(StopReason.LEASE_TOO_SHORT));
+        assertThat(store.begin(taken, NextAction.RECONCILE)).satisfies(AnswerWord.stoppedBy(StopReason.STALLED));
         assertThat(store.rows.attempt(taken).getCalledAt()).isNull();
     }
 
@@ -197,7 +196,7 @@ class FencedCallsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 6, ", "0, 13, CLAIM_TOO_OLD", "6, 0, CLAIM_TOO_OLD"})
+    @CsvSource({"0, 6, ", "0, 13, STALLED", "6, 0, STALLED"})
     void claim_may_grow_older_by_one_request_while_its_payment_is_read(int before, int during, StopReason reason) {
         ProviderContract reading = StoreFixture.CONTRACT
                 .with(new ProviderContract.Terms(false, true, Map.of(), true))
@@ -208,7 +207,7 @@ class FencedCallsTest {
         store.rows.goesBy(fence.jobId(), before + " SECOND");
 
         BeginAnswer answer = calls.begin(fence, NextAction.SEND, order -> "request");
-        if (FencedCalls.needsRead(answer)) {
+        if (answer instanceof BeginAnswer.ReadFirst) {
             store.rows.goesBy(fence.jobId(), during + " SECOND");
             Money plenty =
                     new Money(Money.MAX_MINOR, store.rows.job(fence.jobId()).getCurrency());
@@ -229,7 +228,7 @@ class FencedCallsTest {
                 new FencedCalls(store.transactions, any -> slow, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
 
         assertThat(calls.begin(store.held(), NextAction.SEND, order -> "request"))
-                .isEqualTo(new Refused(StopReason.LEASE_TOO_SHORT));
+                .satisfies(AnswerWord.stoppedBy(StopReason.STALLED));
     }
 
     @Test
@@ -239,10 +238,10 @@ class FencedCallsTest {
         Fence fence = store.held();
         store.rows.goesBy(fence.jobId(), "6 SECOND");
         assertThat(prompt.begin(fence, NextAction.SEND, order -> "request"))
-                .isEqualTo(new Refused(StopReason.CLAIM_TOO_OLD));
+                .satisfies(AnswerWord.stoppedBy(StopReason.STALLED));
         RefundStatus refund = store.writes.write(fence).refund();
         assertThat(refund.nextAction()).isEqualTo(NextAction.SEND);
-        assertThat(refund.reason()).isEqualTo("not sent: claim_too_old");
+        assertThat(refund.reason()).isEqualTo("not sent: the claim is too old for the rate limit that counted it");
         assertThat(store.rows.job(fence.jobId()).getFirstSentAt()).isNull();
     }
 
@@ -252,7 +251,7 @@ class FencedCallsTest {
         store.write(old, new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Why.because("again")));
         Fence again = store.claimed(old.jobId());
         store.answered(old, NextAction.SEND, StoreFixture.succeeded(old));
-        assertThat(store.begin(again, NextAction.SEND)).isEqualTo(new Refused(StopReason.UNREAD_EVIDENCE));
+        assertThat(store.begin(again, NextAction.SEND)).satisfies(AnswerWord.stoppedBy(StopReason.LOOK_UP_FIRST));
         assertThat(store.writes.write(again).refund().state()).isEqualTo(RefundState.SUCCEEDED);
     }
 
@@ -260,12 +259,12 @@ class FencedCallsTest {
     void unread_hint_stops_a_send_and_a_look_up_comes_next() {
         Fence fence = store.held();
         store.evidenceArrived(fence.jobId(), ProviderEvent.CHANGED, false);
-        assertThat(store.begin(fence, NextAction.SEND)).isEqualTo(new Refused(StopReason.UNREAD_EVIDENCE));
+        assertThat(store.begin(fence, NextAction.SEND)).satisfies(AnswerWord.stoppedBy(StopReason.LOOK_UP_FIRST));
         assertThat(store.writes.write(fence).refund().nextAction()).isEqualTo(NextAction.RECONCILE);
     }
 
     @ParameterizedTest
-    @CsvSource({"false, begun", "true, unread_evidence"})
+    @CsvSource({"false, begun", "true, look_up_first"})
     void look_up_begins_over_a_hint_and_not_over_a_proof(boolean proof, String answer) {
         Fence fence = store.takenOver(store.sending());
         store.evidenceArrived(fence.jobId(), StoreFixture.succeeded(fence), proof);

@@ -15,12 +15,12 @@ import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ProviderOutcome.Pending;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
-import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.CallReport;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.rules.BeginAnswer.Refused;
 import dev.refundfence.rules.Cause;
 import dev.refundfence.rules.Decision;
@@ -157,7 +157,7 @@ class FencedWritesTest {
         RefundJobsRecord before = store.rows.job(other.jobId());
         for (long row : List.of(other.jobId(), Long.MAX_VALUE)) {
             Fence restored = new Fence(row, own.attempt(), own.claimId());
-            assertThat(store.begin(restored, SEND)).isEqualTo(new Refused(StopReason.SUPERSEDED));
+            assertThat(store.begin(restored, SEND)).isEqualTo(new BeginAnswer.Superseded());
             assertThat(store.writes.write(restored)).isEqualTo(WriteAnswer.SUPERSEDED);
         }
         assertThat(store.rows.job(other.jobId())).isEqualTo(before);
@@ -268,7 +268,7 @@ class FencedWritesTest {
     void call_that_was_never_begun_is_not_sent_and_no_copy_can_begin_after_the_write() {
         Fence fence = store.held();
         assertThat(store.writes.write(fence).refund().nextAction()).isEqualTo(SEND);
-        assertThat(store.begin(fence, SEND)).isEqualTo(new Refused(StopReason.SUPERSEDED));
+        assertThat(store.begin(fence, SEND)).isEqualTo(new BeginAnswer.Superseded());
     }
 
     @ParameterizedTest

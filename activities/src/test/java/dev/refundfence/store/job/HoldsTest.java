@@ -18,6 +18,7 @@ import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.rules.Decision;
 import dev.refundfence.rules.Hold;
+import dev.refundfence.store.AnswerWord;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.operations.BacklogCounts;
@@ -72,7 +73,7 @@ class HoldsTest {
     @Test
     void time_on_hold_is_measured() {
         report(OPEN);
-        store.rows.execute("UPDATE refund_jobs SET updated_at = updated_at - INTERVAL 31 DAY");
+        store.rows.execute("UPDATE refund_jobs SET waiting_since = waiting_since - INTERVAL 31 DAY");
 
         assertThat(new BacklogCounts(store.transactions).read().longestHeld())
                 .containsEntry("approval", 0L)
@@ -83,7 +84,7 @@ class HoldsTest {
     void claim_sets_a_hold_that_nobody_has_set_and_the_sweep_lifts_one_that_nobody_has_lifted() {
         store.payments.dispute(StoreFixture.SHOP, payment, true);
         assertThat(store.claim(job).refund().dueIn()).isNull();
-        assertThat(store.rows.job(job).getHold()).isEqualTo("disputed");
+        assertThat(store.rows.job(job).getWaitsFor()).isEqualTo("held_disputed");
 
         store.payments.dispute(StoreFixture.SHOP, payment, false);
 
@@ -98,7 +99,7 @@ class HoldsTest {
         assertThat(store.rows.dueLane(job)).isEqualTo(Lane.SINGLE);
 
         Fence fence = store.claimed(job);
-        assertThat(store.begin(fence, NextAction.SEND)).isEqualTo(new BeginAnswer.Refused(StopReason.DISPUTE_LOST));
+        assertThat(store.begin(fence, NextAction.SEND)).satisfies(AnswerWord.stoppedBy(StopReason.DISPUTE_LOST));
         store.writes.write(fence);
 
         assertThat(store.rows.job(job).getFailureCode()).isEqualTo("dispute_lost");
@@ -130,11 +131,11 @@ class HoldsTest {
         store.write(first, new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Decision.Why.because("resend")));
 
         report(OPEN);
-        assertThat(store.rows.job(job).getHold()).isNull();
+        assertThat(store.rows.job(job).getWaitsFor()).isEqualTo("provider");
         report(LOST);
 
         Fence resend = store.claimed(job);
-        assertThat(store.begin(resend, NextAction.SEND)).isEqualTo(new BeginAnswer.Refused(StopReason.DISPUTE_LOST));
+        assertThat(store.begin(resend, NextAction.SEND)).satisfies(AnswerWord.stoppedBy(StopReason.DISPUTE_LOST));
         assertThat(store.writes.write(resend).refund().state()).isEqualTo(RefundState.READY);
     }
 
@@ -157,7 +158,7 @@ class HoldsTest {
         report(OPEN);
 
         assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancelAnswer.Cancelled.class);
-        assertThat(store.rows.job(job).getHold()).isNull();
+        assertThat(store.rows.job(job).getWaitsFor()).isNull();
     }
 
     @Test

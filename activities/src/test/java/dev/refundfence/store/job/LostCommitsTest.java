@@ -17,6 +17,7 @@ import dev.refundfence.refund.Fence;
 import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.rules.BeginAnswer.Begun;
 import dev.refundfence.rules.BeginAnswer.Refused;
+import dev.refundfence.store.AnswerWord;
 import dev.refundfence.store.InMemoryRegistry;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.operations.DatabaseWatch;
@@ -28,6 +29,7 @@ import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
 import dev.refundfence.store.review.ReviewFixture;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -40,7 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What happens to refunds after an adoption. The lease is 10 minutes, a request is in flight for an hour, and a key lives for a day. */
 @Tag("service")
 class LostCommitsTest {
-    private static final Refused LOOK_UP_FIRST = new Refused(StopReason.SEND_MAY_BE_LOST);
+    private static final Consumer<BeginAnswer> LOOK_UP_FIRST = AnswerWord.stoppedBy(StopReason.LOOK_UP_FIRST);
 
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();
@@ -120,7 +122,7 @@ class LostCommitsTest {
     @Test
     void new_refund_may_be_a_lost_one_and_is_sent_only_when_it_is_absent_after_every_lost_send_must_show() {
         long job = acceptedAfterTheLoss();
-        assertThat(tryToSend(job)).isEqualTo(LOOK_UP_FIRST);
+        assertThat(tryToSend(job)).satisfies(LOOK_UP_FIRST);
         for (int minutes = 0; minutes < 55; minutes += 27) {
             assertThat(lookUp(job, new NotFound("key"))).isEqualTo("reconcile");
             passes("27 MINUTE", job);
@@ -173,8 +175,7 @@ class LostCommitsTest {
                 new FencedCalls(store.transactions, any -> listing, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
         store.rows.isDue(job);
 
-        assertThat(calls.begin(store.claimed(job), SEND, order -> "request"))
-                .isEqualTo(new Refused(StopReason.PAYMENT_UNREAD));
+        assertThat(calls.begin(store.claimed(job), SEND, order -> "request")).isInstanceOf(BeginAnswer.ReadFirst.class);
     }
 
     @Test
@@ -182,7 +183,7 @@ class LostCommitsTest {
         Fence held = store.held();
         failOver();
 
-        assertThat(store.begin(held, SEND)).isEqualTo(LOOK_UP_FIRST);
+        assertThat(store.begin(held, SEND)).satisfies(LOOK_UP_FIRST);
     }
 
     @Test
@@ -205,14 +206,14 @@ class LostCommitsTest {
 
         failOver();
 
-        assertThat(tryToSend(job)).isEqualTo(LOOK_UP_FIRST);
+        assertThat(tryToSend(job)).satisfies(LOOK_UP_FIRST);
     }
 
     @Test
     void doubt_about_new_refunds_ends_after_thirty_days() {
         failOver();
         passes("30 DAY");
-        assertThat(tryToSend(store.accepted())).isEqualTo(LOOK_UP_FIRST);
+        assertThat(tryToSend(store.accepted())).satisfies(LOOK_UP_FIRST);
         passes("11 MINUTE");
         assertThat(tryToSend(store.accepted())).isInstanceOf(Begun.class);
     }
@@ -259,7 +260,7 @@ class LostCommitsTest {
         cancel(held.jobId());
         watch.check();
 
-        assertThat(store.begin(held, SEND)).isEqualTo(new Refused(StopReason.CANCEL_REQUESTED));
+        assertThat(store.begin(held, SEND)).satisfies(AnswerWord.stoppedBy(StopReason.DATABASE_IN_DOUBT));
     }
 
     @Test
@@ -273,7 +274,7 @@ class LostCommitsTest {
 
         assertThat(decide(job, Resolution.SEND_AGAIN)).isInstanceOf(ResolutionAnswer.Applied.class);
 
-        assertThat(tryToSend(job)).isEqualTo(LOOK_UP_FIRST);
+        assertThat(tryToSend(job)).satisfies(LOOK_UP_FIRST);
     }
 
     @Test
@@ -284,7 +285,7 @@ class LostCommitsTest {
         String paid = store.transactions.read(sql -> "" + sql.fetchValue("SELECT reference FROM outflows"));
 
         long job = store.accepted(payment);
-        assertThat(tryToSend(job)).isEqualTo(LOOK_UP_FIRST);
+        assertThat(tryToSend(job)).satisfies(LOOK_UP_FIRST);
         lookUp(job, new ProviderOutcome.Succeeded(paid));
 
         assertThat(store.rows.job(job).getState()).isEqualTo("succeeded");
@@ -308,7 +309,7 @@ class LostCommitsTest {
         failOver();
         passes("2 HOUR", job);
         decide(job, Resolution.SEND_AGAIN);
-        assertThat(tryToSend(job)).isEqualTo(LOOK_UP_FIRST);
+        assertThat(tryToSend(job)).satisfies(LOOK_UP_FIRST);
 
         assertThat(confirmAbsence(job)).isEqualTo("lost_commits");
         decide(job, Resolution.SEND_AGAIN);
@@ -325,7 +326,7 @@ class LostCommitsTest {
 
         assertThat(new Holds(store.transactions).liftLeftOver(10)).containsExactly(job);
 
-        assertThat(tryToSend(job)).isEqualTo(LOOK_UP_FIRST);
+        assertThat(tryToSend(job)).satisfies(LOOK_UP_FIRST);
     }
 
     @Test
@@ -356,7 +357,7 @@ class LostCommitsTest {
         }
         failOver();
         if (firstSendIsLost) {
-            assertThat(tryToSend(job)).isEqualTo(LOOK_UP_FIRST);
+            assertThat(tryToSend(job)).satisfies(LOOK_UP_FIRST);
         }
         assertThat(lookUp(job, noMoney)).as("a lost send may not show yet").isEqualTo("reconcile");
         passes("2 HOUR", job);
@@ -376,13 +377,13 @@ class LostCommitsTest {
 
         assertThat(decide(job, Resolution.SEND_AGAIN)).isInstanceOf(ResolutionAnswer.Applied.class);
 
-        assertThat(tryToSend(job)).isEqualTo(LOOK_UP_FIRST);
+        assertThat(tryToSend(job)).satisfies(LOOK_UP_FIRST);
     }
 
     @ParameterizedTest
     @CsvSource({
         "accepted before, 2 HOUR, LOST_COMMITS",
-        "accepted after, 11 MINUTE, LOST_SEND_IN_FLIGHT",
+        "accepted after, 11 MINUTE, OTHER_MONEY_UNCONFIRMED",
         "accepted after, 2 HOUR,",
         "accepted after, 23 HOUR, LOST_COMMITS"
     })

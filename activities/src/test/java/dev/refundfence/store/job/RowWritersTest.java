@@ -23,19 +23,14 @@ class RowWritersTest {
     private static final Pattern STATEMENT =
             Pattern.compile("(update|insertInto|mergeInto|deleteFrom|delete|truncate)\\s*\\(\\s*REFUND_JOBS\\b"
                     + "|(?i:\\b(update|insert\\s+into|replace\\s+into|delete\\s+from)\\s+refund_jobs\\b)");
-    private static final Pattern THROUGH_THE_FENCE = Pattern.compile("refund\\s*\\.\\s*update\\(");
+
     private static final Pattern METHOD = Pattern.compile(
             "(?m)^ {4,8}(?!return |throw |else |new )[\\w<>?@.,\\[\\] ]*\\b\\w+>* (\\w+)\\([^;{]*?\\{$");
 
     @Test
     void every_statement_that_writes_a_refunds_row_is_in_the_documented_list_and_there_is_no_other()
             throws IOException {
-        assertThat(found(STATEMENT)).isEqualTo(documented("### The statements"));
-    }
-
-    @Test
-    void every_caller_of_the_fence_is_in_the_documented_list_and_there_is_no_other() throws IOException {
-        assertThat(found(THROUGH_THE_FENCE)).isEqualTo(documented("### Who goes through the fence"));
+        assertThat(found(STATEMENT)).isEqualTo(documented("## Who writes a refund's row"));
     }
 
     /** Class and method of each place in all modules' main code. */

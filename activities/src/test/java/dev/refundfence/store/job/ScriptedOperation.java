@@ -67,7 +67,7 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
     private String begin(Operation.Holder holder) {
         BeginAnswer answer =
                 session.calls.begin(fence(holder), kind(holder), order -> "request of " + order.providerKey());
-        return answer instanceof BeginAnswer.Refused refused ? refused.reason().word() : "begun";
+        return AnswerWord.of(answer);
     }
 
     private String hear(Operation.Holder holder, CallOutcome answer) {

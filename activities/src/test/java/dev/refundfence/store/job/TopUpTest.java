@@ -92,7 +92,7 @@ class TopUpTest {
     @Test
     void the_missing_sum_covers_more_refunds_than_a_gauge_counts() {
         store.queueCopiesOf(store.accepted(), WaitingRefunds.MOST);
-        store.asOwner("UPDATE refund_jobs SET low_balance_since = created_at");
+        store.asOwner("UPDATE refund_jobs SET waits_for = 'top_up'");
 
         assertThat(balances.list())
                 .extracting(LowBalance::refunds, LowBalance::missingMinor)
@@ -272,7 +272,7 @@ class TopUpTest {
         assertThat(begin(store.claimed(job), SEND))
                 .isInstanceOfSatisfying(
                         BeginAnswer.Refused.class,
-                        refused -> assertThat(refused.reason()).isEqualTo(StopReason.OUTSIDE_REPORTED));
+                        refused -> assertThat(refused.reason()).isEqualTo(StopReason.OTHER_MONEY_UNCONFIRMED));
     }
 
     @Test

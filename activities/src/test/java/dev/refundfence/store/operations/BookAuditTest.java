@@ -91,7 +91,7 @@ class BookAuditTest {
         assertThat(books.differences())
                 .contains(new BookDifference("outflows", "refund row " + -job, 0, 1_500))
                 .extracting(BookDifference::what)
-                .contains("outside_minor", "number of irregular outflows", "number of cases");
+                .contains("outside_minor", "plain", "number of cases");
         store.asOwner("UPDATE outflows SET job_id = -job_id WHERE job_id < 0");
     }
 

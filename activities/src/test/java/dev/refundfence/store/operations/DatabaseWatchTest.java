@@ -16,7 +16,7 @@ import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.rules.BeginAnswer.Begun;
-import dev.refundfence.rules.BeginAnswer.Refused;
+import dev.refundfence.store.AnswerWord;
 import dev.refundfence.store.InMemoryRegistry;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.PausePoint;
@@ -25,10 +25,10 @@ import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.Change;
 import dev.refundfence.store.operations.Standstills.Cause;
-import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.payment.Payments;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("service")
 class DatabaseWatchTest {
     private static final By ADA = new By("ada", "the old primary is gone");
-    private static final Refused CHANGED = new Refused(StopReason.DATABASE_CHANGED);
+    private static final Consumer<BeginAnswer> CHANGED = AnswerWord.stoppedBy(StopReason.DATABASE_IN_DOUBT);
     private static final String REWIND = "UPDATE heartbeats SET beat = beat - 1";
     private static final String PROMOTE = "UPDATE database_identity SET server = 'the old primary'";
 
@@ -93,7 +93,7 @@ class DatabaseWatchTest {
         Fence sent = store.sending();
         store.rows.execute(loss);
 
-        assertThat(send()).isEqualTo(CHANGED);
+        assertThat(send()).satisfies(CHANGED);
         assertThat(cancel()).isInstanceOf(CancelAnswer.InProgress.class);
         assertThat(store.begin(store.takenOver(sent), NextAction.RECONCILE)).isInstanceOf(Begun.class);
         assertThat(watch.check().state()).isEqualTo(UNADOPTED);
@@ -121,7 +121,7 @@ class DatabaseWatchTest {
         watch.check();
 
         assertThat(watch.check().state()).isEqualTo(UNADOPTED);
-        assertThat(send()).isEqualTo(CHANGED);
+        assertThat(send()).satisfies(CHANGED);
     }
 
     @Test
@@ -133,7 +133,7 @@ class DatabaseWatchTest {
         assertThat(anotherInstance().adopt(ADA, true)).isEqualTo(UNADOPTED);
 
         assertThat(watch.check().state()).isEqualTo(INTACT);
-        assertThat(send()).isEqualTo(new Refused(StopReason.SEND_MAY_BE_LOST));
+        assertThat(send()).satisfies(AnswerWord.stoppedBy(StopReason.LOOK_UP_FIRST));
         assertThat(owner().epoch()).isEqualTo(1);
     }
 
@@ -143,7 +143,7 @@ class DatabaseWatchTest {
         registry.replace(registry.read(), new Owner(owner().tables(), "the replica", 1, "other", 1, 0, false));
 
         assertThat(watch.check().state()).isEqualTo(REPLACED);
-        assertThat(send()).isEqualTo(new Refused(StopReason.DATABASE_UNCHECKED));
+        assertThat(send()).satisfies(AnswerWord.stoppedBy(StopReason.DATABASE_IN_DOUBT));
         assertThat(watch.adopt(ADA, true)).isEqualTo(REPLACED);
         assertThat(store.transactions.<Object>read(sql -> sql.fetchValue("SELECT MAX(at) FROM heartbeats")))
                 .as("its last sign of life")
@@ -157,7 +157,7 @@ class DatabaseWatchTest {
         watch.adopt(ADA, true);
         assertThat(watch.adopt(ADA, true)).as("a repeated command").isEqualTo(INTACT);
         store.rows.execute("UPDATE database_identity SET epoch = 0");
-        assertThat(send()).isEqualTo(CHANGED);
+        assertThat(send()).satisfies(CHANGED);
         DatabaseWatch restarted = anotherInstance();
         assertThat(restarted.check().state()).isEqualTo(UNADOPTED);
         assertThatThrownBy(() -> restarted.adopt(ADA, false)).isInstanceOf(DatabaseWatch.TransfersLostException.class);
@@ -192,7 +192,7 @@ class DatabaseWatchTest {
     void instance_without_a_recent_check_neither_sends_nor_cancels() {
         watch(store.transactions, Duration.ZERO).check();
 
-        assertThat(send()).isEqualTo(new Refused(StopReason.DATABASE_UNCHECKED));
+        assertThat(send()).satisfies(AnswerWord.stoppedBy(StopReason.DATABASE_IN_DOUBT));
         assertThat(cancel()).isInstanceOf(CancelAnswer.InProgress.class);
     }
 
@@ -309,13 +309,13 @@ class DatabaseWatchTest {
             case "pause" -> controls.change("other", Change.PAUSE, ADA);
             case "dispute" -> new Payments(store.transactions).dispute(new Scope(scope), payment, true);
             case "registration" -> store.payment();
-            default -> store.transactions.write(sql -> Balances.recount(sql, scope, payment));
+            default -> store.transactions.write(sql -> StoreFixture.recount(sql, scope, payment));
         }
         store.rows.execute("UPDATE heartbeats SET beat = " + before);
 
         controls.change("third", Change.PAUSE, ADA);
 
-        assertThat(send()).isEqualTo(CHANGED);
+        assertThat(send()).satisfies(CHANGED);
     }
 
     @Test
@@ -341,7 +341,7 @@ class DatabaseWatchTest {
         store.transactions.witnesses().allHaveChecked(1);
 
         patient.check();
-        assertThat(send()).isEqualTo(new Refused(StopReason.DATABASE_UNCHECKED));
+        assertThat(send()).satisfies(AnswerWord.stoppedBy(StopReason.DATABASE_IN_DOUBT));
         assertThat(cancel()).isInstanceOf(CancelAnswer.InProgress.class);
         other.check();
         patient.check();

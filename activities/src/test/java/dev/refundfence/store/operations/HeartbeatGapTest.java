@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.rules.BeginAnswer;
+import dev.refundfence.store.AnswerWord;
 import dev.refundfence.store.InMemoryRegistry;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.Transactions;
@@ -200,7 +201,7 @@ class HeartbeatGapTest {
         first.pauseIfUnadopted("adyen");
         first.pauseIfUnadopted("stripe");
         assertThat(first.obstacle()).isEqualTo(Cause.RESTORE_QUESTION_OPEN);
-        assertThat(send()).isEqualTo(new BeginAnswer.Refused(StopReason.DATABASE_CHANGED));
+        assertThat(send()).satisfies(AnswerWord.stoppedBy(StopReason.DATABASE_IN_DOUBT));
         assertThat(first.confirmNotRestored(since.minusSeconds(1), ANN))
                 .as("the answer to another question")
                 .isFalse();
@@ -241,7 +242,7 @@ class HeartbeatGapTest {
 
         assertThat(first.adopt(ANN, true)).isEqualTo(QUESTIONED);
 
-        assertThat(send()).isEqualTo(new BeginAnswer.Refused(StopReason.SEND_MAY_BE_LOST));
+        assertThat(send()).satisfies(AnswerWord.stoppedBy(StopReason.LOOK_UP_FIRST));
         assertThat(store.transactions.<Object>read(sql -> sql.fetchValue(
                         "SELECT COUNT(*) FROM database_identity WHERE lost_from < UTC_TIMESTAMP() - INTERVAL 8 HOUR"
                                 + " AND old_before > UTC_TIMESTAMP() AND silent_since IS NULL")))

@@ -41,7 +41,9 @@ final class Interleaving {
             Object result = invoke(store.pool, method, arguments);
             return result instanceof Connection connection ? stopping(connection) : result;
         });
-        String answer = first.apply(new Transactions(stopping));
+        var transactions = new Transactions(stopping);
+        transactions.failOnDeadlock();
+        String answer = first.apply(transactions);
         return secondAnswer == null ? List.of() : List.of(answer, secondAnswer.join());
     }
 

@@ -14,7 +14,7 @@ import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.ClaimAnswer.Result;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundRequest;
-import dev.refundfence.rules.BeginAnswer;
+import dev.refundfence.store.AnswerWord;
 import dev.refundfence.store.Blocked;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.Together;
@@ -227,7 +227,7 @@ class ApprovalsTest {
 
         store.asOwner("UPDATE refund_jobs SET amount_minor = 9000");
 
-        assertThat(store.begin(fence, NextAction.SEND)).isEqualTo(new BeginAnswer.Refused(StopReason.NOT_APPROVED));
+        assertThat(store.begin(fence, NextAction.SEND)).satisfies(AnswerWord.stoppedBy(StopReason.NOT_APPROVED));
     }
 
     @Test
@@ -236,7 +236,7 @@ class ApprovalsTest {
 
         approvals.approve(key, digest, "bob");
 
-        assertThat(store.rows.job(job).getHold()).isEqualTo("disputed");
+        assertThat(store.rows.job(job).getWaitsFor()).isEqualTo("held_disputed");
     }
 
     @Test

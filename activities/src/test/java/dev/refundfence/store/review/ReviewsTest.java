@@ -56,7 +56,7 @@ class ReviewsTest {
     void review_is_listed_with_its_reason_and_its_age() {
         ExpectedVersion review = store.inReview();
         store.rows.execute(
-                "UPDATE refund_jobs SET updated_at = updated_at - INTERVAL 2 HOUR WHERE id = " + review.jobId());
+                "UPDATE refund_jobs SET waiting_since = waiting_since - INTERVAL 2 HOUR WHERE id = " + review.jobId());
         OpenReview listed = listed(review.jobId());
         assertThat(listed.reason()).isEqualTo("outcome_unknown");
         assertThat(listed.state()).isEqualTo("manual_review");

@@ -7,7 +7,7 @@ public class DatabaseFailedException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    DatabaseFailedException(String message, Throwable cause) {
+    public DatabaseFailedException(String message, Throwable cause) {
         super(message, cause);
     }
 

@@ -24,6 +24,8 @@ public enum ReviewReason {
     AMOUNT_MISMATCH,
     /** No send reached the provider within {@code unknown-for}. */
     PROVIDER_UNREACHABLE,
+    /** Something on our side has kept the refund from being sent for {@code unknown-for}, such as stalled workers or a wrong setting. */
+    INTERNAL_FAULT,
     /** The payment is disputed, so no send may begin. */
     PAYMENT_DISPUTED,
     /** Money was given back in another way while the refund waited, and too little is left for it. */

@@ -1,6 +1,5 @@
 package dev.refundfence.store.job;
 
-import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 
 import dev.refundfence.core.NextAction;
@@ -9,66 +8,25 @@ import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ShownRefund;
-import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.CallResult;
 import dev.refundfence.rules.DifferenceRules;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.rules.RefundFacts;
-import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.evidence.Observation;
-import dev.refundfence.store.payment.Balances;
-import dev.refundfence.store.payment.Outflows;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * At a provider without keys, one refund of a payment at a time has the turn, so that a rise of the payment's total can be read as its
- * outcome. The turn has no lease: it outlasts a takeover and a review. All methods run under the refund's lock.
- */
-final class Turns {
+/** A look-up at a provider without keys: hands the payment's refunded total and the refund's send to {@link DifferenceRules}. */
+final class TotalLookUps {
 
-    private Turns() {}
-
-    /** Whether another refund of the payment has the turn. Certain only if the payment was locked before the history was read. */
-    static boolean isTakenByAnother(LockedRefund refund) {
-        Long turn = refund.history().turn();
-        return turn != null && !turn.equals(refund.row.getId());
-    }
-
-    /** Takes the turn for a send that begins, and stores its baseline with the claim. The payment must be locked. */
-    static void take(LockedRefund refund, RefundedTotal baseline, ProviderContract contract) {
-        refund.claim.setOnlyRefunder(contract.account().onlyRefunder());
-        set(refund, refund.row.getId());
-        refund.claim.setRefundedMinor(baseline.minor());
-        refund.claim.setPaymentRead(baseline.evidence());
-    }
-
-    /** Gives the turn up if the refund has closed, or if none of its sends can have been carried out. */
-    static void releaseIfOver(LockedRefund refund) {
-        if (refund.row.getId().equals(refund.history().turn())
-                && (refund.state().isClosed() || !refund.history().maySendHavePaid())) {
-            set(refund, null);
-            // No read could count a rise while this refund had the turn, and its request may still be carried out.
-            if (refund.state() != RefundState.SUCCEEDED && refund.history().maySendHavePaid()) {
-                Outflows.keepReading(refund.sql, refund.payment());
-            }
-        }
-    }
-
-    private static void set(LockedRefund refund, @Nullable Long job) {
-        refund.sql
-                .update(PAYMENTS)
-                .set(PAYMENTS.TURN_JOB_ID, job)
-                .where(Balances.is(refund.row.getScope(), refund.row.getPaymentId()))
-                .execute();
-    }
+    private TotalLookUps() {}
 
     /** The provider's reply that it has accepted our send; null if there is none. */
-    static ProviderOutcome.@Nullable Pending acceptance(RefundHistory history) {
+    private static ProviderOutcome.@Nullable Pending acceptance(RefundHistory history) {
         return pending(history, "send").findFirst().orElse(null);
     }
 
@@ -85,8 +43,7 @@ final class Turns {
         RefundJobsRecord row = refund.row;
         RefundHistory history = refund.history();
         RefundFacts facts = history.facts(row);
-        PaymentsRecord payment = refund.payment();
-        PaymentBooks books = Balances.books(refund.sql, payment);
+        PaymentBooks books = refund.payment.allBooks();
         RefundFacts.Call send = facts.openSends().stream()
                 .filter(call -> !call.isDeclined())
                 .findFirst()

@@ -1,0 +1,104 @@
+package dev.refundfence.store.job;
+
+import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
+import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.StopReason;
+import dev.refundfence.rules.Cause;
+import dev.refundfence.rules.RefundFacts;
+import dev.refundfence.rules.SendFacts;
+import dev.refundfence.schema.tables.records.PaymentsRecord;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.database.Transactions;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the {@link SendFacts} of a claimed refund. For the usual refund that takes no statement besides its lock and its history. */
+final class CallFacts {
+
+    private CallFacts() {}
+
+    /**
+     * @param contract null if this process is not configured for the refund's account
+     * @param beginWithin how long after its claim a call may begin
+     */
+    static SendFacts read(
+            LockedRefund refund, @Nullable ProviderContract contract, Duration beginWithin, PaymentRead read) {
+        RefundJobsRecord row = refund.row;
+        RefundHistory history = refund.history();
+        RefundFacts facts = history.facts(row);
+        RefundFacts.Call claim = history.claims().getLast().call();
+        boolean isSend = claim.kind() == NextAction.SEND;
+        return new SendFacts(
+                history.now(),
+                contract,
+                history.pause(),
+                new SendFacts.Database(
+                        history.database().mayBeBehind(),
+                        !Transactions.of(refund.sql).witnesses().holdsLease(),
+                        contract != null && history.mayLostKeyHaveExpired(row, contract)),
+                new SendFacts.Claim(
+                        claim.kind(),
+                        claim.claimedAt(),
+                        claim.claimedAt().plus(beginWithin),
+                        row.getLeaseUntil(),
+                        isSend ? !history.unread().isEmpty() : EvidenceRule.hasUnreadProof(refund)),
+                new SendFacts.Refund(
+                        row.getId(),
+                        facts,
+                        Holds.lacksApproval(refund),
+                        row.getCancelRequested(),
+                        row.getApprovalRequired() || history.wasInReview() || row.getClearedEpoch() > 0,
+                        history.wasInReview() ? overruled(refund) : Set.of(),
+                        facts.isRefusalUnexplained() && history.lastRefusal() == ReviewReason.REFUSAL_UNCLEAR),
+                new SendFacts.Payment(
+                        refund.books(),
+                        refund.payment.row.getDisputed(),
+                        isSend && contract != null
+                                ? UnplacedRefunds.ofSend(refund, contract, claim.claimedAt())
+                                : SendFacts.Unplaced.NONE,
+                        hasMissedADispute(refund, claim, read) ? PaymentRead.NONE : read));
+    }
+
+    /** Whether the caller has cleared the flag since the claim. That dispute may be newer than the read, and open or lost. */
+    private static boolean hasMissedADispute(LockedRefund refund, RefundFacts.Call claim, PaymentRead read) {
+        Instant clearedAt = refund.payment.row.getDisputeClearedAt();
+        return clearedAt != null && read instanceof PaymentRead.Shown && clearedAt.isAfter(claim.claimedAt());
+    }
+
+    /** The causes of the reviews that operators answered with a send. Such a send overrules no cause that they were not shown. */
+    private static Set<StopReason> overruled(LockedRefund refund) {
+        return refund.sql
+                .selectDistinct(REFUND_ATTEMPTS.STOP_REASON)
+                .from(REVIEW_RESOLUTIONS)
+                .join(REFUND_ATTEMPTS)
+                .on(REFUND_ATTEMPTS.JOB_ID.eq(REVIEW_RESOLUTIONS.JOB_ID))
+                .and(REFUND_ATTEMPTS.ATTEMPT.eq(REVIEW_RESOLUTIONS.ATTEMPT))
+                .where(REVIEW_RESOLUTIONS.JOB_ID.eq(refund.row.getId()))
+                .and(REVIEW_RESOLUTIONS.RESOLUTION.eq(Cause.SEND_AGAIN.word()))
+                .and(REVIEW_RESOLUTIONS.APPLIED_AT.isNotNull())
+                .and(REFUND_ATTEMPTS.STOP_REASON.isNotNull())
+                .fetchSet(row -> StopReason.of(row.value1()));
+    }
+
+    /** What to ask the provider. While a refund is unplaced the refunds are listed, because an unreported return could hide it in the total. */
+    static PaymentQuery query(LockedRefund refund, SendFacts.Unplaced unplaced) {
+        PaymentsRecord payment = refund.payment.row;
+        return new PaymentQuery(
+                payment.getProvider(),
+                payment.getProviderAccount(),
+                payment.getProviderPaymentId(),
+                Jobs.amount(refund.row),
+                refund.order().providerKey(),
+                unplaced == SendFacts.Unplaced.NONE ? refund.books().refundedAtProvider() : null,
+                new Money(payment.getCapturedMinor(), payment.getCurrency()));
+    }
+}

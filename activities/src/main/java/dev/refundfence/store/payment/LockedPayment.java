@@ -1,0 +1,248 @@
+package dev.refundfence.store.payment;
+
+import static dev.refundfence.schema.Tables.PAYMENTS;
+
+import dev.refundfence.rules.PaymentBooks;
+import dev.refundfence.schema.tables.records.PaymentsRecord;
+import dev.refundfence.store.database.PlainSql;
+import dev.refundfence.store.database.Transactions;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jooq.DSLContext;
+import org.jooq.exception.DataAccessException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A payment, locked for one transaction. Every transaction that can move or stop money takes this lock first, decides on the payment's
+ * {@link PaymentBooks}, and leaves the balance and the cases to {@link #write}, which runs before the commit. Not thread-safe.
+ *
+ * <p>A transaction waits only for its first lock, so two cannot wait for each other. For example, a webhook moves a refund from one
+ * payment to another, and the second payment is busy. The transaction then starts again, and locks both in the order of their ids.
+ */
+public final class LockedPayment {
+
+    /** What {@link #of(DSLContext, ResultSet)} reads from the start of a row. */
+    public static final String COLUMNS = PlainSql.columns(PAYMENTS) + ", UTC_TIMESTAMP(6)";
+
+    // MySQL's error for NOWAIT. MariaDB reports a lock-wait time-out.
+    private static final Set<Integer> BUSY = Set.of(3572, Transactions.LOCK_WAIT_TIMEOUT);
+
+    public final DSLContext sql;
+
+    /** Changes to it are written before the commit. */
+    public final PaymentsRecord row;
+
+    /** The database's time just before the lock was taken. */
+    public final Instant lockedAt;
+
+    private @Nullable PaymentBooks books;
+    private boolean needsRecount;
+
+    private LockedPayment(DSLContext sql, PaymentsRecord row, Instant lockedAt) {
+        this.sql = sql;
+        this.row = row;
+        this.lockedAt = lockedAt;
+    }
+
+    /** The payments that one transaction has locked. */
+    private static final class Locks {
+        final Map<Payment.At, LockedPayment> held = new HashMap<>();
+        boolean isFirst = true;
+
+        static Locks of(DSLContext sql) {
+            return (Locks) sql.data().computeIfAbsent(Locks.class, key -> new Locks());
+        }
+    }
+
+    /** Says that the transaction is about to take a lock. Returns whether that is its first, for which alone it may wait. */
+    public static boolean takeFirstLock(DSLContext sql) {
+        Locks locks = Locks.of(sql);
+        boolean isFirst = locks.isFirst;
+        locks.isFirst = false;
+        return isFirst;
+    }
+
+    /** Null if this caller has no such payment. */
+    public static @Nullable LockedPayment lock(DSLContext sql, String scope, String paymentId) {
+        for (LockedPayment held : Locks.of(sql).held.values()) {
+            if (held.row.getScope().equals(scope) && held.row.getPaymentId().equals(paymentId)) {
+                return held;
+            }
+        }
+        Supplier<List<Payment.At>> wanted = () -> Stream.ofNullable(Balances.find(sql, scope, paymentId))
+                .map(Balances::at)
+                .toList();
+        List<LockedPayment> found =
+                lock(sql, "payments WHERE scope = ? AND payment_id = ?", List.of(scope, paymentId), wanted);
+        return found.isEmpty() ? null : found.getFirst();
+    }
+
+    /** Locks a payment that exists. */
+    public static LockedPayment lockExisting(DSLContext sql, String scope, String paymentId) {
+        return Objects.requireNonNull(lock(sql, scope, paymentId), "payments are never deleted");
+    }
+
+    /** Null if it is not registered. */
+    public static @Nullable LockedPayment lock(DSLContext sql, Payment.At at) {
+        List<LockedPayment> found = lock(sql, at.provider(), at.account(), List.of(at.providerPaymentId()));
+        return found.isEmpty() ? null : found.getFirst();
+    }
+
+    /** Locks the registered ones among these payments of an account. A registration that is under way counts as a busy lock. */
+    public static List<LockedPayment> lock(
+            DSLContext sql, String provider, String account, Collection<String> providerPaymentIds) {
+        Map<Payment.At, LockedPayment> held = Locks.of(sql).held;
+        List<Payment.At> named = providerPaymentIds.stream()
+                .distinct()
+                .sorted()
+                .map(id -> new Payment.At(provider, account, id))
+                .toList();
+        List<Payment.At> missing =
+                named.stream().filter(at -> !held.containsKey(at)).toList();
+        if (!missing.isEmpty()) {
+            List<String> values = new ArrayList<>(List.of(provider, account));
+            missing.forEach(at -> values.add(at.providerPaymentId()));
+            String from = "payments FORCE INDEX (uk_payments_one_owner) WHERE provider = ? AND provider_account = ?"
+                    + " AND provider_payment_id IN (" + String.join(", ", Collections.nCopies(missing.size(), "?"))
+                    + ")";
+            lock(sql, from, values, () -> missing);
+        }
+        return named.stream().filter(held::containsKey).map(held::get).toList();
+    }
+
+    private static List<LockedPayment> lock(
+            DSLContext sql, String from, List<String> values, Supplier<List<Payment.At>> wanted) {
+        boolean mayWait = takeFirstLock(sql);
+        try {
+            List<LockedPayment> found = PlainSql.query(
+                    sql,
+                    "SELECT " + COLUMNS + " FROM " + from + (mayWait ? " FOR UPDATE" : " FOR UPDATE NOWAIT"),
+                    rows -> all(sql, rows),
+                    values.toArray());
+            return Objects.requireNonNullElse(found, List.of());
+        } catch (DataAccessException e) {
+            if (mayWait || !BUSY.contains(Transactions.errorCode(e))) {
+                throw e;
+            }
+            // A transaction concerns one account.
+            List<Payment.At> all = Stream.concat(wanted.get().stream(), Locks.of(sql).held.keySet().stream())
+                    .toList();
+            List<String> ids = all.stream().map(Payment.At::providerPaymentId).toList();
+            throw new Transactions.StartAgain(
+                    again -> lock(
+                            again, all.getFirst().provider(), all.getFirst().account(), ids),
+                    e);
+        }
+    }
+
+    private static List<LockedPayment> all(DSLContext sql, ResultSet rows) throws SQLException {
+        List<LockedPayment> payments = new ArrayList<>();
+        do {
+            payments.add(of(sql, rows));
+        } while (rows.next());
+        return payments;
+    }
+
+    /** The payment in a row that this transaction has selected for update, and that begins with the {@link #COLUMNS}. */
+    public static LockedPayment of(DSLContext sql, ResultSet selected) throws SQLException {
+        PaymentsRecord row = PlainSql.fill(new PaymentsRecord(), selected, 0);
+        Instant now = selected.getTimestamp(row.size() + 1).toInstant();
+        return Locks.of(sql).held.computeIfAbsent(Balances.at(row), at -> {
+            var payment = new LockedPayment(sql, row, now);
+            Transactions.beforeCommit(sql, payment::write);
+            return payment;
+        });
+    }
+
+    /** The books as this transaction has left them so far. Those of a plain payment have most refunds only as a sum. */
+    public PaymentBooks books() {
+        return books == null ? load(null) : books;
+    }
+
+    /** The same, with this refund of the payment by itself. */
+    public PaymentBooks books(long refundId) {
+        return books == null || books.find(refundId) == null ? load(refundId) : books;
+    }
+
+    /** The same, with every refund by itself. */
+    public PaymentBooks allBooks() {
+        return isSummed() ? Balances.books(sql, row) : books();
+    }
+
+    private PaymentBooks load(@Nullable Long refundId) {
+        books = isSummed() ? Balances.summedBooks(sql, row, refundId) : Balances.books(sql, row);
+        return books;
+    }
+
+    private boolean isSummed() {
+        return row.getPlain() && !needsRecount;
+    }
+
+    /** Spares the usual refund the statements of {@link #books}: its own have just shown that the books have no other row. */
+    public void hasOnly(PaymentBooks.Refund stored) {
+        if (books == null && isSummed()) {
+            books = Balances.summedBooks(row, List.of(stored), List.of());
+        }
+    }
+
+    /** Takes a new refund's amount from the balance. */
+    public void reserve(long amountMinor) {
+        row.setReservedMinor(row.getReservedMinor() + amountMinor);
+        books = null;
+    }
+
+    /**
+     * Applies a change of one refund or of its outflows to the balance. Call it just before the changed row is written, because the books
+     * may have to be read as they were.
+     */
+    public void change(long refundId, UnaryOperator<PaymentBooks> change) {
+        PaymentBooks after = isSummed() ? change.apply(books(refundId)) : null;
+        if (after != null && after.isPlain()) {
+            books = after;
+            Balances.set(row, after);
+        } else {
+            recount();
+        }
+    }
+
+    /** Has the balance and the cases computed anew from all rows before the commit. Call it for any other change that they rest on. */
+    public void recount() {
+        needsRecount = true;
+        books = null;
+    }
+
+    /** For a change that the books show, and that neither the balance nor a case rests on. */
+    void forgetBooks() {
+        books = null;
+    }
+
+    /** Stores the balance and the cases. Call it early only to read the stored cases in the same transaction. */
+    public void write() {
+        if (needsRecount) {
+            PaymentBooks all = books();
+            Balances.set(row, all);
+            Cases.store(sql, row, all.cases());
+            needsRecount = false;
+            books = row.getPlain() ? null : all;
+        }
+        if (row.touched()) {
+            List<@Nullable Object> values = new ArrayList<>();
+            String text = "UPDATE payments" + PlainSql.assignments(values, row) + " WHERE scope = ? AND payment_id = ?";
+            Collections.addAll(values, row.getScope(), row.getPaymentId());
+            PlainSql.execute(sql, text, values.toArray());
+            row.touched(false);
+        }
+    }
+}
