@@ -39,8 +39,12 @@ final class RefundProbe implements AutoCloseable {
     private final WorkflowClient workflows;
 
     RefundProbe(Stack stack) {
+        this(stack, stack.client().scope());
+    }
+
+    RefundProbe(Stack stack, String scope) {
         SchemaAccess schema = stack.applicationSchema();
-        scope = stack.client().scope();
+        this.scope = scope;
         // No pool, because pooled connections would not survive a killed server.
         owner = JdbcClient.create(Invariants.asOwner(schema));
         application = JdbcClient.create(new DriverManagerDataSource(schema.url(), schema.user(), schema.password()));

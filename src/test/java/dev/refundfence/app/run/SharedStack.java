@@ -50,12 +50,14 @@ final class SharedStack {
     static {
         Map<String, String> others = new HashMap<>();
         try {
-            for (String name : List.of("adyen", "paypal", "mollie", "ecpay")) {
+            for (String name : List.of("adyen", "paypal", "mollie", "ecpay", "linepay")) {
                 OTHERS.put(name, StandIn.start(name));
                 others.putAll(OTHERS.get(name).environment(name));
             }
             // Else a lost reply would reach a person only after an hour.
             others.put("REFUNDS_PROVIDERS_ECPAY_CONTRACT_MAX_IN_FLIGHT", "1s");
+            others.put("REFUNDS_PROVIDERS_LINEPAY_CONTRACT_MAX_IN_FLIGHT", "1s");
+            others.put("REFUNDS_PROVIDERS_LINEPAY_CONTRACT_ONLY_REFUNDER", "true");
             for (String name : List.of("STRIPE", "ADYEN", "PAYPAL", "MOLLIE")) {
                 others.put("REFUNDS_PROVIDERS_" + name + "_SEND_REASON", "true");
                 others.put("REFUNDS_PROVIDERS_" + name + "_ORDER_NUMBER_FROM", "metadata.order");
@@ -98,6 +100,8 @@ final class SharedStack {
                                         "sso-shop",
                                         "mass-shop",
                                         "small-shop",
+                                        "costs",
+                                        "rules",
                                         "thief"))
                         .with("REFUNDS_OPERATORS_2_NAME", VIEWER.name())
                         .with("REFUNDS_OPERATORS_2_PASSWORD", "{noop}" + VIEWER.secret())

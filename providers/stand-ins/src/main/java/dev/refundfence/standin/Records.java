@@ -115,6 +115,11 @@ public abstract class Records {
                 .toList();
     }
 
+    /** The provider's ids of all of this payment's refunds, oldest first. */
+    public synchronized List<String> refundIds(String payment) {
+        return of(payment).stream().map(Refund::id).toList();
+    }
+
     Refund add(String payment, long amount, Map<String, String> references, String status) {
         var made = new Refund(refundId(refunds.size()), payment, amount, references, status, now());
         refunds.add(made);

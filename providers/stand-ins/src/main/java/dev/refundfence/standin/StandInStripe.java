@@ -28,6 +28,7 @@ public final class StandInStripe extends StandIn {
     private final Map<String, String> refundCurrencies = new HashMap<>();
     private final Map<String, Long> released = new HashMap<>();
     private final Map<String, Long> overstated = new HashMap<>();
+    private final Map<String, Instant> createdAt = new HashMap<>();
 
     public StandInStripe() throws IOException {
         super(new Words("succeeded", List.of("failed", "canceled")), Duration.ofDays(1));
@@ -57,6 +58,12 @@ public final class StandInStripe extends StandIn {
         capture(payment, captured, currency);
         released.put(payment, rest);
         refundByHand(payment, rest);
+    }
+
+    /** Adds a refund that was made in the dashboard so long ago. Only such a refund shows its time, as {@code created}. */
+    public synchronized void refundByHand(String payment, long amount, Duration ago) {
+        createdAt.put(refundId(refunds.size()), now().minus(ago));
+        refundByHand(payment, amount);
     }
 
     /** Adds a Connect destination charge, whose money went to a seller. {@code applicationFee}: zero for none. */
@@ -211,7 +218,7 @@ public final class StandInStripe extends StandIn {
         String named = request.query().getOrDefault("payment_intent", "");
         if (request.part(2).equals("refunds")) {
             return request.part(3).isEmpty()
-                    ? list(listed(named).stream().map(this::json).toList())
+                    ? refundsPage(named, request)
                     : shown(request.part(3)).map(this::accepted).orElse(error(Refusal.NOT_FOUND));
         }
         Payment payment = payments.get(named + request.part(3));
@@ -219,7 +226,7 @@ public final class StandInStripe extends StandIn {
             return error(Refusal.NOT_FOUND);
         }
         return request.part(2).equals("disputes")
-                ? list(List.of(dispute(payment)))
+                ? list(List.of(dispute(payment)), false)
                 : intent(payment, "latest_charge".equals(request.query().get("expand[]")));
     }
 
@@ -233,6 +240,16 @@ public final class StandInStripe extends StandIn {
             case INTERNAL -> error(500, "api_error", "\"param\":\"\"");
             case NOT_FOUND -> error(404, "invalid_request_error", "\"code\":\"resource_missing\"");
         };
+    }
+
+    private Reply refundsPage(String payment, Request request) {
+        String after = request.query().get("starting_after");
+        int limit = Integer.parseInt(request.query().getOrDefault("limit", "10"));
+        List<Refund> rest = listed(payment).stream()
+                .dropWhile(refund -> after != null && !refund.id().equals(after))
+                .skip(after == null ? 0 : 1)
+                .toList();
+        return list(rest.stream().limit(limit).map(this::json).toList(), rest.size() > limit);
     }
 
     private Reply intent(Payment payment, boolean withCharge) {
@@ -269,15 +286,17 @@ public final class StandInStripe extends StandIn {
                 .filter(name -> refund.references().containsKey("metadata[" + name + "]"))
                 .map(name -> "\"" + name + "\":\"" + refund.references().get("metadata[" + name + "]") + "\"")
                 .collect(Collectors.joining(",", "{", "}"));
+        Instant created = createdAt.get(refund.id());
         return """
             {"id":"%s","object":"refund","amount":%s,"currency":"%s","payment_intent":"%s","charge":"ch_1","metadata":%s,\
-            %s"status":"%s"}\
+            %s%s"status":"%s"}\
             """.formatted(
                         refund.id(),
                         refund.amount() + overstated.getOrDefault(refund.payment(), 0L),
                         refundCurrencies.getOrDefault(refund.payment(), currency(refund.payment())),
                         refund.payment(),
                         metadata,
+                        created == null ? "" : "\"created\":" + created.getEpochSecond() + ",",
                         explanation(refund),
                         refund.status());
     }
@@ -301,8 +320,9 @@ public final class StandInStripe extends StandIn {
                 + "}}";
     }
 
-    private static Reply list(List<String> items) {
-        return new Reply(200, "{\"object\":\"list\",\"has_more\":false,\"data\":[" + String.join(",", items) + "]}");
+    private static Reply list(List<String> items, boolean hasMore) {
+        return new Reply(
+                200, "{\"object\":\"list\",\"has_more\":" + hasMore + ",\"data\":[" + String.join(",", items) + "]}");
     }
 
     private static Reply error(int status, String type, String more) {
