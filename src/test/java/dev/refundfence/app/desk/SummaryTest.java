@@ -3,8 +3,6 @@ package dev.refundfence.app.desk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.provider.BankDetailsWait;
-import dev.refundfence.provider.RefundedTotal;
-import dev.refundfence.rules.ClaimFacts;
 import dev.refundfence.rules.Hold;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.PaymentBooks.Entry;
@@ -16,7 +14,6 @@ import dev.refundfence.store.review.Standing;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** What support is told to say in cases that are hard to bring about in a browser. */
@@ -80,8 +77,7 @@ class SummaryTest {
 
     @Test
     void a_refund_that_waits_for_the_capture_says_so() {
-        var total = new RefundedTotal(RefundedTotal.Capture.AWAITED, 0, false, Map.of(), "");
-        String why = "not sent: " + ClaimFacts.stopByTotal(total, 0).note();
+        String why = "not sent: the payment is not captured yet";
 
         Summary summary = Summary.of(story(refund("ready", why, null), null, List.of()), READER);
 
