@@ -222,8 +222,7 @@ public final class RefundPolicy {
         SendRules.Consequence consequence = SendRules.consequence(notSent.reason());
         return switch (consequence.effect()) {
             case LOOK_UP -> onUnknown(new Unknown(notSent.why()));
-            case RETRY -> retry(notSent, why);
-            case WAIT -> await(notSent.reason(), why);
+            case RETRY, WAIT -> retry(notSent, why);
             case REVIEW -> new Review(consequence.review(), why);
             case REVIEW_UNLESS_IN_DOUBT ->
                 hasSendInDoubt() ? retry(notSent, why) : new Review(consequence.review(), why);
@@ -235,57 +234,44 @@ public final class RefundPolicy {
     }
 
     private Decision retry(NotSent notSent, Why why) {
-        if (hasOutageLastedTooLong()) {
-            return giveUp(notSent.reason(), why);
+        StopReason reason = notSent.reason();
+        Wait before = facts.waiting();
+        Wait wait = before == null ? new Wait(reason, now) : before.after(reason, now);
+        if (!timeLeft(wait).isPositive()) {
+            return giveUp(wait, why);
         }
         int tries = facts.stoppedCalls().size();
-        Duration wait = notSent.reason() == StopReason.TOTAL_DIFFERS
-                ? backoff(tries)
-                : Backoff.after(tries, notSent.retryAfter());
-        return new Reschedule(sameAction(), wait, why);
-    }
-
-    private Decision await(StopReason reason, Why why) {
-        Duration limit = reason == StopReason.NOT_CAPTURED
-                ? CAPTURE_WITHIN
-                : contract.timeLimits().pendingFor();
-        Duration left = limit.minus(facts.counted(
-                waitingSince().orElse(now), now, contract.timeLimits().pendingFor()));
-        if (!left.isPositive()) {
-            return giveUp(reason, why);
-        }
-        Duration wait = switch (reason) {
+        Duration pause = switch (reason) {
             // The next claim is held until the turn is free, or refused until the lock-out has ended.
             case TURN_TAKEN, LOCKED_OUT -> Duration.ZERO;
             case DAILY_BATCH -> contract.account().waitForBatch(now, contract.longestCall());
-            default ->
-                Backoff.shorter(
-                        left,
-                        contract.timeLimits()
-                                .pollAfter(Math.max(0, facts.stoppedCalls().size() - 1)));
+            case NOT_CAPTURED, OTHER_REFUND_PENDING ->
+                Backoff.shorter(timeLeft(wait), contract.timeLimits().pollAfter(Math.max(0, tries - 1)));
+            case TOTAL_DIFFERS -> backoff(tries);
+            default -> Backoff.after(tries, notSent.retryAfter());
         };
-        return new Reschedule(facts.action(), Backoff.longer(Backoff.FIRST, wait), why);
-    }
-
-    // This call was not made, but an earlier send may have been executed.
-    private Decision giveUp(StopReason reason, Why why) {
-        return new Review(
-                hasSendInDoubt()
-                        ? ReviewReason.OUTCOME_UNKNOWN
-                        : SendRules.consequence(reason).review(),
-                why);
+        return new Reschedule(sameAction(), Backoff.longer(Backoff.FIRST, pause), why);
     }
 
     // The limit begins anew at the latest pause or resume, because nothing is sent during a pause.
-    private boolean hasOutageLastedTooLong() {
+    private Duration timeLeft(Wait wait) {
+        ProviderContract.TimeLimits limits = contract.timeLimits();
+        boolean takesItsOwnTime = SendRules.consequence(wait.cause()).effect() == SendRules.Effect.WAIT;
+        Duration limit = wait.cause() == StopReason.NOT_CAPTURED
+                ? CAPTURE_WITHIN
+                : takesItsOwnTime ? limits.pendingFor() : limits.unknownFor();
         Instant changed = facts.pauseChangedAt();
-        return hasExpired(
-                contract.timeLimits().unknownFor(),
-                waitingSince().map(since -> changed != null && changed.isAfter(since) ? changed : since));
+        Instant since = changed != null && changed.isAfter(wait.since()) ? changed : wait.since();
+        return limit.minus(facts.counted(since, now, limits.pendingFor()));
     }
 
-    private Optional<Instant> waitingSince() {
-        return Optional.ofNullable(facts.waiting()).map(Wait::since);
+    // This call was not made, but an earlier send may have been executed.
+    private Decision giveUp(Wait wait, Why why) {
+        return new Review(
+                hasSendInDoubt()
+                        ? ReviewReason.OUTCOME_UNKNOWN
+                        : SendRules.consequence(wait.cause()).review(),
+                why);
     }
 
     private boolean hasSendInDoubt() {
@@ -362,8 +348,8 @@ public final class RefundPolicy {
         // A claim that never reaches its call is taken over, looked up and sent again. If that repeats, it needs
         // backoff and a time limit, or it would loop unnoticed.
         Wait waiting = facts.waiting();
-        if (waiting != null && hasOutageLastedTooLong()) {
-            return giveUp(waiting.cause(), Why.because(text + "; tried again and again in vain"));
+        if (waiting != null && !timeLeft(waiting).isPositive()) {
+            return giveUp(waiting, Why.because(text + "; tried again and again in vain"));
         }
         int repeats = facts.stoppedCalls().size() - 1;
         Duration wait = repeats <= 0 ? Duration.ZERO : Backoff.after(repeats);

@@ -23,19 +23,23 @@ public record Wait(StopReason cause, Instant since) {
             return hasOpenSend ? null : before;
         }
         StopReason cause = Objects.requireNonNullElse(call.stopReason(), StopReason.STALLED);
-        if (before == null) {
-            return new Wait(cause, call.claimedAt());
-        }
-        // These can come every day, and must not restart the limit of an outage each time.
-        if (cause == StopReason.DAILY_BATCH || cause == StopReason.LOCKED_OUT) {
-            return before;
-        }
-        // Faults that take turns, such as a 429 and a stalled worker, are one outage.
-        boolean goesOn = cause == before.cause || !(hasOwnLimit(cause) || hasOwnLimit(before.cause));
-        return new Wait(cause, goesOn ? before.since : call.claimedAt());
+        return before == null ? new Wait(cause, call.claimedAt()) : before.after(cause, call.claimedAt());
     }
 
-    private static boolean hasOwnLimit(StopReason cause) {
-        return SendRules.consequence(cause).effect() == SendRules.Effect.WAIT;
+    /**
+     * After one more stop. Only a weightier cause begins a new wait, so causes that take turns cannot put a limit off for ever. For example,
+     * a 429 does not restart the three days for a capture, and the provider's daily batch does not restart the day of an outage.
+     */
+    Wait after(StopReason next, Instant at) {
+        int heavier = Integer.compare(weight(next), weight(cause));
+        return heavier < 0 ? this : new Wait(next, heavier > 0 ? at : since);
+    }
+
+    private static int weight(StopReason cause) {
+        return switch (cause) {
+            case DAILY_BATCH, LOCKED_OUT, TURN_TAKEN -> 0;
+            case NOT_CAPTURED, OTHER_REFUND_PENDING -> 2;
+            default -> 1;
+        };
     }
 }

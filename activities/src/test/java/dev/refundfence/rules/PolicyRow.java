@@ -243,11 +243,12 @@ enum PolicyRow {
             """
             a turn                 | stopped 0 turn_taken, stopped 90000 turn_taken      | turn_taken   | total | 90001  | reschedule send 1.0s
             a capture              | stopped 0 not_captured, stopped 259000 not_captured | not_captured | total | 259100 | reschedule send 100.0s
-            an outage after a wait | stopped 0 not_captured, claim-send 90000            | not_sent     | total | 90001  | reschedule send 1.0s
+            an outage after a wait | stopped 0 not_captured, claim-send 90000            | not_sent     | total | 90001  | reschedule send 2.0s
             """),
     NOT_SENT_NOT_CAPTURED(
             "NotSent", "the payment is not captured after three days, or never will be", "review not_captured", """
             three days | stopped 0 not_captured | not_captured | total | 259200 | review not_captured
+            an outage does not restart them | stopped 0 not_captured, send 200000 not_sent, stopped 259200 not_captured | not_captured | total | 259200 | review not_captured
             """),
     NOT_SENT_TOTAL_DIFFERS(
             "NotSent",
@@ -316,7 +317,7 @@ enum PolicyRow {
             failed before: not at once                  | claim-send 0, look-up 60 not_found, claim-send 61, look-up 121 not_found                                                                                  | not_found | usual | 122         | reschedule send 1.0s
             later each time                             | claim-send 0, look-up 60 not_found, claim-send 61, look-up 121 not_found, claim-send 122, look-up 182 not_found, send 183 not_sent, look-up 243 not_found | not_found | usual | 244         | reschedule send 4.0s
             just within the limit                       | claim-send 0, look-up 60 not_found, claim-send 7000, look-up 7060 not_found                                                                               | not_found | usual | 7199.999999 | reschedule send 1.0s
-            a wait for a capture does not count         | stopped 0 not_captured, claim-send 7250, look-up 7300 not_found | not_found | usual | 7301 | reschedule send 0.0s
+            a wait for a capture has its own limit      | stopped 0 not_captured, claim-send 7250, look-up 7300 not_found | not_found | usual | 7301 | reschedule send 1.0s
             """),
     NOTHING_SENT_TOO_LONG(
             "NotFound, or no look-up exists",

@@ -120,7 +120,8 @@ class BulkTest {
     private String waiting(long minor, String currency) {
         String key = fixture.lookedUp(minor, currency);
         fixture.sql
-                .sql("UPDATE refund_jobs SET review_reason = ?, waits_for = CONCAT('review_', review_reason) WHERE operation_key = ?")
+                .sql(
+                        "UPDATE refund_jobs SET review_reason = ?, waits_for = CONCAT('review_', review_reason) WHERE operation_key = ?")
                 .params(cause, key)
                 .update();
         return key;

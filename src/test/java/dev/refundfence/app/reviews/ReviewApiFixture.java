@@ -270,8 +270,9 @@ final class ReviewApiFixture implements AutoCloseable {
     /** As {@link #inReview}, and a later look-up found nothing, so that operators may close the refund. */
     String lookedUp(long minor, String currency) {
         String key = inReview(minor, currency);
-        sql.sql("UPDATE refund_jobs SET state = 'ready', review_reason = NULL, waits_for = 'provider', next_action = 'reconcile',"
-                        + " next_run_at = UTC_TIMESTAMP(6) WHERE operation_key = ?")
+        sql.sql(
+                        "UPDATE refund_jobs SET state = 'ready', review_reason = NULL, waits_for = 'provider', next_action = 'reconcile',"
+                                + " next_run_at = UTC_TIMESTAMP(6) WHERE operation_key = ?")
                 .param(key)
                 .update();
         toReview(job(key), NextAction.RECONCILE);

@@ -78,7 +78,7 @@ class LateWorkerIT {
         forceTakeoverAndAwaitSuccess(held);
 
         assertThat(calls.begin(held.fence(), NextAction.SEND, providers.get("ledger")::render))
-                .isInstanceOf(BeginAnswer.Refused.class);
+                .isInstanceOf(BeginAnswer.Superseded.class);
         assertThat(writes.write(held.fence()).result()).isEqualTo(WriteAnswer.Result.SUPERSEDED);
         isPaidAndBookedOnce(held);
     }

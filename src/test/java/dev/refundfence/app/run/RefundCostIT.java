@@ -158,7 +158,6 @@ class RefundCostIT {
         Cost besideHundreds = costBeside(500);
 
         assertThat(besideHundreds.statements()).isLessThanOrEqualTo(besideTwo.statements());
-        
     }
 
     private Cost costBeside(int openRefunds) {
