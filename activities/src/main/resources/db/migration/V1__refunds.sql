@@ -466,7 +466,8 @@ CREATE TABLE settlement_explanations (
 -- What operators did ------------------------------------------------------------------------------------------------
 -- The audit log reads these tables newest first, which is what their indexes on times are for.
 
--- What a person decided about a refund or a payment, who proposed it and who approved it.
+-- What was decided about a refund or a payment, who proposed it and who approved it. A refund that needs an approval
+-- proposes its own 'send'. That proposal waits as 'requested', not as 'waiting', because it does not lapse.
 CREATE TABLE review_resolutions (
     id                 BIGINT        NOT NULL AUTO_INCREMENT,
     scope              VARCHAR(64)   NOT NULL,
@@ -474,7 +475,8 @@ CREATE TABLE review_resolutions (
     -- The refund and its attempt at the time; null for a decision about the payment.
     job_id             BIGINT        NULL,
     attempt            BIGINT        NULL,
-    -- request_hash recognises a repeated request. An approval needs the facts to have this version still.
+    -- request_hash recognises a repeated request; for 'send' it is the digest of what would be sent. Any other
+    -- resolution can be approved only while the facts have this version.
     request_hash       CHAR(64)      NOT NULL,
     version            CHAR(32)      NOT NULL,
     status             VARCHAR(16)   NOT NULL,
@@ -494,8 +496,10 @@ CREATE TABLE review_resolutions (
     approved_by        VARCHAR(128)  NULL,
     approved_at        DATETIME(6)   NULL,
     applied_at         DATETIME(6)   NULL,
+    -- For an approved 'send': the id of the payment's newest other refund that the approver was shown, or 0.
+    newest_shown       BIGINT        NULL,
     CONSTRAINT pk_review_resolutions PRIMARY KEY (id),
-    CONSTRAINT ck_review_resolutions_status CHECK (status IN ('waiting', 'applied', 'rejected', 'outdated')),
+    CONSTRAINT ck_review_resolutions_status CHECK (status IN ('waiting', 'requested', 'applied', 'rejected', 'outdated')),
     CONSTRAINT ck_review_resolutions_four_eyes CHECK (approved_by IS NULL OR approved_by <> proposed_by),
     CONSTRAINT ck_review_resolutions_moved CHECK (moved_minor IS NULL OR moved_minor > 0)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
@@ -503,22 +507,6 @@ CREATE TABLE review_resolutions (
 CREATE INDEX ix_review_resolutions_job ON review_resolutions (job_id, id);
 CREATE INDEX ix_review_resolutions_payment ON review_resolutions (scope, payment_id, job_id);
 CREATE INDEX ix_review_resolutions_status ON review_resolutions (status);
-
--- Who approved or rejected a refund before it was sent. digest covers what the operator saw. Append-only.
-CREATE TABLE refund_approvals (
-    id       BIGINT       NOT NULL AUTO_INCREMENT,
-    job_id   BIGINT       NOT NULL,
-    decision VARCHAR(16)  NOT NULL,
-    digest   CHAR(64)     NOT NULL,
-    operator VARCHAR(128) NOT NULL,
-    reason   VARCHAR(500) NULL,
-    at       DATETIME(6)  NOT NULL,
-    -- The id of the payment's newest other refund that the approver was shown, or 0. NULL for a rejection.
-    newest_shown BIGINT   NULL,
-    CONSTRAINT pk_refund_approvals PRIMARY KEY (id),
-    CONSTRAINT uk_refund_approvals_once UNIQUE (job_id, digest),
-    CONSTRAINT ck_refund_approvals_decision CHECK (decision IN ('approved', 'rejected'))
-) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 -- Orphans that a person has explained. Append-only.
 CREATE TABLE dismissed_orphans (

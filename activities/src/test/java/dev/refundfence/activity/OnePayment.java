@@ -17,7 +17,6 @@ import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.inbox.EvidenceInbox.EvidenceSource;
 import dev.refundfence.store.inbox.OutflowLookUps;
-import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
@@ -25,7 +24,7 @@ import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.payment.Payments.StoredPayment;
-import dev.refundfence.store.review.Approvals;
+import dev.refundfence.store.review.Approver;
 import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
@@ -93,8 +92,8 @@ final class OnePayment {
                 .refund()
                 .jobId();
         beforeApproval.run();
-        var approvals = new Approvals(transactions, new DailyLimits(Map.of()), StoreFixture.STAFF);
-        approvals.approve(request.key(), approvals.waiting(request.key()).digest(), "bob");
+        var approvals = new Approver(transactions);
+        approvals.approve(approvals.look(request.key()), "bob");
         return job;
     }
 

@@ -4,7 +4,6 @@ import static dev.refundfence.simulator.Product.PAYMENT;
 import static dev.refundfence.simulator.Product.PROVIDER;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.simulator.Truth.Request;
@@ -12,7 +11,6 @@ import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl;
 import dev.refundfence.store.query.WorkList;
-import dev.refundfence.store.review.Approvals;
 import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
@@ -21,6 +19,7 @@ import dev.refundfence.store.review.Reviews;
 import dev.refundfence.store.review.Staff;
 import dev.refundfence.store.review.Standing;
 import dev.refundfence.store.review.Subject;
+import dev.refundfence.store.review.WaitingSends;
 import dev.refundfence.store.settlement.SettlementFile;
 import dev.refundfence.store.settlement.SettlementFiles;
 import java.time.Duration;
@@ -125,7 +124,8 @@ final class Desk {
     Desk(Product product) {
         this.product = product;
         transactions = product.transactions;
-        resolutions = new Resolutions(transactions, any -> product.gateway.contract(), product::read, STAFF);
+        resolutions =
+                new Resolutions(transactions, any -> product.gateway.contract(), product::read, STAFF, Product.LIMITS);
     }
 
     /** Without returns and holds, which are listed but say of no sum that it is in doubt. */
@@ -213,14 +213,14 @@ final class Desk {
     /** Approves or rejects a refund that is held for that. Returns whether it was. */
     boolean answerRequest(Request request, boolean approve) {
         product.tick();
-        Approvals approvals = new Approvals(transactions, Product.LIMITS, STAFF);
-        RefundKey key = Product.key(request);
-        Approvals.Waiting waiting = approvals.waiting(key);
-        return waiting != null
-                && Approvals.Answer.APPLIED
-                        == (approve
-                                ? approvals.approve(key, waiting.digest(), SECOND)
-                                : approvals.reject(key, waiting.digest(), "not owed", FIRST));
+        WaitingSends.Waiting waiting = new WaitingSends(transactions).find(Product.key(request));
+        if (waiting == null) {
+            return false;
+        }
+        ResolutionAnswer answer = approve
+                ? resolutions.approve(waiting.proposal(), waiting.effect(), SECOND, Resolutions.Manner.SINGLY)
+                : resolutions.reject(waiting.proposal(), "not owed", FIRST);
+        return !(answer instanceof ResolutionAnswer.Refused);
     }
 
     void setPause(boolean paused, String reason) {

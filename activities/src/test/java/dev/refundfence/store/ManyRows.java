@@ -67,6 +67,10 @@ record ManyRows(StoreFixture store) {
                 IF(waits_for = 'held_turn', created_at, NULL), IF(waits_for = 'held_turn', NULL, created_at) @jobs AND waits_for IN ('held_turn', 'held_approval')""", """
             INSERT INTO review_resolutions (scope, payment_id, job_id, attempt, request_hash, version, status, resolution, effect,
                 evidence, reason, proposed_by, proposed_at)
+            SELECT scope, payment_id, id, attempt, request_hash, '', 'requested', 'send', 'send 15.00 EUR', '', '', 'ann', created_at
+            @jobs AND waits_for = 'held_approval'""", """
+            INSERT INTO review_resolutions (scope, payment_id, job_id, attempt, request_hash, version, status, resolution, effect,
+                evidence, reason, proposed_by, proposed_at)
             SELECT scope, payment_id, id, attempt, request_hash, REPEAT('0', 32), 'waiting', 'send_again', 'send 15.00 EUR',
                 'seen', 'checked', 'ann', created_at @jobs AND waits_for = 'returned'""", """
             INSERT INTO operator_actions (operator, action, scope, operation_key, at)

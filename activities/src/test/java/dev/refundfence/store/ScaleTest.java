@@ -17,7 +17,6 @@ import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.OrphanMatcher;
 import dev.refundfence.store.inbox.OutflowLookUps;
-import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.LowBalances;
 import dev.refundfence.store.job.PermitBalances;
@@ -30,8 +29,8 @@ import dev.refundfence.store.query.RefundFilter;
 import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.store.query.RefundSearch;
 import dev.refundfence.store.query.WorkList;
-import dev.refundfence.store.review.Approvals;
 import dev.refundfence.store.review.Reviews;
+import dev.refundfence.store.review.WaitingSends;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -141,7 +140,7 @@ class ScaleTest {
         var reviews = new Reviews(transactions);
         var events = new UndeliveredEvents(transactions);
         Map<String, Runnable> lists = new LinkedHashMap<>();
-        lists.put("approvals", () -> approvals(transactions).waiting(0, PAGE));
+        lists.put("approvals", () -> new WaitingSends(transactions).page(0, PAGE));
         lists.put("reviews", () -> reviews.open(new Reviews.Page(null, null, null, PAGE)));
         lists.put(
                 "reviews of a rare reason", () -> reviews.open(new Reviews.Page("request_altered", null, null, PAGE)));
@@ -178,10 +177,6 @@ class ScaleTest {
         tasks.put("event relay", () -> outbox.take(SHOP, PAGE, Duration.ofHours(1)));
         tasks.put("event pruning", () -> outbox.prune(Duration.ofDays(30)));
         return tasks;
-    }
-
-    private static Approvals approvals(Transactions transactions) {
-        return new Approvals(transactions, new DailyLimits(Map.of()), StoreFixture.STAFF);
     }
 
     private static void oneRefund() {
@@ -235,10 +230,11 @@ class ScaleTest {
             page = reviews.open(new Reviews.Page("insufficient_balance", null, after, 500));
         }
         int held = 0;
-        List<Approvals.Waiting> waiting = approvals(store.transactions).waiting(0, 500);
+        List<WaitingSends.Waiting> waiting = new WaitingSends(store.transactions).page(0, 500);
         while (!waiting.isEmpty()) {
             held += waiting.size();
-            waiting = approvals(store.transactions).waiting(waiting.getLast().id(), 500);
+            waiting =
+                    new WaitingSends(store.transactions).page(waiting.getLast().id(), 500);
         }
 
         assertThat(List.of(inReview, held)).containsOnly(1_100 + MORE_OF_EACH_KIND);

@@ -35,7 +35,6 @@ import picocli.CommandLine.Spec;
             KeyCommand.Cancel.class,
             CallCommand.class,
             Review.class,
-            ApprovalsCommand.class,
             Orphans.class,
             Events.class,
             Reconcile.class,

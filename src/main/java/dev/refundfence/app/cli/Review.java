@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
 /** The {@code review} commands. See docs/how-to/reviews.md for the rules. */
 @Command(
         name = "review",
-        subcommands = {ResolveAll.class, ApproveAll.class},
+        subcommands = {ResolveAll.class, ApproveAll.class, RequestCommand.class},
         mixinStandardHelpOptions = true,
         description = "Lists and resolves the refunds and payments that need an operator's decision.",
         footer = {
@@ -31,15 +31,18 @@ final class Review extends PrintingCommand {
     @Override
     public Integer call() {
         throw new ParameterException(
-                spec.commandLine(), "Which one: list, show, resolve, approve, reject, resolve-all or approve-all?");
+                spec.commandLine(),
+                "Which one: list, show, resolve, approve, reject, resolve-all, approve-all or request?");
     }
 
     @Command(
             name = "list",
             mixinStandardHelpOptions = true,
-            description = "Lists refunds in review, open cases and waiting proposals, oldest first.")
+            description =
+                    "Lists refunds in review or held for approval, open cases and waiting proposals, oldest first.")
     int list(
-            @Option(names = "--reason", description = "Filter by the reason of the review or case.") @Nullable
+            @Option(names = "--reason", description = "Filter by the reason of the review or case, or held_approval.")
+                    @Nullable
                     String reason,
             @Option(names = "--provider", description = "Filter by provider.") @Nullable String provider) {
         String path =
@@ -155,6 +158,7 @@ final class Review extends PrintingCommand {
                 "  confirm_succeeded      the provider has paid it: --provider-refund-id",
                 "  confirm_nothing_moved  no money moved, and none will",
                 "  paid_another_way       the customer gets the money by a transfer",
+                "  send                   not for resolve: a refund that needs approval proposes it",
                 "About a payment, with --payment:",
                 "  confirm_outflow        the customer has the money of --outflow",
                 "  dismiss_outflow        --outflow never left, came back or is counted twice",
@@ -188,7 +192,7 @@ final class Review extends PrintingCommand {
             name = "approve",
             mixinStandardHelpOptions = true,
             description = {
-                "Approves another operator's proposal.",
+                "Approves another operator's proposal, or a refund that is held for approval.",
                 "Without --proposal and --effect it shows the facts, the proposal and the command that approves it."
             })
     int approve(@Mixin ReviewSubject subject, @ArgGroup(exclusive = false) @Nullable Shown shown) {
@@ -211,7 +215,7 @@ final class Review extends PrintingCommand {
             name = "reject",
             mixinStandardHelpOptions = true,
             description = {
-                "Turns a proposal down, or withdraws your own.",
+                "Turns a proposal down, or withdraws your own. A refund that is held for approval is cancelled.",
                 "A transfer that it has recorded still counts, until two operators decide dismiss_outflow."
             })
     int reject(

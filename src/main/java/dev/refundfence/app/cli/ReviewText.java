@@ -6,6 +6,7 @@ import java.io.PrintWriter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Prints what the operator API shows of one refund or payment. */
 record ReviewText(PrintWriter out, JsonNode details) {
@@ -23,7 +24,7 @@ record ReviewText(PrintWriter out, JsonNode details) {
                 "Resolutions",
                 "resolutions",
                 "id resolution status effect evidence reason proposed_by approved_by applied_at");
-        section("Approvals", "approvals", "at decision operator reason");
+
         printStanding();
         JsonNode proposal = proposal();
         if (proposal != null) {
@@ -88,9 +89,11 @@ record ReviewText(PrintWriter out, JsonNode details) {
     /** The proposal that can be approved now; null if there is none. */
     @Nullable
     JsonNode proposal() {
-        return details.hasNonNull("proposal")
+        JsonNode stored = details.hasNonNull("proposal")
                 ? resolution(details.path("proposal").asLong())
                 : null;
+        // The present effect of a send also names the payment's other money.
+        return stored == null ? null : ((ObjectNode) stored).deepCopy().set("effect", details.path("effect"));
     }
 
     /** Null unless the refund or payment has a resolution with this id. */

@@ -2,19 +2,20 @@ package dev.refundfence.app.desk;
 
 import static dev.refundfence.app.desk.Words.say;
 
-import dev.refundfence.app.operator.ApprovalService;
+import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.query.RefundQueries;
-import dev.refundfence.store.review.Approvals.Waiting;
 import dev.refundfence.store.review.OtherRefunds;
+import dev.refundfence.store.review.WaitingSends;
+import dev.refundfence.store.review.WaitingSends.Waiting;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -22,7 +23,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** Approval before sending. Each form is bound to what was shown of its refunds. */
+/** Shows the refunds that are held for approval, as they would be sent. Their proposals are decided like any other. */
 @Controller
 class ApprovalController {
 
@@ -30,37 +31,40 @@ class ApprovalController {
     private static final int PAGE = 50;
     private static final int OTHER_REFUNDS = 10;
 
-    private final ApprovalService service;
+    private final ReviewService service;
+    private final WaitingSends sends;
     private final Payments payments;
     private final RefundQueries refunds;
 
-    ApprovalController(ApprovalService service, Payments payments, RefundQueries refunds) {
+    ApprovalController(ReviewService service, WaitingSends sends, Payments payments, RefundQueries refunds) {
         this.service = service;
+        this.sends = sends;
         this.payments = payments;
         this.refunds = refunds;
     }
 
     /** What a page showed of a refund. */
-    record Seen(String scope, String key, String digest) {
+    record Seen(String scope, String key, long proposal, String effect) {
 
         static Seen of(Waiting refund) {
-            return new Seen(refund.scope(), refund.operationKey(), refund.digest());
+            return new Seen(refund.scope(), refund.operationKey(), refund.proposal(), refund.effect());
         }
 
+        /** A malformed value names the proposal 0, which does not exist. */
         static Seen read(String value) {
-            String[] parts = (value + "//").split("/", -1);
-            return new Seen(parts[0], parts[1], parts[2]);
+            String[] parts = (value + "///").split("/", -1);
+            return new Seen(parts[0], parts[1], parts[2].matches("\\d{1,18}") ? Long.parseLong(parts[2]) : 0, parts[3]);
         }
 
         /** As a form carries it. */
         String value() {
-            return String.join("/", scope, key, digest);
+            return scope + "/" + key + "/" + proposal + "/" + effect;
         }
     }
 
     @GetMapping(LIST)
     String list(@RequestParam(defaultValue = "0") long after, Reader reader, Model model) {
-        List<Waiting> found = service.waiting(after, PAGE + 1);
+        List<Waiting> found = sends.page(after, PAGE + 1);
         List<Waiting> waiting = found.stream().limit(PAGE).toList();
         List<Waiting> others =
                 waiting.stream().filter(refund -> !isOwn(refund, reader)).toList();
@@ -93,7 +97,7 @@ class ApprovalController {
             Model model,
             RedirectAttributes redirect) {
         RefundKey refund = Stories.key(scope, key);
-        Waiting waiting = service.waiting(refund);
+        Waiting waiting = sends.find(refund);
         if (waiting == null) {
             Notice.refused(redirect, say("approvals.not_waiting"));
             return "redirect:" + reader.link(scope, key);
@@ -115,17 +119,14 @@ class ApprovalController {
 
     @PostMapping(LIST + "/approve")
     String approve(HttpServletRequest form, Reader reader, RedirectAttributes redirect) {
-        return decide(form, true, reader, redirect, (key, seen) -> service.approve(key, seen.digest(), reader.name()));
+        return decide(
+                form, true, reader, redirect, seen -> service.approve(seen.proposal(), seen.effect(), reader.name()));
     }
 
     @PostMapping(LIST + "/reject")
     String reject(@RequestParam String reason, HttpServletRequest form, Reader reader, RedirectAttributes redirect) {
         return decide(
-                form,
-                false,
-                reader,
-                redirect,
-                (key, seen) -> service.reject(key, seen.digest(), reason.strip(), reader.name()));
+                form, false, reader, redirect, seen -> service.reject(seen.proposal(), reason.strip(), reader.name()));
     }
 
     /** Each refund is decided by itself, so one refusal does not stop the others. */
@@ -134,7 +135,7 @@ class ApprovalController {
             boolean approves,
             Reader reader,
             RedirectAttributes redirect,
-            BiConsumer<RefundKey, Seen> decision) {
+            Consumer<Seen> decision) {
         String[] chosen = Objects.requireNonNullElse(
                 form.getParameterValues(form.getParameter("all") == null ? "refund" : "listed"), new String[0]);
         if (chosen.length == 0 || chosen.length > PAGE) {
@@ -146,9 +147,9 @@ class ApprovalController {
         for (String refund : chosen) {
             Seen seen = Seen.read(refund);
             try {
-                RefundKey key = Stories.key(seen.scope(), seen.key());
+
                 next = form.getParameter("alone") == null ? LIST : reader.link(seen.scope(), seen.key());
-                decision.accept(key, seen);
+                decision.accept(seen);
             } catch (ProblemException refused) {
                 String which = say(approves ? "approvals.not_approved" : "approvals.not_rejected", seen.key());
                 refusals.add(Told.clause(refused.problem()).after(which));

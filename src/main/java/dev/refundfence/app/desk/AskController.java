@@ -2,9 +2,9 @@ package dev.refundfence.app.desk;
 
 import static dev.refundfence.app.desk.Words.say;
 
-import dev.refundfence.app.operator.ApprovalService;
-import dev.refundfence.app.operator.ApprovalService.Line;
-import dev.refundfence.app.operator.ApprovalService.LineResult;
+import dev.refundfence.app.operator.RefundRequestService;
+import dev.refundfence.app.operator.RefundRequestService.Line;
+import dev.refundfence.app.operator.RefundRequestService.LineResult;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments.StoredPayment;
 import dev.refundfence.store.query.RefundDetails;
@@ -35,11 +35,11 @@ class AskController {
     private static final Pattern KEY = Pattern.compile("desk-[0-9a-f]{16}");
     private static final int EARLIER_REFUNDS = 10;
 
-    private final ApprovalService service;
+    private final RefundRequestService service;
     private final RefundSearch search;
     private final RefundQueries refunds;
 
-    AskController(ApprovalService service, RefundSearch search, RefundQueries refunds) {
+    AskController(RefundRequestService service, RefundSearch search, RefundQueries refunds) {
         this.service = service;
         this.search = search;
         this.refunds = refunds;

@@ -3,9 +3,9 @@ package dev.refundfence.app.desk;
 import static dev.refundfence.app.desk.Words.say;
 
 import dev.refundfence.app.desk.RefundFile.Row;
-import dev.refundfence.app.operator.ApprovalService;
-import dev.refundfence.app.operator.ApprovalService.Line;
-import dev.refundfence.app.operator.ApprovalService.LineResult;
+import dev.refundfence.app.operator.RefundRequestService;
+import dev.refundfence.app.operator.RefundRequestService.Line;
+import dev.refundfence.app.operator.RefundRequestService.LineResult;
 import dev.refundfence.store.query.RefundSearch;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -41,10 +41,10 @@ class AskFileController {
     private static final String PATH = "/desk/ask/file";
     private static final int MOST_SHOWN = 100;
 
-    private final ApprovalService service;
+    private final RefundRequestService service;
     private final RefundSearch search;
 
-    AskFileController(ApprovalService service, RefundSearch search) {
+    AskFileController(RefundRequestService service, RefundSearch search) {
         this.service = service;
         this.search = search;
     }

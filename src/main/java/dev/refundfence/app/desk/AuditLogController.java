@@ -37,8 +37,6 @@ class AuditLogController {
     /** The log's words, in the order of the filter's list. */
     private static final List<String> ACTIONS = List.of(
             "ask",
-            "approve_refund",
-            "reject_refund",
             "resolve",
             "propose_resolution",
             "approve_resolution",

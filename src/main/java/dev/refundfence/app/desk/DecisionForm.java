@@ -84,7 +84,7 @@ record DecisionForm(
                 new ResolutionBody(resolution, version, evidence, reason, null, null, null, id(), null);
             case ACCEPT_DIFFERENCE ->
                 new ResolutionBody(resolution, version, evidence, reason, null, null, null, null, id());
-            case LOOK_UP_AGAIN, SEND_AGAIN, BOTH_OWED, CONFIRM_NOTHING_MOVED, PAID_ANOTHER_WAY ->
+            case SEND, LOOK_UP_AGAIN, SEND_AGAIN, BOTH_OWED, CONFIRM_NOTHING_MOVED, PAID_ANOTHER_WAY ->
                 ResolutionBody.plain(resolution, version, evidence, reason);
         };
     }

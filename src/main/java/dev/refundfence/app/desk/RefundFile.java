@@ -1,9 +1,9 @@
 package dev.refundfence.app.desk;
 
 import static dev.refundfence.app.desk.Words.say;
-import static dev.refundfence.app.operator.ApprovalService.MOST_LINES;
+import static dev.refundfence.app.operator.RefundRequestService.MOST_LINES;
 
-import dev.refundfence.app.operator.ApprovalService.Line;
+import dev.refundfence.app.operator.RefundRequestService.Line;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.csv.Columns;

@@ -261,11 +261,12 @@ record Story(
         return seen.amountMinor() != null && seen.currency() != null && Money.isCurrency(seen.currency());
     }
 
-    /** The proposal that waits for approval, even if it is outdated; null if none. */
+    /** The proposal that waits for approval, even if it is outdated; null if none. A send has a page of its own. */
     public @Nullable Resolved proposal() {
         Long id = standing.proposal() != null || work == null ? standing.proposal() : work.proposal();
         return details.resolutions().stream()
-                .filter(proposal -> Objects.equals(id, proposal.id()))
+                .filter(proposal -> Objects.equals(id, proposal.id())
+                        && !proposal.resolution().equals(Resolution.SEND_WORD))
                 .findFirst()
                 .orElse(null);
     }

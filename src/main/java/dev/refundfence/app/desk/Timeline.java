@@ -11,6 +11,8 @@ import dev.refundfence.store.query.RefundDetails.Refund;
 import dev.refundfence.store.query.RefundDetails.Resolved;
 import dev.refundfence.store.query.RefundDetails.Transition;
 import dev.refundfence.store.query.RefundQueries.Background;
+import dev.refundfence.store.review.Resolution;
+import dev.refundfence.store.review.Resolutions;
 import dev.refundfence.store.review.Standing;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -76,16 +78,7 @@ final class Timeline {
         others.stream().filter(other -> other.at().isAfter(refund.createdAt())).forEach(line.events::add);
         standing.suspects().forEach(line::suspect);
         line.events.addAll(decisions(details.resolutions()));
-        details.approvals()
-                .forEach(decided -> line.add(
-                        decided.at(),
-                        "",
-                        say(
-                                decided.decision().equals("approved")
-                                        ? "timeline.request_approved"
-                                        : "timeline.request_rejected",
-                                decided.operator()),
-                        decided.reason()));
+
         details.transitions().forEach(line::change);
         for (Standing.StoredCase stored : standing.cases()) {
             line.add(stored.since(), "warn", Words.of("cause", stored.reason().word()), null);
@@ -214,6 +207,17 @@ final class Timeline {
         List<Event> events = new ArrayList<>();
         for (Resolved decided :
                 resolutions.subList(Math.max(0, resolutions.size() - MOST_DECISIONS), resolutions.size())) {
+            // The request for a refund is its proposal, and its rejection is a change of its state.
+            if (decided.resolution().equals(Resolution.SEND_WORD)) {
+                if (decided.approvedAt() != null) {
+                    events.add(new Event(
+                            decided.approvedAt(),
+                            "",
+                            say("timeline.request_approved", String.valueOf(decided.approvedBy())),
+                            ""));
+                }
+                continue;
+            }
             String what = Words.of("choice", decided.resolution());
             boolean alone = decided.appliedAt() != null && decided.approvedBy() == null;
             String how = alone
@@ -244,7 +248,13 @@ final class Timeline {
             case "refused", "failed", "returned" ->
                 add(change.at(), "bad", title, reason.equals("failed") ? null : Words.of("failure", reason));
             case "review" -> add(change.at(), "warn", title, Words.of("cause", reason.replaceFirst("(?s):.*", "")));
-            case "taken_over", "reopened", "cancelled", "send_again" -> add(change.at(), "", title, null);
+            case "cancelled" -> {
+                if (Resolutions.REJECTED.equals(details.refund().failureCode())) {
+                    add(change.at(), "", say("timeline.request_rejected", change.actor()), reason);
+                }
+                add(change.at(), "", title, null);
+            }
+            case "taken_over", "reopened", "send_again" -> add(change.at(), "", title, null);
             default -> {
                 // The request, the calls and the decisions already show the other changes.
             }

@@ -1,6 +1,6 @@
 package dev.refundfence.app.desk;
 
-import dev.refundfence.app.operator.ApprovalService.LineResult;
+import dev.refundfence.app.operator.RefundRequestService.LineResult;
 import dev.refundfence.http.Problem;
 import dev.refundfence.http.ProblemException;
 import java.time.Duration;

@@ -21,10 +21,9 @@ public enum OperatorProblem implements ProblemCode {
     CREDENTIALS_INVALID(401, "Credentials invalid"),
     /** The account lacks the role for this. Ask somebody who has it (see docs/reference/api.md). */
     ROLE_MISSING(403, "Role missing"),
-    /** You proposed this resolution yourself. Another person must approve it. */
+    /** You proposed this, or asked for this refund, yourself. Another person must approve it. */
     OWN_RESOLUTION(403, "Own resolution"),
-    /** You asked for this refund yourself. Another person must approve it. */
-    OWN_REQUEST(403, "Own request"),
+
     /** The field {@code evidence} is empty. Say what you checked. */
     EVIDENCE_MISSING(422, "Evidence missing"),
     /** The field {@code evidence} has more than 500 characters. Give a reference instead. */
@@ -51,8 +50,7 @@ public enum OperatorProblem implements ProblemCode {
      * Whoever proposed it or asked for it is no longer a {@code reviewer}. If it is right, a reviewer must do so again.
      */
     AUTHOR_REMOVED(409, "Author removed"),
-    /** The refund is not as you saw it, its payment has had other refunds since, or it no longer waits. Look again. */
-    APPROVAL_CHANGED(409, "Approval changed"),
+
     /**
      * The resolution, or the outflow or case that it names, does not fit the facts. Read {@code detail}, which says
      * what would.

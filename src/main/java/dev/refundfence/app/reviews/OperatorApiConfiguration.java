@@ -109,7 +109,6 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
                 .sessionManagement(session -> session.sessionCreationPolicy(SessionCreationPolicy.STATELESS))
                 .authorizeHttpRequests(requests -> requests.requestMatchers(
                                 HttpMethod.POST,
-                                "/operator/v1/approvals/*/*/approve",
                                 "/operator/v1/low-balances/*/topped-up",
                                 "/operator/v1/resolutions/*/approve",
                                 "/operator/v1/resolutions/approve")
@@ -123,7 +122,6 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
                         .hasAuthority("reviewer")
                         .requestMatchers(
                                 HttpMethod.POST,
-                                "/operator/v1/approvals/*/*/reject",
                                 "/operator/v1/resolutions/*/reject",
                                 "/operator/v1/events/redrive",
                                 "/operator/v1/orphans/dismiss",

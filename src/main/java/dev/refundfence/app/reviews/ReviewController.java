@@ -58,7 +58,7 @@ class ReviewController {
     /**
      * Lists what waits for a person, the longest waiting first.
      *
-     * @param reason Only reviews with this reason.
+     * @param reason Only reviews with this reason. Refunds that are held for approval have {@code held_approval}.
      * @param provider Only reviews at this provider.
      * @param limit The size of the page, from 1 to 500.
      * @param cursor The {@code next_cursor} of the page before.
@@ -169,7 +169,7 @@ class ReviewController {
     record ApprovalBody(String effect) {}
 
     /**
-     * Approves another person's proposal, which applies it.
+     * Approves another person's proposal, which applies it. A refund that is held for approval is then sent.
      *
      * @return 200 with {@link ReviewService.Outcome}.
      */
@@ -188,7 +188,7 @@ class ReviewController {
     record RejectionBody(@Nullable String reason) {}
 
     /**
-     * Turns a proposal down, or withdraws your own.
+     * Turns a proposal down, or withdraws your own. A refund that is held for approval is cancelled.
      *
      * @return 200 with {@link ReviewService.Outcome}.
      */

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param disputed Whether the payment is disputed.
  * @param cases The cases of the refund, or all of the payment, each as {@link Case}.
  * @param proposal The id of the proposal that can be approved now.
+ * @param effect What its approval must repeat. For {@code send} it also names the payment's other money, and changes with that.
  */
 record StandingAnswer(
         String version,
@@ -32,7 +33,8 @@ record StandingAnswer(
         List<String> laterRefunds,
         boolean disputed,
         List<Case> cases,
-        @Nullable Long proposal) {
+        @Nullable Long proposal,
+        @Nullable String effect) {
 
     static StandingAnswer of(Standing standing) {
         return new StandingAnswer(
@@ -43,7 +45,8 @@ record StandingAnswer(
                 standing.laterRefunds(),
                 standing.disputed(),
                 standing.cases().stream().map(Case::of).toList(),
-                standing.proposal());
+                standing.proposal(),
+                standing.effect());
     }
 
     /** {@code code} and {@code detail} are those of the refusal that it would get; null if it may be taken. */

@@ -38,10 +38,10 @@ import dev.refundfence.store.query.PaymentQueries;
 import dev.refundfence.store.query.QueuePlaces;
 import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.store.query.RefundSearch;
-import dev.refundfence.store.review.Approvals;
 import dev.refundfence.store.review.Resolutions;
 import dev.refundfence.store.review.Reviews;
 import dev.refundfence.store.review.Staff;
+import dev.refundfence.store.review.WaitingSends;
 import dev.refundfence.workflow.contract.RefundActivities.CallLimits;
 import java.lang.management.ManagementFactory;
 import java.util.HashMap;
@@ -74,7 +74,7 @@ import org.springframework.context.annotation.Import;
     LowBalances.class,
     EvidenceInbox.class,
     Reviews.class,
-    Approvals.class,
+    WaitingSends.class,
     Outbox.class,
     UndeliveredEvents.class,
     SeenNonces.class,
@@ -182,9 +182,10 @@ class StoreConfiguration {
     }
 
     @Bean
-    Resolutions resolutions(Transactions transactions, Providers providers, EvidenceInbox inbox, Staff staff) {
+    Resolutions resolutions(
+            Transactions transactions, Providers providers, EvidenceInbox inbox, Staff staff, DailyLimits limits) {
         var reader = new PaymentReader(providers, inbox);
-        return new Resolutions(transactions, contracts(providers), reader::readBeforePaying, staff);
+        return new Resolutions(transactions, contracts(providers), reader::readBeforePaying, staff, limits);
     }
 
     /** A session is checked in a filter, before {@link RequestPools} chooses the request's pool. */

@@ -11,7 +11,6 @@ import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
-import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.job.LowBalances;
 import dev.refundfence.store.operations.DatabaseWatch;
@@ -25,9 +24,9 @@ import dev.refundfence.store.query.PaymentQueries;
 import dev.refundfence.store.query.QueuePlaces;
 import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.store.query.RefundSearch;
-import dev.refundfence.store.review.Approvals;
 import dev.refundfence.store.review.Resolutions;
 import dev.refundfence.store.review.Reviews;
+import dev.refundfence.store.review.WaitingSends;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -98,8 +97,7 @@ final class DeskFixture {
         beans.registerBean(Resolutions.class, () -> store.resolutions);
         beans.registerBean(RefundIntake.class, () -> store.acceptances);
         beans.registerBean(Payments.class, () -> store.payments);
-        beans.registerBean(
-                Approvals.class, () -> new Approvals(transactions, new DailyLimits(Map.of()), StoreFixture.STAFF));
+        beans.registerBean(WaitingSends.class, () -> new WaitingSends(transactions));
         beans.registerBean(
                 "standstillMonitor",
                 StandstillMonitor.class,

@@ -7,8 +7,7 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.store.StoreFixture;
-import dev.refundfence.store.intake.DailyLimits;
-import dev.refundfence.store.review.Approvals;
+import dev.refundfence.store.review.WaitingSends;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -94,9 +93,9 @@ class OperatorCommandsTest {
                 }),
                 new Command(
                         "approval of a refund",
-                        "approved",
+                        "applied",
                         by -> by.approvalOfRefund("bob", askedFor()).get()),
-                new Command("approval after other refunds", "approval_changed", by -> {
+                new Command("approval after other refunds", "review_changed", by -> {
                     long refund = askedFor();
                     Supplier<String> approval = by.approvalOfRefund("bob", refund);
                     anotherRefund(refund);
@@ -145,8 +144,8 @@ class OperatorCommandsTest {
                 "currency",
                 "EUR");
         call("ann", "/refunds", Map.of("dry_run", false, "refunds", List.of(refund)));
-        return new Approvals(store.transactions, new DailyLimits(Map.of()), StoreFixture.STAFF)
-                .waiting(Stories.key("shop", payment))
+        return new WaitingSends(store.transactions)
+                .find(Stories.key("shop", payment))
                 .id();
     }
 
@@ -215,10 +214,10 @@ class OperatorCommandsTest {
 
         @Override
         public Supplier<String> approvalOfRefund(String operator, long refund) {
-            String path = "/approvals/shop/" + key(refund);
-            var body =
-                    Map.of("digest", call(operator, path, null).path("digest").asString());
-            return () -> answer(call(operator, path + "/approve", body));
+            var shown = call(operator, "/refunds/shop/" + key(refund), null);
+            var body = Map.of("effect", shown.path("effect").asString());
+            return () -> answer(
+                    call(operator, "/resolutions/" + shown.path("proposal").asLong() + "/approve", body));
         }
 
         private String version(long refund) {
@@ -278,9 +277,9 @@ class OperatorCommandsTest {
                     "Your decision is applied", "applied",
                     "approved and applied", "applied",
                     "until a second person approves it", "awaiting_approval",
-                    "1 refund is approved", "approved",
+                    "1 refund is approved", "applied",
                     "Your role does not allow this", "role_missing",
-                    "the refund is not as you saw it", "approval_changed"));
+                    "look again: the effect of proposal", "review_changed"));
             List.of(
                             "own_resolution",
                             "review_changed",

@@ -153,10 +153,7 @@ class SummaryTest {
     }
 
     private static Story story(RefundDetails.Refund refund, String hold, List<RefundDetails.Claim> claims) {
-        return story(
-                new RefundDetails(refund, claims, List.of(), List.of(), List.of(), hold, null, List.of()),
-                false,
-                List.of());
+        return story(new RefundDetails(refund, claims, List.of(), List.of(), List.of(), hold, null), false, List.of());
     }
 
     private static String known(Observation... evidence) {
@@ -196,21 +193,14 @@ class SummaryTest {
     private static Story story(
             String state, String failure, boolean mayHaveLostSend, List<Entry> suspects, Observation... evidence) {
         var details = new RefundDetails(
-                refund(state, null, failure),
-                List.of(),
-                List.of(evidence),
-                List.of(),
-                List.of(),
-                null,
-                null,
-                List.of());
+                refund(state, null, failure), List.of(), List.of(evidence), List.of(), List.of(), null, null);
         return story(details, mayHaveLostSend, suspects);
     }
 
     private static Story story(RefundDetails details, boolean mayHaveLostSend, List<Entry> suspects) {
         return new Story(
                 details,
-                new Standing("v", List.of(), List.of(), suspects, List.of(), false, List.of(), null),
+                new Standing("v", List.of(), List.of(), suspects, List.of(), false, List.of(), null, null),
                 new Background(null, null, null, null, null),
                 null,
                 false,

@@ -2,7 +2,7 @@ package dev.refundfence.app.reviews;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.operator.ApprovalService;
+import dev.refundfence.app.operator.RefundRequestService;
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.reviews.Caller.Response;
 import dev.refundfence.provider.PaymentRead;
@@ -25,9 +25,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Ann and Bob have both roles, Rita is a reviewer and Vera a viewer. */
 @Tag("service")
 class ApprovalsApiTest {
+    private static final String EFFECT = "{\"effect\":\"send 6.00 TWD\"}";
+
     private final ReviewApiFixture fixture = ReviewApiFixture.shared();
     private final String name = fixture.payment(1_000, "TWD");
-    private final String path = "/operator/v1/approvals/desk-shop/" + name;
+    private final String path = "/operator/v1/refunds/desk-shop/" + name;
 
     @Test
     void dry_run_says_what_would_be_accepted_and_why_not_and_stores_nothing() {
@@ -75,34 +77,33 @@ class ApprovalsApiTest {
     void each_step_needs_its_role_and_the_approval_another_person() {
         assertThat(ask("vera", false, line(name, 600)).brief()).isEqualTo("403 role_missing");
         ask("ann", false, line(name, 600));
-        String digest = "{\"digest\":" + fixture.as("vera").get(path).body().path("digest");
 
         assertThat(fixture.as("vera")
-                        .post(path + "/reject", digest + ",\"reason\":\"no\"}")
+                        .post(proposal() + "/reject", "{\"reason\":\"no\"}")
                         .brief())
                 .isEqualTo("403 role_missing");
         assertThat(fixture.as("rita")
-                        .post(path + "/reject", digest + ",\"reason\":\" \"}")
+                        .post(proposal() + "/reject", "{\"reason\":\" \"}")
                         .brief())
                 .isEqualTo("422 reason_missing");
-        assertThat(fixture.as("rita").post(path + "/approve", digest + "}").brief())
+        assertThat(fixture.as("rita").post(proposal() + "/approve", EFFECT).brief())
                 .isEqualTo("403 role_missing");
-        assertThat(fixture.as("ANN").post(path + "/approve", digest + "}").brief())
-                .isEqualTo("403 own_request");
+        assertThat(fixture.as("ANN").post(proposal() + "/approve", EFFECT).brief())
+                .isEqualTo("403 own_resolution");
         assertThat(fixture.as("bob")
-                        .post(path + "/approve", "{\"digest\":\"x\"}")
+                        .post(proposal() + "/approve", "{\"effect\":\"x\"}")
                         .brief())
-                .isEqualTo("409 approval_changed");
-        assertThat(fixture.as("bob").post(path + "/approve", digest + "}").brief())
-                .isEqualTo("200 approved");
+                .isEqualTo("409 review_changed");
+        assertThat(fixture.as("bob").post(proposal() + "/approve", EFFECT).brief())
+                .isEqualTo("200 applied");
         assertThat(fixture.lastActor(name)).isEqualTo("ann");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"vera", "removed"})
     void what_a_former_reviewer_asked_for_or_proposed_cannot_be_approved(String author) {
-        var asked = new ApprovalService.Line("desk-shop", name, "pay-" + name, 600, "TWD", null);
-        fixture.bean(ApprovalService.class).request(List.of(asked), false, author);
+        var asked = new RefundRequestService.Line("desk-shop", name, "pay-" + name, 600, "TWD", null);
+        fixture.bean(RefundRequestService.class).request(List.of(asked), false, author);
         String key = fixture.lookedUp(5_000, "TWD");
         var before = new Resolutions(
                 fixture.bean(Transactions.class),
@@ -116,8 +117,8 @@ class ApprovalsApiTest {
                         before.propose(body.proposal(stuck, author), Resolutions.Manner.SINGLY))
                 .id();
 
-        String digest = "{\"digest\":" + fixture.as("bob").get(path).body().path("digest") + "}";
-        assertThat(fixture.as("bob").post(path + "/approve", digest).brief()).isEqualTo("409 author_removed");
+        assertThat(fixture.as("bob").post(proposal() + "/approve", EFFECT).brief())
+                .isEqualTo("409 author_removed");
         assertThat(fixture.as("bob").approve(proposal, "release 50.00 TWD").brief())
                 .isEqualTo("409 author_removed");
     }
@@ -144,7 +145,7 @@ class ApprovalsApiTest {
             assertThat(fixture.command(
                             home,
                             "ann",
-                            "approvals",
+                            "review",
                             "request",
                             key,
                             "--scope=desk-shop",
@@ -154,23 +155,31 @@ class ApprovalsApiTest {
                             "--reason=broken vase"))
                     .contains("accepted", "exit 0");
         }
-        assertThat(fixture.command(home, "Bob", "approvals")).contains(name + "-b");
-        String shown = fixture.command(home, "Bob", "approvals", "approve", name, "--scope=desk-shop");
+        assertThat(fixture.command(home, "Bob", "review", "list", "--reason=held_approval"))
+                .contains(name + "-b");
+        String shown = fixture.command(home, "Bob", "review", "approve", name, "--scope=desk-shop");
         assertThat(shown).contains("broken vase", "nothing was approved");
 
         fixture.command(
                 home,
                 "Bob",
-                "approvals",
+                "review",
                 "approve",
                 name,
                 "--scope=desk-shop",
-                shown.replaceFirst("(?s).*--digest (\\w+).*", "--digest=$1"));
-        fixture.command(home, "Bob", "approvals", "reject", name + "-b", "--scope=desk-shop", "--reason=twice");
+                shown.replaceFirst("(?s).*--proposal (\\d+).*", "--proposal=$1"),
+                shown.replaceFirst("(?s).*--effect '(.*?)'.*", "--effect=$1"));
+        String twice =
+                fixture.as("bob").get(path + "-b").body().path("proposal").toString();
+        fixture.command(home, "Bob", "review", "reject", name + "-b", "--proposal=" + twice, "--reason=twice");
 
         assertThat(fixture.command(home, "Bob", "review", "show", name, "--scope=desk-shop"))
-                .containsPattern("approved +Bob");
+                .containsPattern("send +applied .* Bob");
         assertThat(fixture.state(name + "-b")).isEqualTo("cancelled");
+    }
+
+    private String proposal() {
+        return "/operator/v1/resolutions/" + fixture.as("vera").get(path).body().path("proposal");
     }
 
     private Response ask(String operator, boolean dryRun, String... lines) {

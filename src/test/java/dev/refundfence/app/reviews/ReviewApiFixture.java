@@ -5,7 +5,7 @@ import dev.refundfence.activity.Providers;
 import dev.refundfence.app.cli.CommandFixture;
 import dev.refundfence.app.cli.Commands;
 import dev.refundfence.app.limits.Bulkhead;
-import dev.refundfence.app.operator.ApprovalService;
+import dev.refundfence.app.operator.RefundRequestService;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.settlement.Settlements;
 import dev.refundfence.app.startup.Problems;
@@ -37,7 +37,6 @@ import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Schema;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
-import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedCalls;
@@ -52,7 +51,6 @@ import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.query.PaymentQueries;
 import dev.refundfence.store.query.RefundQueries;
-import dev.refundfence.store.review.Approvals;
 import dev.refundfence.store.review.Resolutions;
 import dev.refundfence.store.review.Reviews;
 import dev.refundfence.store.review.Staff;
@@ -116,8 +114,8 @@ final class ReviewApiFixture implements AutoCloseable {
         SettlementController.class,
         Settlements.class,
         BulkController.class,
-        ApprovalsController.class,
-        ApprovalService.class,
+        RefundRequestsController.class,
+        RefundRequestService.class,
         PaymentReviewController.class,
         EventsController.class,
         ProvidersController.class,
@@ -141,8 +139,7 @@ final class ReviewApiFixture implements AutoCloseable {
                     beans.registerBean(SsoAccounts.class, () -> new SsoAccounts(transactions, transactions, ""));
                     beans.registerBean(Reviews.class, () -> new Reviews(transactions));
                     beans.registerBean(LowBalances.class, () -> new LowBalances(transactions));
-                    beans.registerBean(
-                            Approvals.class, () -> new Approvals(transactions, new DailyLimits(Map.of()), STAFF));
+
                     beans.registerBean(PaymentQueries.class, () -> new PaymentQueries(transactions));
                     beans.registerBean(
                             RefundIntake.class, () -> new RefundIntake(transactions, ReviewApiFixture::contract));

@@ -50,10 +50,17 @@ class ApprovalIT {
         assertThat(shop.refunds().status("no").orElseThrow().waitsFor()).contains("held:");
         assertThat(shop.attempts("yes")).isEmpty();
 
-        String digest =
-                refunds("approvals", "approve", "yes", "--scope", SCOPE).replaceFirst("(?s).*--digest (\\w+).*", "$1");
-        refunds("approvals", "approve", "yes", "--scope", SCOPE, "--digest", digest);
-        refunds("approvals", "reject", "no", "--scope", SCOPE, "--reason", "the goods did not come back");
+        String yes = refunds("review", "approve", "yes", "--scope", SCOPE);
+        refunds(
+                "review",
+                "approve",
+                "yes",
+                "--scope",
+                SCOPE,
+                proposal(yes),
+                yes.replaceFirst("(?s).*--effect '(.*?)'.*", "--effect=$1"));
+        String no = refunds("review", "show", "no", "--scope", SCOPE);
+        refunds("review", "reject", "no", "--scope", SCOPE, proposal(no), "--reason", "the goods did not come back");
 
         assertThat(shop.refunds().cancel("never-mind")).isEqualTo(Cancellation.CANCELLED);
         assertThat(shop.refunds().await("no", Duration.ofMinutes(1)))
@@ -62,5 +69,9 @@ class ApprovalIT {
         shop.awaitState("yes", "succeeded");
         assertThat(STRIPE.moved("pi_large")).containsExactly(5_000L, 5_001L);
         assertThat(shop.differences()).isEmpty();
+    }
+
+    private static String proposal(String shown) {
+        return shown.replaceFirst("(?s).*--proposal (\\d+).*", "--proposal=$1");
     }
 }

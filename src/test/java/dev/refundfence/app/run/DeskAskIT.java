@@ -129,7 +129,7 @@ class DeskAskIT {
         assertThat(shop.movedAtLedger("order-8001")).containsExactly(4_550L);
         assertThat(bob.open("/desk/audit?key=" + key).text())
                 .containsOnlyOnce("Asked for a refund " + key)
-                .containsOnlyOnce("Approved a refund " + key);
+                .containsOnlyOnce("Approved a decision Send it " + key);
     }
 
     @Test
@@ -141,7 +141,7 @@ class DeskAskIT {
 
         shop.refunds().request(new NewRefund("by-the-shop", "order-8002", new Money(4_000, "EUR")));
         assertThat(bob.press("Approve and send").text())
-                .contains("was not approved: look again", "its payment has had other refunds");
+                .contains("was not approved: look again", "beside 40.00 EUR in other refunds");
 
         IntStream.range(0, 10).forEach(i -> ask("order-8002", "0.01", "padding"));
         assertThat(bob.open(approval).text()).contains("another refund of the same amount", "by-the-shop");
@@ -211,7 +211,7 @@ class DeskAskIT {
         assertThat(shop.state("ticket-3")).isEqualTo("cancelled");
         assertThat(shop.movedAtLedger("order-8101")).containsExactly(3_000L);
         assertThat(bob.open("/desk/audit?key=ticket-3").text())
-                .contains("Rejected a refund ticket-3 €12.50 not our fault");
+                .contains("Rejected a decision Send it ticket-3 €12.50 not our fault");
     }
 
     @Test

@@ -56,6 +56,10 @@ final class ManyRefunds {
             SELECT provider, provider_account, operation_key, 'send', id, 1, provider_key, provider_refund_id, 'succeeded', TRUE,
                 '{}', created_at, CONCAT('74', LPAD(id, 21, '0')) @jobs AND provider_refund_id IS NOT NULL""", """
             INSERT INTO review_resolutions (scope, payment_id, job_id, attempt, request_hash, version, status, resolution, effect,
+                evidence, reason, proposed_by, proposed_at)
+            SELECT scope, payment_id, id, attempt, request_hash, '', 'requested', 'send', 'send 15.00 EUR', '', '', 'ann', created_at
+            @jobs AND waits_for = 'held_approval'""", """
+            INSERT INTO review_resolutions (scope, payment_id, job_id, attempt, request_hash, version, status, resolution, effect,
                 evidence, reason, proposed_by, proposed_at, approved_by, approved_at, applied_at)
             SELECT scope, payment_id, id, 1, REPEAT('0', 64), REPEAT('0', 32), 'applied', 'send_again', 'send 1.00 EUR',
                 REPEAT('e', 500), REPEAT('r', 500), 'ann', created_at, 'bob', created_at, created_at

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
+import java.util.function.Function;
 
 /** One payment at the shared stack's Stripe. Its name is also the key of its first refund. */
 record PaymentScene(Shop shop, String scope, String name, Money captured) {
@@ -60,18 +61,19 @@ record PaymentScene(Shop shop, String scope, String name, Money captured) {
 
     /** The second operator approves the first refund, which must wait for that. */
     void approve() {
-        decide(STACK.operators().second(), "/approve", "");
+        decide(STACK.operators().second(), "/approve", shown -> "{\"effect\":\"" + shown.text("effect") + "\"}");
     }
 
     /** Rejects the first refund, which must wait for an approval. */
     void reject() {
-        decide(STACK.operators().first(), "/reject", ",\"reason\":\"a mistake\"");
+        decide(STACK.operators().first(), "/reject", shown -> "{\"reason\":\"a mistake\"}");
     }
 
-    private void decide(Operator operator, String decision, String moreFields) {
-        String path = "/approvals/" + scope + "/" + name;
-        String body = "{\"digest\":\"" + OPERATORS.get(path).text("digest") + "\"" + moreFields + "}";
-        assertThat(OPERATORS.post(operator, path + decision, body).status()).isEqualTo(200);
+    private void decide(Operator operator, String decision, Function<Response, String> body) {
+        Response shown = OPERATORS.get("/refunds/" + scope + "/" + name);
+        String path = "/resolutions/" + shown.body().path("proposal");
+        assertThat(OPERATORS.post(operator, path + decision, body.apply(shown)).status())
+                .isEqualTo(200);
     }
 
     Response propose(String resolution, String moreFields) {

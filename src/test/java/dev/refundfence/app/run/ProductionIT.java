@@ -212,9 +212,9 @@ class ProductionIT {
         String approval = ask("ann", "own");
         String page = "/desk/approval?scope=" + SCOPE + "&key=own";
 
-        assertThat(approve(token("ann-admin"), approval).brief()).isEqualTo("403 own_request");
+        assertThat(approve(token("ann-admin"), approval).brief()).isEqualTo("403 own_resolution");
         String password = RawRequest.password(STACK.operators().first()).replace("Authorization: ", "");
-        assertThat(approve(password, approval).brief()).isEqualTo("403 own_request");
+        assertThat(approve(password, approval).brief()).isEqualTo("403 own_resolution");
         try (DeskBrowser ann = signOn("ann-admin", page);
                 DeskBrowser bob = signOn("bob", page)) {
             assertThat(ann.text()).contains("You asked for this refund, so another person must approve it.");
@@ -252,8 +252,8 @@ class ProductionIT {
             issuer.accounts.remove("cat");
             SHOP.await("the end of the session", "orphaned", () -> zonePage(cat).contains("Your session has ended."));
         }
-        String rejection = digest(token("dan"), approval) + ",\"reason\":\"she has left\"}";
-        assertThat(send(token("dan"), approval + "/reject", "application/json", rejection)
+        String rejection = "{\"reason\":\"she has left\"}";
+        assertThat(send(token("dan"), proposal(token("dan"), approval) + "/reject", "application/json", rejection)
                         .status())
                 .isEqualTo(200);
     }
@@ -295,17 +295,17 @@ class ProductionIT {
         var forger = new AuthorizationServer();
         forger.accounts.putAll(issuer.accounts);
 
-        assertThat(get("Bearer " + issuer.token("tom", claims -> claims.claim("more", "x".repeat(3_000))), "/approvals")
+        assertThat(get("Bearer " + issuer.token("tom", claims -> claims.claim("more", "x".repeat(3_000))), "/reviews")
                         .status())
                 .isEqualTo(200);
         assertThat(faults)
-                .allSatisfy(fault -> assertThat(get("Bearer " + issuer.token("tom", fault), "/approvals")
+                .allSatisfy(fault -> assertThat(get("Bearer " + issuer.token("tom", fault), "/reviews")
                                 .brief())
                         .isEqualTo("401 credentials_invalid"));
-        assertThat(get("Bearer " + forger.token("tom", claims -> claims.issuer(issuer.issuer)), "/approvals")
+        assertThat(get("Bearer " + forger.token("tom", claims -> claims.issuer(issuer.issuer)), "/reviews")
                         .brief())
                 .isEqualTo("401 credentials_invalid");
-        assertThat(get("Bearer " + issuer.token("tom", claims -> claims.claim("groups", "sales")), "/approvals")
+        assertThat(get("Bearer " + issuer.token("tom", claims -> claims.claim("groups", "sales")), "/reviews")
                         .brief())
                 .isEqualTo("403 role_missing");
     }
@@ -324,7 +324,7 @@ class ProductionIT {
         return "Bearer " + issuer.token(name, claims -> {});
     }
 
-    /** Returns the path of the refund's approval. */
+    /** Returns the path of the refund. */
     private static String ask(String name, String key) {
         SHOP.capture(key, 100, "TWD");
         String body = """
@@ -336,15 +336,16 @@ class ProductionIT {
                         .filter(status -> status != 401)
                         .findFirst())
                 .contains(200);
-        return "/approvals/" + SCOPE + "/" + key;
+        return "/refunds/" + SCOPE + "/" + key;
     }
 
     private static Response approve(String login, String approval) {
-        return send(login, approval + "/approve", "application/json", digest(login, approval) + "}");
+        return send(
+                login, proposal(login, approval) + "/approve", "application/json", "{\"effect\":\"send 1.00 TWD\"}");
     }
 
-    private static String digest(String login, String approval) {
-        return "{\"digest\":" + get(login, approval).body().path("digest");
+    private static String proposal(String login, String refund) {
+        return "/resolutions/" + get(login, refund).body().path("proposal");
     }
 
     private static Response get(String login, String path) {

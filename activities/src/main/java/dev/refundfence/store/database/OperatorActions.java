@@ -24,8 +24,6 @@ public final class OperatorActions {
     public enum Kind {
         /** Asked for a refund. */
         ASK,
-        APPROVE_REFUND,
-        REJECT_REFUND,
         /** Took a returned refund off the work list. */
         HANDLE_RETURN,
         /** Decided a review alone. */

@@ -317,12 +317,16 @@ public final class RefundIntake {
             Transitions.insert(payment, row, Cause.REFUSED);
             return TransactionResult.commit(balanceRefusal(refusal));
         }
-        if (operator != null || needsApproval(payment, request.amount())) {
+        boolean needsApproval = operator != null || needsApproval(payment, request.amount());
+        if (needsApproval) {
             Holds.requireApproval(row, operator);
         } else {
             queueOrStart(sql, row, payment.row);
         }
         Transitions.insert(payment, row, Cause.ACCEPTED);
+        if (needsApproval) {
+            Holds.proposeSend(payment, row);
+        }
 
         // An operator's request counts at its approval, so that one operator cannot use up a caller's limit.
         Refused overLimit = operator == null ? limits.count(sql, request, row.getCreatedAt()) : limits.check(request);

@@ -1,8 +1,8 @@
 package dev.refundfence.store.job;
 
 import static dev.refundfence.schema.Tables.PAYMENTS;
-import static dev.refundfence.schema.Tables.REFUND_APPROVALS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
+import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.Scope;
@@ -11,12 +11,17 @@ import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Hold;
 import dev.refundfence.rules.SendRules;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.schema.tables.records.ReviewResolutionsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.payment.LockedPayment;
 import dev.refundfence.store.payment.Payment;
+import dev.refundfence.store.review.Resolution;
+import dev.refundfence.store.review.Resolutions;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jooq.Condition;
@@ -29,9 +34,6 @@ import org.jspecify.annotations.Nullable;
  * {@code ready} without a due time. Thread-safe.
  */
 public final class Holds {
-    /** The {@code decision} in {@code refund_approvals} that allows a send. */
-    public static final String APPROVED = "approved";
-
     private static final Condition IS_PAYMENT_OF_REFUND =
             PAYMENTS.SCOPE.eq(REFUND_JOBS.SCOPE).and(PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID));
 
@@ -52,10 +54,10 @@ public final class Holds {
     public static boolean lacksApproval(DSLContext sql, RefundJobsRecord row, RefundHistory history) {
         return row.getApprovalRequired()
                 && !sql.fetchExists(
-                        REFUND_APPROVALS,
-                        REFUND_APPROVALS.JOB_ID.eq(row.getId()),
-                        REFUND_APPROVALS.DIGEST.eq(digest(row, history.providerPaymentId())),
-                        REFUND_APPROVALS.DECISION.eq(APPROVED));
+                        REVIEW_RESOLUTIONS,
+                        REVIEW_RESOLUTIONS.JOB_ID.eq(row.getId()),
+                        REVIEW_RESOLUTIONS.REQUEST_HASH.eq(digest(row, history.providerPaymentId())),
+                        Balances.IS_APPROVED_SEND);
     }
 
     /** The SHA-256, in hexadecimal digits, of everything that says what is paid to whom. A new provider key needs no new approval. */
@@ -83,6 +85,35 @@ public final class Holds {
         row.setWakeAt(row.getCreatedAt());
     }
 
+    /** Stores the proposal to send this stored refund as it is now, unless that proposal waits already. */
+    public static void proposeSend(LockedPayment payment, RefundJobsRecord refund) {
+        String providerPaymentId = payment.row.getProviderPaymentId();
+        String digest = digest(refund, providerPaymentId);
+        if (payment.sql.fetchExists(
+                REVIEW_RESOLUTIONS,
+                REVIEW_RESOLUTIONS.JOB_ID.eq(refund.getId()),
+                REVIEW_RESOLUTIONS.REQUEST_HASH.eq(digest),
+                REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.REQUESTED))) {
+            return;
+        }
+        ReviewResolutionsRecord row = payment.sql.newRecord(REVIEW_RESOLUTIONS);
+        row.setScope(refund.getScope());
+        row.setPaymentId(refund.getPaymentId());
+        row.setJobId(refund.getId());
+        row.setAttempt(refund.getAttempt());
+        row.setRequestHash(digest);
+        row.setVersion("");
+        row.setStatus(Resolutions.REQUESTED);
+        row.setResolution(Resolution.SEND_WORD);
+        row.setEffect("send " + Jobs.amount(refund));
+        row.setEvidence("payment " + providerPaymentId + " at " + refund.getProvider() + ", account "
+                + refund.getProviderAccount());
+        row.setReason(Objects.requireNonNullElse(refund.getReason(), ""));
+        row.setProposedBy(Objects.requireNonNullElse(refund.getRequestedBy(), "caller " + refund.getScope()));
+        row.setProposedAt(refund.getCreatedAt());
+        row.insert();
+    }
+
     /** Sets or lifts the hold of a ready refund, as it and its payment stand now. Returns whether the row changed. */
     public static boolean update(LockedRefund refund) {
         RefundJobsRecord row = refund.row;
@@ -90,6 +121,9 @@ public final class Holds {
             return false;
         }
         Hold hold = hold(refund);
+        if (hold == Hold.APPROVAL) {
+            proposeSend(refund.payment, row);
+        }
         if (hold == Waits.hold(row)) {
             return false;
         }

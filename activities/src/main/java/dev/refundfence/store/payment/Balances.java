@@ -2,8 +2,8 @@ package dev.refundfence.store.payment;
 
 import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.PAYMENTS;
-import static dev.refundfence.schema.Tables.REFUND_APPROVALS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
+import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 import static dev.refundfence.schema.Tables.SUSPECT_ANSWERS;
 
 import dev.refundfence.core.Money;
@@ -13,6 +13,7 @@ import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.store.database.PlainSql;
+import dev.refundfence.store.review.Resolution;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
@@ -33,9 +34,13 @@ import org.jspecify.annotations.Nullable;
 /** Reads a payment's rows as {@link PaymentBooks}, in the caller's transaction. Changes go through {@link LockedPayment}. */
 public final class Balances {
 
-    private static final Field<Long> NEWEST_SHOWN = DSL.field(DSL.select(DSL.max(REFUND_APPROVALS.NEWEST_SHOWN))
-                    .from(REFUND_APPROVALS)
-                    .where(REFUND_APPROVALS.JOB_ID.eq(REFUND_JOBS.ID)))
+    /** Selects the resolutions that allow a refund's send. */
+    public static final Condition IS_APPROVED_SEND =
+            REVIEW_RESOLUTIONS.RESOLUTION.eq(Resolution.SEND_WORD).and(REVIEW_RESOLUTIONS.APPROVED_BY.isNotNull());
+
+    private static final Field<Long> NEWEST_SHOWN = DSL.field(DSL.select(DSL.max(REVIEW_RESOLUTIONS.NEWEST_SHOWN))
+                    .from(REVIEW_RESOLUTIONS)
+                    .where(REVIEW_RESOLUTIONS.JOB_ID.eq(REFUND_JOBS.ID)))
             .as("newest_shown");
 
     private static final Field<Boolean> TURNED_AWAY = ofSends(
@@ -112,8 +117,9 @@ public final class Balances {
                 .where(REFUND_JOBS.SCOPE.eq(scope), REFUND_JOBS.PAYMENT_ID.in(paymentIds))
                 .and(REFUND_JOBS.APPROVAL_REQUIRED.isTrue())
                 .and(REFUND_JOBS.CLOSED_AT.isNull())
-                // A rejection closes the refund, so a decision about an open one is an approval.
-                .andNotExists(DSL.selectOne().from(REFUND_APPROVALS).where(REFUND_APPROVALS.JOB_ID.eq(REFUND_JOBS.ID)))
+                .andNotExists(DSL.selectOne()
+                        .from(REVIEW_RESOLUTIONS)
+                        .where(REVIEW_RESOLUTIONS.JOB_ID.eq(REFUND_JOBS.ID), IS_APPROVED_SEND))
                 .fetch()
                 .stream()
                 .collect(Collectors.toMap(Record2::value1, Record2::value2, Long::sum));

@@ -1,7 +1,6 @@
 package dev.refundfence.store.query;
 
 import dev.refundfence.rules.Hold;
-import dev.refundfence.store.review.Approvals;
 import dev.refundfence.store.review.Reviews;
 import java.time.Instant;
 import java.util.List;
@@ -17,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  * @param resolutions what operators proposed or applied, oldest first
  * @param hold the {@link Hold#word} of why it is held; null if it is not
  * @param requestedBy the operator who asked for it; null if its caller did
- * @param approvals who approved or rejected it before it was sent, oldest first
  */
 public record RefundDetails(
         Refund refund,
@@ -26,15 +24,13 @@ public record RefundDetails(
         List<Transition> transitions,
         List<Resolved> resolutions,
         @Nullable String hold,
-        @Nullable String requestedBy,
-        List<Approvals.Decided> approvals) {
+        @Nullable String requestedBy) {
 
     public RefundDetails {
         claims = List.copyOf(claims);
         evidence = List.copyOf(evidence);
         transitions = List.copyOf(transitions);
         resolutions = List.copyOf(resolutions);
-        approvals = List.copyOf(approvals);
     }
 
     /**
@@ -105,7 +101,7 @@ public record RefundDetails(
             @Nullable String reason,
             Instant at) {}
 
-    /** A row of {@code review_resolutions}. {@code effect}: what it does to the money, as {@code book 15.00 EUR}. {@code status}: waiting, applied, rejected or outdated. */
+    /** A row of {@code review_resolutions}. {@code effect}: what it does to the money, as {@code book 15.00 EUR}. {@code status}: waiting, requested (a waiting send), applied, rejected or outdated. */
     public record Resolved(
             long id,
             @Nullable Long attempt,

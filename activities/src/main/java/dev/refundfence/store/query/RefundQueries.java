@@ -20,7 +20,6 @@ import dev.refundfence.store.evidence.ObservationLog;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.RefundHistory;
 import dev.refundfence.store.job.Waits;
-import dev.refundfence.store.review.Approvals;
 import dev.refundfence.store.review.OtherRefunds;
 import dev.refundfence.store.review.Reviews;
 import java.time.Instant;
@@ -305,8 +304,7 @@ public final class RefundQueries {
                 transitions,
                 resolutions,
                 Optional.ofNullable(Waits.hold(row)).map(Hold::word).orElse(null),
-                row.getRequestedBy(),
-                Approvals.decisions(sql, jobId));
+                row.getRequestedBy());
     }
 
     private static List<RefundDetails.Claim> claims(DSLContext sql, long jobId) {

@@ -5,7 +5,9 @@ import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Outflow;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
@@ -33,6 +35,10 @@ public record OtherRefunds(long minor, long newestId, boolean hasSameAmount) {
                     .and(OUTFLOWS.JOB_ID.eq(REFUND_JOBS.ID))
                     .and(OUTFLOWS.KIND.eq(Outflow.Kind.REFUND.word()))
                     .and(OUTFLOWS.STATE.ne(Outflow.State.REVERSED.word()))));
+
+    static OtherRefunds of(DSLContext sql, RefundJobsRecord refund) {
+        return of(sql, List.of(refund.getId())).getOrDefault(refund.getId(), NONE);
+    }
 
     /** By the refund's row id; those without any are missing. */
     public static Map<Long, OtherRefunds> of(DSLContext sql, Collection<Long> ids) {

@@ -60,6 +60,22 @@ record ProposedResolution(ReviewResolutionsRecord row) {
         return Resolution.of(row.getResolution());
     }
 
+    /** Whether nobody has approved, rejected or replaced it. */
+    boolean isOpen() {
+        return row.getStatus().equals(Resolutions.WAITING) || row.getStatus().equals(Resolutions.REQUESTED);
+    }
+
+    /** The operator who proposed it; null if a caller asked for the refund. */
+    @Nullable
+    String author(Situation situation) {
+        return resolution() == Resolution.SEND ? situation.row().getRequestedBy() : row.getProposedBy();
+    }
+
+    void close(String status) {
+        row.setStatus(status);
+        row.update();
+    }
+
     Details details() {
         return new Details(
                 row.getProviderRefundId(),

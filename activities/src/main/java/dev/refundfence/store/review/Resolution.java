@@ -6,6 +6,8 @@ import java.util.Locale;
 public enum Resolution {
     /** Look the refund up again. */
     LOOK_UP_AGAIN,
+    /** Send a refund that needs an approval. No operator chooses this: the refund's request is the proposal. */
+    SEND,
     /** Send the refund again: under the same provider key, or under a new one if the old key would only get the old refusal. */
     SEND_AGAIN,
     /** Other money from the payment has paid this debt. The refund ends, and nothing more is paid. */
@@ -26,6 +28,9 @@ public enum Resolution {
     ACCEPT_DIFFERENCE,
     /** A transfer to the customer was made, whatever the rules would have said. It counts from this proposal on. */
     RECORD_TRANSFER;
+
+    /** The {@link #word} of {@link #SEND}. */
+    public static final String SEND_WORD = "send";
 
     boolean recordsTransfer() {
         return this == PAID_ANOTHER_WAY || this == RECORD_TRANSFER;

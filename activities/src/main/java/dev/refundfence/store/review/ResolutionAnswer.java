@@ -4,7 +4,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** The result of proposing, approving or rejecting a resolution. {@code id} is the resolution's. */
-public sealed interface ResolutionAnswer {
+public sealed interface ResolutionAnswer extends DecisionStep {
 
     /** Applied, now or before. */
     record Applied(long id, boolean before) implements ResolutionAnswer {}
@@ -28,7 +28,7 @@ public sealed interface ResolutionAnswer {
     enum Obstacle {
         NOT_FOUND,
         ROLE_MISSING,
-        /** Operators cannot approve their own proposals. */
+        /** Operators cannot approve their own proposals, or the refunds that they asked for. */
         OWN_RESOLUTION,
         /** The author is no longer a reviewer, so that what a stolen account left behind is void. */
         AUTHOR_REMOVED,
@@ -44,10 +44,12 @@ public sealed interface ResolutionAnswer {
         PAYMENT_DISPUTED,
         /** A transfer needs the provider's account of the payment, and it gave none that can be used. */
         PAYMENT_UNREAD,
-        /** A send may still be carried out. */
+        /** A send may still be carried out, or a refund must be looked up before it is rejected. */
         TOO_EARLY,
         /** The provider has not been asked since a send could have been carried out. */
         LOOK_UP_FIRST,
+        /** The approved refund would take its caller over the daily limit. */
+        DAILY_LIMIT_EXCEEDED,
         /** The provider may have forgotten the key: a send now could be a second refund. */
         KEY_TOO_OLD,
         /** The provider's refund of that id belongs to another refund or payment. */

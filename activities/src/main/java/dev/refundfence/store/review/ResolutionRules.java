@@ -67,6 +67,7 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
             return false;
         }
         return switch (resolution) {
+            case SEND -> false;
             case LOOK_UP_AGAIN, SEND_AGAIN -> isInReview();
             case CONFIRM_NOTHING_MOVED -> isInReview() || difference() == CaseReason.NOT_PAID_AFTER_ALL;
             case CONFIRM_SUCCEEDED ->
@@ -148,7 +149,7 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
                 yield paid == null ? null : new OpenSends(paid, contract).beforeDismissal();
             }
             case ACCEPT_DIFFERENCE -> obstacleToAccepting(situation.storedCase(details.caseId()));
-            case LOOK_UP_AGAIN, CONFIRM_OUTFLOW, RECORD_TRANSFER -> null;
+            case SEND, LOOK_UP_AGAIN, CONFIRM_OUTFLOW, RECORD_TRANSFER -> null;
         };
     }
 
@@ -297,7 +298,7 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
         Money amount = Objects.requireNonNull(situation.amount(details));
         return switch (resolution) {
             case LOOK_UP_AGAIN -> "none";
-            case SEND_AGAIN -> "send " + amount;
+            case SEND, SEND_AGAIN -> "send " + amount;
             case BOTH_OWED -> (resumesSend() ? "send " : "owe ") + amount;
             case CONFIRM_SUCCEEDED -> "book " + amount;
             case CONFIRM_NOTHING_MOVED -> "release " + amount;

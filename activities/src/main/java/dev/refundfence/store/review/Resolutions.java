@@ -17,12 +17,15 @@ import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.OperatorActions.Kind;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.intake.DailyLimits;
+import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.LockedRefund;
 import dev.refundfence.store.job.RefundHistory;
 import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.payment.LockedPayment;
 import dev.refundfence.store.payment.Outflows;
+import dev.refundfence.store.review.DecisionStep.ReadFirst;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.ResolutionAnswer.Applied;
 import dev.refundfence.store.review.ResolutionAnswer.AwaitingApproval;
@@ -31,6 +34,7 @@ import dev.refundfence.store.review.ResolutionAnswer.Refused;
 import dev.refundfence.store.review.ResolutionAnswer.Rejected;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -39,7 +43,7 @@ import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes operators' decisions about refunds and payments, for the desk, the API and the command line alike. The role, what the
+ * Takes operators' decisions about refunds and payments, among them the approval of a refund's send, for the desk, the API and the command line alike. The role, what the
  * operator saw and {@link ResolutionRules} are checked here, under the payment's lock: at the proposal, and again at the approval,
  * which may be days later. Every method is idempotent, also after a {@link CommitUnknownException}. Thread-safe.
  */
@@ -48,9 +52,14 @@ public final class Resolutions {
     /** The {@code status} of a proposal that waits for its approval. */
     public static final String WAITING = "waiting";
 
+    /** The {@code status} of a waiting proposal of {@link Resolution#SEND}, which does not lapse. */
+    public static final String REQUESTED = "requested";
+
     static final String APPLIED = "applied";
 
-    private static final String REJECTED = "rejected";
+    /** The {@code status} of a rejected proposal, and the {@code failure_code} of a refund whose send was rejected. */
+    public static final String REJECTED = "rejected";
+
     private static final String OUTDATED = "outdated";
 
     private static final Refused CHANGED = new Refused(
@@ -61,6 +70,16 @@ public final class Resolutions {
     private final Function<String, @Nullable ProviderContract> contracts;
     private final Function<PaymentQuery, PaymentRead> payments;
     private final Staff staff;
+    private final DailyLimits limits;
+
+    /** Without daily limits. */
+    public Resolutions(
+            Transactions transactions,
+            Function<String, @Nullable ProviderContract> contracts,
+            Function<PaymentQuery, PaymentRead> payments,
+            Staff staff) {
+        this(transactions, contracts, payments, staff, new DailyLimits(Map.of()));
+    }
 
     /**
      * {@code contracts}: the contract of a provider by its name; null for one that is not configured here.
@@ -71,7 +90,9 @@ public final class Resolutions {
             Transactions transactions,
             Function<String, @Nullable ProviderContract> contracts,
             Function<PaymentQuery, PaymentRead> payments,
-            Staff staff) {
+            Staff staff,
+            DailyLimits limits) {
+        this.limits = limits;
         this.payments = payments;
         this.transactions = transactions;
         this.contracts = contracts;
@@ -112,7 +133,7 @@ public final class Resolutions {
             if (same != null) {
                 return TransactionResult.rollBack(repeated(same));
             }
-            Refused refused = situation.version().equals(proposal.seen())
+            DecisionStep refused = situation.version().equals(proposal.seen())
                     ? refusal(situation, proposal.resolution(), proposal.details(), manner, locked.read(), false)
                     : CHANGED;
             return refused == null ? TransactionResult.commit(store(locked, proposal, hash, manner)) : refuse(refused);
@@ -153,48 +174,63 @@ public final class Resolutions {
         return new AwaitingApproval(stored.row().getId());
     }
 
-    /** Applies another operator's proposal, if its facts are unchanged. {@code effect}: as it was shown to the approver. */
+    /** Applies somebody else's proposal, if its facts are unchanged. {@code effect}: the {@link Standing#effect} that the approver was shown. */
     public ResolutionAnswer approve(long id, String effect, String approver, Manner manner) {
         if (!staff.has(approver, Staff.Role.APPROVER)) {
             return new Refused(Obstacle.ROLE_MISSING, "approving needs the role approver");
         }
         return answer(id, (locked, stored) -> {
             ReviewResolutionsRecord row = stored.row();
-            if (!row.getEffect().equals(effect)) {
+            Situation situation = locked.situation();
+            String author = stored.author(situation);
+            if (approver.equalsIgnoreCase(author)) {
                 return refuse(new Refused(
-                        Obstacle.REVIEW_CHANGED,
-                        "look again: the effect of proposal " + id + " is '" + row.getEffect()
-                                + "', not the one you approved"));
+                        Obstacle.OWN_RESOLUTION, "another person must approve what you proposed or asked for"));
             }
-            if (row.getProposedBy().equalsIgnoreCase(approver)) {
-                return refuse(new Refused(Obstacle.OWN_RESOLUTION, "another person must approve what you proposed"));
+            if (!stored.isOpen()) {
+                // A repetition commits too: the first COMMIT may have gone unconfirmed, and so have no witness.
+                // The stored effect of a send lacks the other money, which may have changed since.
+                return effect.startsWith(row.getEffect()) ? TransactionResult.commit(repeated(row)) : refuse(CHANGED);
             }
-            if (!row.getStatus().equals(WAITING)) {
-                return TransactionResult.rollBack(repeated(row));
-            }
-            if (!staff.has(row.getProposedBy(), Staff.Role.REVIEWER)) {
+            if (author != null && !staff.has(author, Staff.Role.REVIEWER)) {
                 return refuse(new Refused(
                         Obstacle.AUTHOR_REMOVED,
-                        row.getProposedBy()
-                                + " is no longer a reviewer; if this is right, a reviewer must propose it anew"));
+                        author + " is no longer a reviewer; if this is right, a reviewer must propose it anew"));
             }
-            Situation situation = locked.situation();
-            if (!row.getVersion().equals(situation.version())) {
-                row.setStatus(OUTDATED);
-                row.update();
-                return TransactionResult.commit(CHANGED);
+            if (!situation.isCurrent(row)) {
+                return lapse(locked, stored);
             }
-            Refused refused = refusal(situation, stored.resolution(), stored.details(), manner, locked.read(), true);
+            String now = situation.effect(row);
+            if (!now.equals(effect)) {
+                return refuse(new Refused(
+                        Obstacle.REVIEW_CHANGED,
+                        "look again: the effect of proposal " + id + " is '" + now + "', not the one you approved"));
+            }
+            DecisionStep refused = stored.resolution() == Resolution.SEND
+                    ? SendProposal.approve(Objects.requireNonNull(locked.refund()), stored, approver, limits)
+                    : apply(locked, stored, approver, manner);
             if (refused != null) {
                 return refuse(refused);
             }
             stored.record(situation, Kind.APPROVE_RESOLUTION, approver, row.getReason());
-            var effects = new ResolutionEffects(Objects.requireNonNull(rules(situation)), locked.refund(), stored);
-            return TransactionResult.commit(effects.apply(approver));
+            return TransactionResult.commit(new Applied(id, false));
         });
     }
 
-    /** Turns a waiting proposal down, or withdraws it. A transfer that it has recorded still counts, until two operators dismiss it. */
+    /** Applies an operator's proposal, unless the rules now stop it. Returns what does, or null. */
+    private @Nullable DecisionStep apply(Locked locked, ProposedResolution stored, String approver, Manner manner) {
+        Situation situation = locked.situation();
+        DecisionStep refused = refusal(situation, stored.resolution(), stored.details(), manner, locked.read(), true);
+        if (refused == null) {
+            new ResolutionEffects(Objects.requireNonNull(rules(situation)), locked.refund(), stored).apply(approver);
+        }
+        return refused;
+    }
+
+    /**
+     * Turns a waiting proposal down, or withdraws it. A refund whose send is rejected is cancelled. A transfer that the proposal has recorded
+     * still counts, until two operators dismiss it.
+     */
     public ResolutionAnswer reject(long id, String reason, String operator) {
         if (!staff.mayReject(operator)) {
             return new Refused(Obstacle.ROLE_MISSING, "rejecting needs the role reviewer or approver");
@@ -204,17 +240,34 @@ public final class Resolutions {
             if (row.getStatus().equals(APPLIED)) {
                 return refuse(new Refused(Obstacle.REVIEW_CHANGED, "look again: proposal " + id + " is applied"));
             }
-            if (row.getStatus().equals(WAITING)) {
-                row.setStatus(REJECTED);
-                row.update();
+            if (stored.resolution() == Resolution.SEND && !row.getStatus().equals(REJECTED)) {
+                if (!locked.situation().isCurrent(row)) {
+                    return lapse(locked, stored);
+                }
+                Refused refused = SendProposal.reject(Objects.requireNonNull(locked.refund()), reason, operator);
+                if (refused != null) {
+                    return refuse(refused);
+                }
+            }
+            if (stored.isOpen()) {
+                stored.close(REJECTED);
                 stored.record(locked.situation(), Kind.REJECT_RESOLUTION, operator, reason);
             }
             return TransactionResult.commit(new Rejected(id));
         });
     }
 
+    private static TransactionResult<DecisionStep> lapse(Locked locked, ProposedResolution stored) {
+        stored.close(OUTDATED);
+        if (stored.resolution() == Resolution.SEND) {
+            // If the refund is still open, somebody has changed it in the database. It is proposed as it is now.
+            Holds.update(Objects.requireNonNull(locked.refund()));
+        }
+        return TransactionResult.commit(CHANGED);
+    }
+
     private ResolutionAnswer answer(
-            long id, BiFunction<Locked, ProposedResolution, TransactionResult<ResolutionAnswer>> action) {
+            long id, BiFunction<Locked, ProposedResolution, TransactionResult<DecisionStep>> action) {
         return run((sql, read) -> {
             ProposedResolution found = ProposedResolution.find(sql, id);
             if (found == null) {
@@ -235,7 +288,8 @@ public final class Resolutions {
         };
     }
 
-    private @Nullable Refused refusal(
+    /** What stops the decision for now; null if nothing does. */
+    private @Nullable DecisionStep refusal(
             Situation situation,
             Resolution resolution,
             Details details,
@@ -264,23 +318,9 @@ public final class Resolutions {
             return new Refused(Obstacle.NOT_IN_BULK, "its payment must be read first: decide it by itself");
         }
         if (query != null && read == null) {
-            throw new ReadNeededException(query, DatabaseClock.read(situation.sql()));
+            return new ReadFirst(query, DatabaseClock.read(situation.sql()));
         }
         return reads.refusal(resolution, query == null ? null : read);
-    }
-
-    /** Nothing else stops the decision, but its payment must be read first. Rolls the transaction back. */
-    private static final class ReadNeededException extends RuntimeException {
-
-        private static final long serialVersionUID = 1L;
-
-        private final transient PaymentQuery query;
-        private final Instant at;
-
-        ReadNeededException(PaymentQuery query, Instant at) {
-            this.query = query;
-            this.at = at;
-        }
     }
 
     private @Nullable ResolutionRules rules(Situation situation) {
@@ -290,15 +330,21 @@ public final class Resolutions {
 
     /** One transaction. {@code read} is null until the provider has been asked. */
     private interface Decision {
-        TransactionResult<ResolutionAnswer> make(DSLContext sql, ReadRules.@Nullable Read read);
+        TransactionResult<DecisionStep> make(DSLContext sql, ReadRules.@Nullable Read read);
     }
 
     private ResolutionAnswer run(Decision decision) {
+        return run(decision, null);
+    }
+
+    private ResolutionAnswer run(Decision decision, ReadRules.@Nullable Read read) {
         try {
-            return transactions.run(sql -> decision.make(sql, null));
-        } catch (ReadNeededException needed) {
-            var read = new ReadRules.Read(payments.apply(needed.query), needed.at);
-            return transactions.run(sql -> decision.make(sql, read));
+            DecisionStep step = transactions.run(sql -> decision.make(sql, read));
+            return switch (step) {
+                case ResolutionAnswer answer -> answer;
+                case ReadFirst(PaymentQuery query, Instant at) ->
+                    run(decision, new ReadRules.Read(payments.apply(query), at));
+            };
         } catch (DuplicateKeyException taken) {
             // The operator gave a provider id that belongs to another refund. That is a refusal, not an error.
             if (!taken.isOn("uk_refund_jobs_provider_refund_id")) {
@@ -308,7 +354,7 @@ public final class Resolutions {
         }
     }
 
-    private static TransactionResult<ResolutionAnswer> refuse(Refused refused) {
+    private static TransactionResult<DecisionStep> refuse(DecisionStep refused) {
         return TransactionResult.rollBack(refused);
     }
 
@@ -325,25 +371,24 @@ public final class Resolutions {
             Long pays = sql.fetchValue(
                     OUTFLOWS.JOB_ID, OUTFLOWS.ID.eq(outflow).and(Outflows.ofPayment(scope.value(), paymentId)));
             LockedRefund refund = pays == null ? null : LockedRefund.lock(sql, pays);
-            return new Locked(refund, Situation.read(sql, payment.row, null), read);
+            return new Locked(refund, Situation.of(payment, null), read);
         }
         LockedRefund refund = LockedRefund.lock(sql, ((Subject.OfRefund) subject).key());
         if (refund == null) {
             return null;
         }
-        return new Locked(
-                refund, Situation.read(sql, refund.payment.row, new Situation.Job(refund.row, refund.history())), read);
+        return new Locked(refund, Situation.of(refund.payment, new Situation.Job(refund.row, refund.history())), read);
     }
 
     private static @Nullable Situation peek(DSLContext sql, Subject subject) {
         if (subject instanceof Subject.OfPayment(Scope scope, String paymentId)) {
             PaymentsRecord payment = Balances.find(sql, scope.value(), paymentId);
-            return payment == null ? null : Situation.read(sql, payment, null);
+            return payment == null ? null : Situation.peek(sql, payment, null);
         }
         RefundJobsRecord row = Jobs.find(sql, ((Subject.OfRefund) subject).key());
         PaymentsRecord payment = row == null ? null : Balances.find(sql, row.getScope(), row.getPaymentId());
         return row == null || payment == null
                 ? null
-                : Situation.read(sql, payment, new Situation.Job(row, RefundHistory.read(sql, row)));
+                : Situation.peek(sql, payment, new Situation.Job(row, RefundHistory.read(sql, row)));
     }
 }

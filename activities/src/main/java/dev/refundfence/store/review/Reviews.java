@@ -11,11 +11,13 @@ import dev.refundfence.core.Scope;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.CaseReason;
+import dev.refundfence.rules.Hold;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.WaitingRefunds;
+import dev.refundfence.store.job.Waits;
 import dev.refundfence.store.review.Orphans.Orphan;
 import java.time.Instant;
 import java.util.List;
@@ -42,6 +44,14 @@ public final class Reviews {
     /** The maximum number of rows in a page. */
     public static final int LONGEST_PAGE = 500;
 
+    /** The reason of a refund that waits for the approval of its send. */
+    static final String HELD_APPROVAL = Waits.cause(Hold.APPROVAL);
+
+    /** The id of a held refund's proposal. */
+    static final Field<Long> SEND_PROPOSAL = DSL.field(DSL.select(DSL.max(REVIEW_RESOLUTIONS.ID))
+            .from(REVIEW_RESOLUTIONS.forceIndex("ix_review_resolutions_job"))
+            .where(REVIEW_RESOLUTIONS.JOB_ID.eq(REFUND_JOBS.ID), REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.REQUESTED)));
+
     private static final String OPEN_CASES = "ix_cases_open";
 
     private final Transactions transactions;
@@ -64,6 +74,12 @@ public final class Reviews {
             @Nullable PageCursor after,
             int limit) {
 
+        private boolean includesSends(WaitingRefunds.Group group) {
+            return group.waitsFor().equals(HELD_APPROVAL)
+                    && (reason == null || reason.equals(HELD_APPROVAL))
+                    && (provider == null || provider.equals(group.provider()));
+        }
+
         private boolean includes(WaitingRefunds.Group group) {
             return (reason == null
                             ? group.waitsFor().startsWith(WaitingRefunds.REVIEW)
@@ -78,7 +94,7 @@ public final class Reviews {
      * @param id the refund's row; zero, like {@code attempt}, if it is about a payment
      * @param operationKey null, like {@code state}, if it is about a payment
      * @param amountMinor what was ordered, or what the case is about, in minor units
-     * @param reason the word of a {@link ReviewReason} or of a {@link CaseReason}, or {@link #PROPOSED}
+     * @param reason the word of a {@link ReviewReason} or of a {@link CaseReason}, {@code held_approval}, or {@link #PROPOSED}
      * @param ageSeconds the time since {@code since}, by the database's clock
      * @param awaitingApproval the id of the proposal that waits; null if there is none
      */
@@ -198,7 +214,17 @@ public final class Reviews {
                     follows(after, CASES.OPENED_AT, DSL.coalesce(CASES.JOB_ID, DSL.inline(0L))),
                     equalIfGiven(CASES.REASON, page.reason()),
                     equalIfGiven(PAYMENTS.PROVIDER, page.provider()));
-            Table<?> reviews = table(refunds, OPEN_CASES, cases, page.limit(), newestProposals(REVIEW_RESOLUTIONS.ID));
+            Select<Record1<Long>> sends = WaitingRefunds.oldest(
+                    sql, page::includesSends, follows(after, REFUND_JOBS.WAITING_SINCE, REFUND_JOBS.ID), page.limit());
+            Table<?> reviews = listed(
+                            REFUND_JOBS.WAITS_FOR, REFUND_JOBS.AMOUNT_MINOR, REFUND_JOBS.WAITING_SINCE, SEND_PROPOSAL)
+                    .from(WaitingRefunds.rows(sends)
+                            .straightJoin(PAYMENTS)
+                            .on(isPayment(REFUND_JOBS.SCOPE, REFUND_JOBS.PAYMENT_ID)))
+                    .where(REFUND_JOBS.WAITS_FOR.eq(HELD_APPROVAL))
+                    .unionAll(DSL.selectFrom(
+                            table(refunds, OPEN_CASES, cases, page.limit(), newestProposals(REVIEW_RESOLUTIONS.ID))))
+                    .asTable("reviews_and_sends");
             Field<Instant> since = reviews.field("updated_at", REFUND_JOBS.UPDATED_AT.getDataType());
             Field<Long> id = reviews.field("id", REFUND_JOBS.ID.getDataType());
             Condition wanted = DSL.and(

@@ -9,6 +9,7 @@ import static dev.refundfence.schema.Tables.SETTLEMENT_LINES;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.rules.CaseReason;
+import dev.refundfence.rules.Hold;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.rules.Suspects;
@@ -16,8 +17,10 @@ import dev.refundfence.schema.tables.records.CasesRecord;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.schema.tables.records.ReviewResolutionsRecord;
+import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.RefundHistory;
+import dev.refundfence.store.job.Waits;
 import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.payment.Cases;
 import dev.refundfence.store.payment.DisputeReports;
@@ -38,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param disputed by the payment's flag or by the provider's word, which the caller cannot clear
  * @param job null for a decision about the payment
- * @param newest the newest resolution about the same refund or payment; null if there is none
+ * @param newest the newest resolution that an operator chose for the same refund or payment; null if there is none
  */
 record Situation(
         DSLContext sql,
@@ -54,9 +57,18 @@ record Situation(
     /** A refund's row and its history. */
     record Job(RefundJobsRecord row, RefundHistory history) {}
 
-    static Situation read(DSLContext sql, PaymentsRecord payment, @Nullable Job job) {
+    static Situation of(LockedPayment payment, @Nullable Job job) {
+        return read(payment.sql, payment.row, payment.allBooks(), job);
+    }
+
+    /** Without a lock, for display. */
+    static Situation peek(DSLContext sql, PaymentsRecord payment, @Nullable Job job) {
+        return read(sql, payment, Balances.books(sql, payment), job);
+    }
+
+    private static Situation read(DSLContext sql, PaymentsRecord payment, PaymentBooks books, @Nullable Job job) {
         ReviewResolutionsRecord newest = sql.selectFrom(REVIEW_RESOLUTIONS)
-                .where(isAbout(payment, job))
+                .where(isAbout(payment, job), REVIEW_RESOLUTIONS.RESOLUTION.ne(Resolution.SEND_WORD))
                 .orderBy(REVIEW_RESOLUTIONS.ID.desc())
                 .limit(1)
                 .fetchOne();
@@ -64,7 +76,7 @@ record Situation(
                 sql,
                 payment,
                 payment.getDisputed() || payment.getDisputeOpen(),
-                Balances.books(sql, payment),
+                books,
                 Cases.of(sql, payment),
                 job,
                 newest);
@@ -73,7 +85,7 @@ record Situation(
     /** The same, after this transaction has changed something. */
     Situation readAgain() {
         lockedPayment().write();
-        return read(sql, payment, job);
+        return of(lockedPayment(), job);
     }
 
     /** Only in a transaction that decides. */
@@ -265,20 +277,51 @@ record Situation(
                 OUTFLOWS.KIND.eq(Outflow.Kind.DISPUTE.word()));
     }
 
+    /**
+     * Whether the proposal waits and still fits the facts. An operator's proposal lapses when they change. A refund's own proposal lasts
+     * while the refund is open and unchanged, because nobody would propose it again; its {@link #effect} shows what else has changed.
+     */
+    boolean isCurrent(ReviewResolutionsRecord proposal) {
+        return switch (proposal.getStatus()) {
+            case Resolutions.WAITING -> proposal.getVersion().equals(version());
+            case Resolutions.REQUESTED ->
+                !refund().state().isClosed()
+                        && proposal.getRequestHash().equals(Holds.digest(row(), payment.getProviderPaymentId()));
+            default -> false;
+        };
+    }
+
+    /** What the approval of this waiting proposal must repeat. */
+    String effect(ReviewResolutionsRecord proposal) {
+        return proposal.getStatus().equals(Resolutions.REQUESTED)
+                ? SendProposal.effect(row(), payment.getOutsideMinor(), OtherRefunds.of(sql, row()))
+                : proposal.getEffect();
+    }
+
+    /** The proposal that can be approved now; null if there is none. */
+    private @Nullable ReviewResolutionsRecord approvable() {
+        if (job != null && Waits.hold(row()) == Hold.APPROVAL) {
+            return sql.selectFrom(REVIEW_RESOLUTIONS)
+                    .where(resolutions(), REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.REQUESTED))
+                    .orderBy(REVIEW_RESOLUTIONS.ID.desc())
+                    .limit(1)
+                    .fetchOne();
+        }
+        return newest != null && isCurrent(newest) ? newest : null;
+    }
+
     Standing standing(List<Standing.Choice> choices) {
-        String version = version();
-        boolean waits = newest != null
-                && newest.getStatus().equals(Resolutions.WAITING)
-                && newest.getVersion().equals(version);
+        ReviewResolutionsRecord proposal = approvable();
         return new Standing(
-                version,
+                version(),
                 choices,
                 outflows().stream().map(books::entry).toList(),
                 shownSuspects().stream().map(books::entry).toList(),
                 laterRefunds(),
                 disputed,
                 ownCases().stream().map(this::shown).toList(),
-                waits ? Objects.requireNonNull(newest).getId() : null);
+                proposal == null ? null : proposal.getId(),
+                proposal == null ? null : effect(proposal));
     }
 
     private Standing.StoredCase shown(CasesRecord row) {

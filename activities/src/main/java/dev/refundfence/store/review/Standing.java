@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param laterRefunds the operation keys of other refunds that may be for the same debt
  * @param cases those of the refund, or all of the payment
  * @param proposal the id of the proposal that can be approved now; null if there is none
+ * @param effect what its approval must repeat; null if there is no such proposal
  */
 public record Standing(
         String version,
@@ -25,7 +26,8 @@ public record Standing(
         List<String> laterRefunds,
         boolean disputed,
         List<StoredCase> cases,
-        @Nullable Long proposal) {
+        @Nullable Long proposal,
+        @Nullable String effect) {
 
     /**
      * A resolution that applies.

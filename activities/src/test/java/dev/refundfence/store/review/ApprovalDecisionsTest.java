@@ -10,8 +10,8 @@ import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.PausePoint;
 import dev.refundfence.store.database.Paused;
 import dev.refundfence.store.intake.DailyLimits;
-import dev.refundfence.store.review.Approvals.Answer;
 import dev.refundfence.store.review.Proposal.Details;
+import dev.refundfence.store.review.WaitingSends.Waiting;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -28,14 +28,13 @@ class ApprovalDecisionsTest {
     private final StoreFixture store = StoreFixture.shared();
 
     private final ReviewFixture desk = new ReviewFixture(store);
-    private final Approvals approvals =
-            new Approvals(store.transactions, new DailyLimits(Map.of()), StoreFixture.STAFF);
+    private final Approver approvals = new Approver(store.transactions);
     private final String payment = store.payment();
     private final RefundKey key = asked();
-    private final String digest = approvals.waiting(key).digest();
+    private final Waiting shown = approvals.look(key);
 
-    private Approvals withStaff(Map<String, Set<Staff.Role>> roles) {
-        return new Approvals(store.transactions, new DailyLimits(Map.of()), new Staff(roles, Map.of()));
+    private Approver withStaff(Map<String, Set<Staff.Role>> roles) {
+        return new Approver(store.transactions, new DailyLimits(Map.of()), new Staff(roles, Map.of()));
     }
 
     private RefundKey asked() {
@@ -46,19 +45,19 @@ class ApprovalDecisionsTest {
 
     @Test
     void approving_needs_an_approver_and_rejecting_either_role() {
-        Approvals reviewers = withStaff(Map.of("ann", Set.of(Staff.Role.REVIEWER), "bob", Set.of(Staff.Role.REVIEWER)));
+        Approver reviewers = withStaff(Map.of("ann", Set.of(Staff.Role.REVIEWER), "bob", Set.of(Staff.Role.REVIEWER)));
 
-        assertThat(reviewers.approve(key, digest, "bob")).isEqualTo(Answer.ROLE_MISSING);
-        assertThat(reviewers.reject(key, digest, "no", "vera")).isEqualTo(Answer.ROLE_MISSING);
-        assertThat(reviewers.reject(key, digest, "no", "bob")).isEqualTo(Answer.APPLIED);
+        assertThat(reviewers.approve(shown, "bob")).isEqualTo("ROLE_MISSING");
+        assertThat(reviewers.reject(shown, "no", "vera")).isEqualTo("ROLE_MISSING");
+        assertThat(reviewers.reject(shown, "no", "bob")).isEqualTo("rejected");
     }
 
     @Test
     void request_of_someone_who_is_no_longer_a_reviewer_can_only_be_rejected() {
-        Approvals withoutAnn = withStaff(Map.of("bob", Set.of(Staff.Role.APPROVER)));
+        Approver withoutAnn = withStaff(Map.of("bob", Set.of(Staff.Role.APPROVER)));
 
-        assertThat(withoutAnn.approve(key, digest, "bob")).isEqualTo(Answer.AUTHOR_REMOVED);
-        assertThat(withoutAnn.reject(key, digest, "no", "bob")).isEqualTo(Answer.APPLIED);
+        assertThat(withoutAnn.approve(shown, "bob")).isEqualTo("AUTHOR_REMOVED");
+        assertThat(withoutAnn.reject(shown, "no", "bob")).isEqualTo("rejected");
     }
 
     @ParameterizedTest
@@ -71,39 +70,38 @@ class ApprovalDecisionsTest {
             default -> desk.waiting(desk.proposal(payment, RECORD_TRANSFER, new Details(null, 100L, null, null, null)));
         }
 
-        assertThat(approvals.approve(key, digest, "bob")).isEqualTo(Answer.CHANGED);
-        assertThat(approvals.approve(key, approvals.waiting(key).digest(), "bob"))
-                .isEqualTo(Answer.APPLIED);
+        assertThat(approvals.approve(shown, "bob")).isEqualTo("REVIEW_CHANGED");
+        assertThat(approvals.approve(approvals.look(key), "bob")).isEqualTo("applied");
     }
 
     @Test
     void refund_that_replaces_another_of_the_same_amount_must_be_seen_too() {
         long first = store.accepted(payment);
-        String seen = approvals.waiting(key).digest();
+        Waiting seen = approvals.look(key);
         store.cancels.cancel(store.rows.key(first));
         store.accepted(payment);
 
-        assertThat(approvals.approve(key, seen, "bob")).isEqualTo(Answer.CHANGED);
+        assertThat(approvals.approve(seen, "bob")).isEqualTo("REVIEW_CHANGED");
     }
 
     @Test
     void other_money_stops_neither_a_rejection_nor_the_repetition_of_an_approval() {
         RefundKey second = asked();
-        String seen = approvals.waiting(second).digest();
-        approvals.approve(second, seen, "bob");
+        Waiting seen = approvals.look(second);
+        approvals.approve(seen, "bob");
         store.accepted(payment);
 
-        assertThat(approvals.approve(second, seen, "bob")).isEqualTo(Answer.ALREADY_APPLIED);
-        assertThat(approvals.reject(key, digest, "twice", "bob")).isEqualTo(Answer.APPLIED);
+        assertThat(approvals.approve(seen, "bob")).isEqualTo("repeated");
+        assertThat(approvals.reject(shown, "twice", "bob")).isEqualTo("rejected");
     }
 
     @Test
     void repeated_rejection_is_witnessed_because_the_first_commit_may_have_gone_unconfirmed() {
-        approvals.reject(key, digest, "no", "bob");
+        approvals.reject(shown, "no", "bob");
         store.watch().check();
         long before = store.rows.heartbeat();
 
-        assertThat(approvals.reject(key, digest, "no", "bob")).isEqualTo(Answer.ALREADY_APPLIED);
+        assertThat(approvals.reject(shown, "no", "bob")).isEqualTo("rejected");
 
         assertThat(store.rows.heartbeat()).isGreaterThan(before);
     }
@@ -111,10 +109,10 @@ class ApprovalDecisionsTest {
     @Test
     void approval_waits_for_a_refund_that_is_being_accepted_and_is_then_refused() {
         try (var accepting = Paused.at(PausePoint.BEFORE_COMMIT, () -> store.accepted(payment))) {
-            var approving = CompletableFuture.supplyAsync(() -> approvals.approve(key, digest, "bob"));
+            var approving = CompletableFuture.supplyAsync(() -> approvals.approve(shown, "bob"));
             Blocked.untilWaiting(store, approving);
             accepting.goOn();
-            assertThat(approving.join()).isEqualTo(Answer.CHANGED);
+            assertThat(approving.join()).isEqualTo("REVIEW_CHANGED");
         }
     }
 }

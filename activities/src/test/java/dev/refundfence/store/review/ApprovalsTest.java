@@ -25,7 +25,7 @@ import dev.refundfence.store.intake.IntakePreview;
 import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.job.Lane;
 import dev.refundfence.store.operations.BacklogCounts;
-import dev.refundfence.store.review.Approvals.Answer;
+import dev.refundfence.store.review.WaitingSends.Waiting;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -44,11 +44,10 @@ class ApprovalsTest {
 
     private final RefundIntake intake = new RefundIntake(
             store.transactions, StoreFixture::contract, new DailyLimits(Map.of()), Map.of("EUR", 1_000L));
-    private final Approvals approvals =
-            new Approvals(store.transactions, new DailyLimits(Map.of()), StoreFixture.STAFF);
+    private final Approver approvals = new Approver(store.transactions);
     private final long job = accepted(new Money(1_500, "EUR"), "ann");
     private final RefundKey key = store.rows.key(job);
-    private final String digest = approvals.waiting(key).digest();
+    private final Waiting shown = approvals.look(key);
 
     @ParameterizedTest
     @CsvSource({"1000, EUR, , CLAIMED", "1001, EUR, , HELD", "1, USD, , HELD", "1, EUR, ann, HELD"})
@@ -69,9 +68,9 @@ class ApprovalsTest {
             racing.join();
         }
 
-        assertThat(approvals.waiting(0, 10))
+        assertThat(new WaitingSends(store.transactions).page(0, 10))
                 .filteredOn(waiting -> waiting.paymentId().equals(payment))
-                .extracting(Approvals.Waiting::operationKey)
+                .extracting(Waiting::operationKey)
                 .containsExactly(second.key().operationKey().value());
     }
 
@@ -97,7 +96,7 @@ class ApprovalsTest {
         limited.accept(whole, "ann");
         assertThat(brief(limited.accept(ofCaller))).isEqualTo("balance_undecided");
 
-        approvals.reject(whole.key(), approvals.waiting(whole.key()).digest(), "a mistake", "ann");
+        approvals.reject(approvals.look(whole.key()), "a mistake", "ann");
 
         assertThat(brief(limited.accept(ofCaller))).isEqualTo("Accepted");
     }
@@ -109,20 +108,20 @@ class ApprovalsTest {
         assertThat(brief(intake.accept(StoreFixture.request(payment, 10_001)))).isEqualTo("exceeds_refundable");
         assertThat(brief(intake.accept(fitsAlone))).isEqualTo("balance_undecided");
 
-        approvals.approve(key, digest, "bob");
+        approvals.approve(shown, "bob");
 
         assertThat(brief(intake.accept(fitsAlone))).isEqualTo("exceeds_refundable");
     }
 
     @Test
     void operators_request_uses_the_daily_limit_once_at_its_approval() {
-        assertThat(new Approvals(store.transactions, dailyLimit(1_499), StoreFixture.STAFF).approve(key, digest, "bob"))
-                .isEqualTo(Answer.OVER_DAILY_LIMIT);
+        assertThat(new Approver(store.transactions, dailyLimit(1_499), StoreFixture.STAFF).approve(shown, "bob"))
+                .isEqualTo("DAILY_LIMIT_EXCEEDED");
         assertThat(store.claim(job).result()).isEqualTo(Result.HELD);
 
-        Approvals limited = new Approvals(store.transactions, dailyLimit(2_000), StoreFixture.STAFF);
-        assertThat(limited.approve(key, digest, "bob")).isEqualTo(Answer.APPLIED);
-        assertThat(limited.approve(key, digest, "bob")).isEqualTo(Answer.ALREADY_APPLIED);
+        Approver limited = new Approver(store.transactions, dailyLimit(2_000), StoreFixture.STAFF);
+        assertThat(limited.approve(shown, "bob")).isEqualTo("applied");
+        assertThat(limited.approve(shown, "bob")).isEqualTo("repeated");
 
         RefundIntake ofCaller = new RefundIntake(store.transactions, StoreFixture::contract, dailyLimit(2_000));
         assertThat(Stream.of(501, 500)
@@ -134,9 +133,9 @@ class ApprovalsTest {
     void callers_request_is_not_counted_again_at_its_approval() {
         RefundKey large = store.rows.key(accepted(new Money(1_500, "EUR"), null));
 
-        assertThat(new Approvals(store.transactions, dailyLimit(1), StoreFixture.STAFF)
-                        .approve(large, approvals.waiting(large).digest(), "bob"))
-                .isEqualTo(Answer.APPLIED);
+        assertThat(new Approver(store.transactions, dailyLimit(1), StoreFixture.STAFF)
+                        .approve(approvals.look(large), "bob"))
+                .isEqualTo("applied");
     }
 
     private static DailyLimits dailyLimit(long minor) {
@@ -145,8 +144,8 @@ class ApprovalsTest {
 
     @Test
     void waiting_refund_is_listed_and_counted_and_queued_only_to_get_a_workflow() {
-        assertThat(approvals.waiting(0, 10))
-                .extracting(Approvals.Waiting::requestedBy)
+        assertThat(new WaitingSends(store.transactions).page(0, 10))
+                .extracting(Waiting::requestedBy)
                 .containsExactly("ann");
         assertThat(new BacklogCounts(store.transactions).read().held()).containsEntry("approval", 1L);
         assertThat(store.rows.dueLane(job)).isEqualTo(Lane.NO_CALL);
@@ -158,19 +157,19 @@ class ApprovalsTest {
     void approver_sees_what_has_left_the_payment_elsewhere() {
         store.payments.loseDispute(StoreFixture.SHOP, store.rows.job(job).getPaymentId(), "cb-1", 700L, true);
 
-        assertThat(approvals.waiting(key).outsideMinor()).isEqualTo(700);
+        assertThat(approvals.look(key).outsideMinor()).isEqualTo(700);
     }
 
     @Test
     void approver_sees_a_failed_refund_of_the_payment_once_it_is_reported_as_paid() {
         long failed = store.closedAsFailed().jobId();
         RefundKey replacement = replacementOf(failed);
-        assertThat(approvals.waiting(replacement).otherRefunds()).isEqualTo(OtherRefunds.NONE);
+        assertThat(approvals.look(replacement).otherRefunds()).isEqualTo(OtherRefunds.NONE);
 
         ProviderOutcome paid = new ProviderOutcome.Succeeded("pr-" + failed);
         store.evidenceArrived(failed, paid, false);
 
-        assertThat(approvals.waiting(replacement).otherRefunds()).isEqualTo(new OtherRefunds(1_500, failed, true));
+        assertThat(approvals.look(replacement).otherRefunds()).isEqualTo(new OtherRefunds(1_500, failed, true));
     }
 
     @Test
@@ -179,7 +178,7 @@ class ApprovalsTest {
         long failed = desk.failed();
         desk.waiting(desk.proposal(failed, PAID_ANOTHER_WAY));
 
-        assertThat(approvals.waiting(replacementOf(failed)).outsideMinor()).isEqualTo(1_500);
+        assertThat(approvals.look(replacementOf(failed)).outsideMinor()).isEqualTo(1_500);
     }
 
     private RefundKey replacementOf(long failed) {
@@ -190,16 +189,51 @@ class ApprovalsTest {
 
     @Test
     void another_operator_approves_it_once_and_a_replay_does_nothing() {
-        assertThat(approvals.approve(key, digest, "ANN")).isEqualTo(Answer.OWN_REQUEST);
-        assertThat(approvals.approve(key, "0".repeat(64), "bob")).isEqualTo(Answer.CHANGED);
-        assertThat(approvals.approve(key, digest, "bob")).isEqualTo(Answer.APPLIED);
+        assertThat(approvals.approve(shown, "ANN")).isEqualTo("OWN_RESOLUTION");
+        assertThat(store.resolutions.approve(shown.proposal(), "send 1.00 EUR", "bob", Resolutions.Manner.SINGLY))
+                .isInstanceOf(ResolutionAnswer.Refused.class);
+        assertThat(approvals.approve(shown, "bob")).isEqualTo("applied");
         assertThat(store.rows.job(job).getNextRunAt()).isNotNull();
         store.conclude(store.claimed(job), NextAction.SEND, new ProviderOutcome.Succeeded("pr-1"));
 
-        assertThat(approvals.approve(key, digest, "bob")).isEqualTo(Answer.ALREADY_APPLIED);
+        assertThat(approvals.approve(shown, "bob")).isEqualTo("repeated");
         assertThat(store.rows.causes(job)).containsExactly("accepted", "claimed", "completed");
-        assertThatThrownBy(() -> store.rows.execute("UPDATE refund_approvals SET operator = 'eve'"))
-                .hasStackTraceContaining("denied");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "UPDATE refund_jobs SET approval_required = FALSE",
+                "UPDATE refund_jobs SET requested_by = NULL",
+                "UPDATE review_resolutions SET request_hash = ''",
+                "UPDATE review_resolutions SET resolution = 'send'",
+                "DELETE FROM review_resolutions",
+                "UPDATE operator_actions SET operator = 'eve'"
+            })
+    void applications_user_can_change_neither_the_need_for_an_approval_nor_what_it_covers_nor_its_log(String change) {
+        assertThatThrownBy(() -> store.rows.execute(change)).hasStackTraceContaining("denied");
+    }
+
+    @Test
+    void change_while_it_waits_is_proposed_anew() {
+        store.asOwner("UPDATE payments SET provider_payment_id = 'another'");
+
+        assertThat(approvals.approve(shown, "bob")).isEqualTo("REVIEW_CHANGED");
+
+        assertThat(approvals.approve(approvals.look(key), "bob")).isEqualTo("applied");
+        assertThat(store.claim(job).result()).isEqualTo(Result.CLAIMED);
+    }
+
+    @Test
+    void it_is_listed_and_shown_as_a_proposal_whose_effect_names_the_other_money() {
+        store.payments.loseDispute(StoreFixture.SHOP, store.rows.job(job).getPaymentId(), "cb-1", 700L, true);
+
+        assertThat(new Reviews(store.transactions).open(new Reviews.Page("held_approval", null, null, 10)))
+                .extracting(Reviews.OpenReview::awaitingApproval)
+                .containsExactly(shown.proposal());
+        assertThat(store.resolutions.standing(new Subject.OfRefund(key)))
+                .extracting(Standing::proposal, Standing::effect)
+                .containsExactly(shown.proposal(), "send 15.00 EUR beside 7.00 EUR given back elsewhere");
     }
 
     @ParameterizedTest
@@ -210,19 +244,19 @@ class ApprovalsTest {
                 "UPDATE payments SET provider_payment_id = 'another'"
             })
     void change_voids_the_approval(String change) {
-        approvals.approve(key, digest, "bob");
+        approvals.approve(shown, "bob");
 
         store.asOwner(change);
 
         assertThat(store.claim(job).result()).isEqualTo(Result.HELD);
-        assertThat(approvals.approve(key, digest, "bob")).isEqualTo(Answer.CHANGED);
-        assertThat(approvals.approve(key, approvals.waiting(key).digest(), "bob"))
-                .isEqualTo(Answer.APPLIED);
+        assertThat(approvals.approve(shown, "bob")).isEqualTo("repeated");
+        assertThat(store.claim(job).result()).isEqualTo(Result.HELD);
+        assertThat(approvals.approve(approvals.look(key), "bob")).isEqualTo("applied");
     }
 
     @Test
     void change_after_the_claim_begins_no_send() {
-        approvals.approve(key, digest, "bob");
+        approvals.approve(shown, "bob");
         Fence fence = store.claimed(job);
 
         store.asOwner("UPDATE refund_jobs SET amount_minor = 9000");
@@ -234,17 +268,17 @@ class ApprovalsTest {
     void approval_does_not_lift_the_hold_of_a_dispute() {
         store.rows.dispute(store.rows.job(job).getPaymentId());
 
-        approvals.approve(key, digest, "bob");
+        approvals.approve(shown, "bob");
 
         assertThat(store.rows.job(job).getWaitsFor()).isEqualTo("held_disputed");
     }
 
     @Test
     void rejection_frees_the_amount_and_is_final() {
-        assertThat(approvals.reject(key, digest, "wrong order", "bob")).isEqualTo(Answer.APPLIED);
+        assertThat(approvals.reject(shown, "wrong order", "bob")).isEqualTo("rejected");
 
-        assertThat(approvals.reject(key, digest, "wrong order", "bob")).isEqualTo(Answer.ALREADY_APPLIED);
-        assertThat(approvals.approve(key, digest, "bob")).isEqualTo(Answer.NOT_WAITING);
+        assertThat(approvals.reject(shown, "wrong order", "bob")).isEqualTo("rejected");
+        assertThat(approvals.approve(shown, "bob")).isEqualTo("REVIEW_CHANGED");
         assertThat(store.rows.paymentOf(job).getReservedMinor()).isZero();
         assertThat(store.rows.events(job)).containsExactly("refund.accepted", "refund.cancelled");
         assertThat(store.rows.lastEvent(job)).contains("rejected").doesNotContain("wrong order");
@@ -254,22 +288,23 @@ class ApprovalsTest {
     void refund_that_may_have_been_paid_cannot_be_rejected() {
         store.evidenceArrived(job, new ProviderOutcome.Succeeded("pr-1"), true);
 
-        assertThat(approvals.reject(key, digest, "wrong order", "bob")).isEqualTo(Answer.IN_PROGRESS);
+        assertThat(approvals.reject(shown, "wrong order", "bob")).isEqualTo("TOO_EARLY");
     }
 
     @Test
     void of_an_approval_and_a_rejection_at_once_one_counts() {
-        assertThat(Together.run(List.of(
-                        Together.call(() -> approvals.approve(key, digest, "bob")),
-                        Together.call(() -> approvals.reject(key, digest, "no", "cleo")))))
-                .containsExactlyInAnyOrder(Answer.APPLIED, Answer.NOT_WAITING);
+        List<?> answers = Together.run(List.of(
+                Together.call(() -> approvals.approve(shown, "bob")),
+                Together.call(() -> approvals.reject(shown, "no", "cleo"))));
+
+        assertThat(answers).isIn(List.of("applied", "REVIEW_CHANGED"), List.of("REVIEW_CHANGED", "rejected"));
     }
 
     @Test
     void caller_can_cancel_meanwhile() {
         assertThat(store.cancels.cancel(key)).isInstanceOf(CancelAnswer.Cancelled.class);
 
-        assertThat(approvals.approve(key, digest, "bob")).isEqualTo(Answer.NOT_WAITING);
+        assertThat(approvals.approve(shown, "bob")).isEqualTo("REVIEW_CHANGED");
     }
 
     @Test

@@ -1,14 +1,10 @@
 package dev.refundfence.app.operator;
 
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.http.ProblemException;
-import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.StrictJson;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.store.intake.RefundIntake;
-import dev.refundfence.store.review.Approvals;
-import dev.refundfence.store.review.Approvals.Waiting;
 import dev.refundfence.workflow.contract.RefundOrder;
 import dev.refundfence.workflow.contract.RefundOrders;
 import java.util.ArrayList;
@@ -21,27 +17,22 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /**
- * Lets operators ask for refunds, and approve or reject refunds before they are sent (docs/how-to/reviews.md). The caller checks
- * roles. Refusals throw {@link ProblemException}. Every method can be repeated. Thread-safe.
+ * Lets operators ask for refunds (docs/how-to/reviews.md). The caller checks the role. Can be repeated. Thread-safe.
  */
 @Component
-public final class ApprovalService {
+public final class RefundRequestService {
     /** The most refunds in one {@link #request}. */
     public static final int MOST_LINES = 500;
 
-    private static final Logger LOG = LoggerFactory.getLogger(ApprovalService.class);
     private static final String ACCEPTED = "accepted";
 
-    private final Approvals approvals;
     private final RefundIntake intake;
 
-    ApprovalService(Approvals approvals, RefundIntake intake) {
-        this.approvals = approvals;
+    RefundRequestService(RefundIntake intake) {
+
         this.intake = intake;
     }
 
@@ -73,63 +64,6 @@ public final class ApprovalService {
 
     /** One result for each line, in their order. {@code acceptedMinor}: the sum of those that are {@code accepted}, by currency. */
     public record Requested(boolean dryRun, List<LineResult> items, Map<String, Long> acceptedMinor) {}
-
-    /** See {@link Approvals#waiting(long, int)}. */
-    public List<Waiting> waiting(long afterId, int limit) {
-        return approvals.waiting(afterId, limit);
-    }
-
-    /** Null unless that refund is held for an approval. */
-    public @Nullable Waiting waiting(RefundKey key) {
-        return approvals.waiting(key);
-    }
-
-    /** Approves the refund as {@link Waiting#digest} covers it. For the role {@code approver}. */
-    public void approve(RefundKey key, String digest, String operator) {
-        conclude(key, approvals.approve(key, digest, operator), "approved by " + operator);
-    }
-
-    /** Rejects and so cancels the refund. For the roles {@code reviewer} and {@code approver}. */
-    public void reject(RefundKey key, String digest, String reason, String operator) {
-        conclude(
-                key,
-                approvals.reject(key, digest, ResolutionBody.text("reason", reason), operator),
-                "rejected by " + operator);
-    }
-
-    private void conclude(RefundKey key, Approvals.Answer answer, String what) {
-        switch (answer) {
-            case APPLIED -> LOG.info("Refund {} was {}", key, what);
-            case ALREADY_APPLIED -> LOG.debug("Refund {} was already {}", key, what);
-            case NOT_FOUND -> throw new ProblemException(RequestProblem.NOT_FOUND, "there is no refund " + key);
-            case CHANGED ->
-                throw new ProblemException(
-                        OperatorProblem.APPROVAL_CHANGED,
-                        "look again: the refund is not as you saw it, or its payment has had other refunds since");
-            case NOT_WAITING ->
-                throw new ProblemException(
-                        OperatorProblem.APPROVAL_CHANGED,
-                        "look again: the refund was decided or has ended, or it needs no approval");
-            case ROLE_MISSING ->
-                throw new ProblemException(OperatorProblem.ROLE_MISSING, "your roles do not allow this");
-            case AUTHOR_REMOVED ->
-                throw new ProblemException(
-                        OperatorProblem.AUTHOR_REMOVED,
-                        "whoever asked for it is no longer a reviewer; if it is right, a reviewer must ask anew");
-            case OWN_REQUEST ->
-                throw new ProblemException(
-                        OperatorProblem.OWN_REQUEST, "another person must approve what you asked for");
-            case OVER_DAILY_LIMIT ->
-                throw new ProblemException(
-                        OperatorProblem.DAILY_LIMIT_EXCEEDED,
-                        "this would take " + key.scope() + " over its daily limit (refunds.clients." + key.scope()
-                                + ".limits); approve it after 00:00 UTC, or when the limit is raised");
-            case IN_PROGRESS ->
-                throw new ProblemException(
-                        OperatorProblem.TOO_EARLY,
-                        "the refund must be looked up before it can be rejected; try again when it is held");
-        }
-    }
 
     /**
      * Asks for 1 to {@link #MOST_LINES} refunds through the callers' intake, each in its own transaction; a refusal does not

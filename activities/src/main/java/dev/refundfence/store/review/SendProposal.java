@@ -1,0 +1,70 @@
+package dev.refundfence.store.review;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.rules.Cause;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.intake.DailyLimits;
+import dev.refundfence.store.job.CancelRule;
+import dev.refundfence.store.job.Holds;
+import dev.refundfence.store.job.Jobs;
+import dev.refundfence.store.job.LockedRefund;
+import dev.refundfence.store.job.Transitions;
+import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
+import dev.refundfence.store.review.ResolutionAnswer.Refused;
+import org.jspecify.annotations.Nullable;
+
+/** What is particular to {@link Resolution#SEND}: its effect names the payment's other money, and its rejection cancels the refund. */
+final class SendProposal {
+
+    private SendProposal() {}
+
+    /**
+     * The text that an approval repeats. For example, a refund of 15.00 EUR waits as {@code send 15.00 EUR}. Once support gives 5.00 back in
+     * the dashboard, which may be for the same debt, it waits as {@code send 15.00 EUR beside 5.00 EUR given back elsewhere}.
+     */
+    static String effect(RefundJobsRecord refund, long outsideMinor, OtherRefunds others) {
+        String effect = "send " + Jobs.amount(refund);
+        if (outsideMinor > 0) {
+            effect += " beside " + new Money(outsideMinor, refund.getCurrency()) + " given back elsewhere";
+        }
+        if (others.minor() > 0) {
+            effect += (outsideMinor > 0 ? " and " : " beside ") + new Money(others.minor(), refund.getCurrency())
+                    + " in other refunds up to id " + others.newestId()
+                    + (others.hasSameAmount() ? " including the same amount" : "");
+        }
+        return effect;
+    }
+
+    /** Marks the proposal as applied and lifts the refund's hold. The transaction must roll back unless this returns null. */
+    static @Nullable Refused approve(
+            LockedRefund refund, ProposedResolution proposed, String approver, DailyLimits limits) {
+        RefundJobsRecord row = refund.row;
+        proposed.row().setNewestShown(OtherRefunds.of(refund.sql, row).newestId());
+        proposed.markApplied(approver, refund.now());
+        Holds.update(refund);
+        // A caller's own request was counted when it was accepted.
+        if (row.getRequestedBy() == null) {
+            return null;
+        }
+        // Whether an operator's refund opens a case depends on which other refunds the approver was shown.
+        refund.payment.recount();
+        return limits.count(refund.sql, Jobs.request(row), refund.now()) == null
+                ? null
+                : new Refused(
+                        Obstacle.DAILY_LIMIT_EXCEEDED,
+                        "this would take " + row.getScope() + " over its daily limit (refunds.clients." + row.getScope()
+                                + ".limits); approve it after 00:00 UTC, or when the limit is raised");
+    }
+
+    /** Cancels the refund, which frees its amount. Returns why it could not, or null. */
+    static @Nullable Refused reject(LockedRefund refund, String reason, String operator) {
+        if (!CancelRule.allows(refund)) {
+            return new Refused(
+                    Obstacle.TOO_EARLY,
+                    "the refund must be looked up before it can be rejected; try again when it is held");
+        }
+        refund.row.setFailureCode(Resolutions.REJECTED);
+        Transitions.apply(refund, Cause.CANCELLED, operator, reason);
+        return null;
+    }
+}
