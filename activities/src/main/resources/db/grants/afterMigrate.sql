@@ -22,6 +22,7 @@ GRANT SELECT, INSERT, UPDATE (version, status, approved_by, approved_at, applied
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.provider_controls TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.provider_lock_outs TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.database_identity TO ${accounts};
+GRANT SELECT, INSERT, UPDATE ON `${schema}`.closed_gaps TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.heartbeats TO ${accounts};
 GRANT SELECT, INSERT, DELETE ON `${schema}`.request_nonces TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.daily_totals TO ${accounts};

@@ -470,8 +470,10 @@ CREATE TABLE settlement_explanations (
 -- proposes its own 'send'. That proposal waits as 'requested', not as 'waiting', because it does not lapse.
 CREATE TABLE review_resolutions (
     id                 BIGINT        NOT NULL AUTO_INCREMENT,
-    scope              VARCHAR(64)   NOT NULL,
-    payment_id         VARCHAR(128)  NOT NULL,
+    -- The payment, or else the provider whose webhook gap it accepts.
+    scope              VARCHAR(64)   NULL,
+    payment_id         VARCHAR(128)  NULL,
+    provider           VARCHAR(32)   NULL,
     -- The refund and its attempt at the time; null for a decision about the payment.
     job_id             BIGINT        NULL,
     attempt            BIGINT        NULL,
@@ -499,6 +501,7 @@ CREATE TABLE review_resolutions (
     -- For an approved 'send': the id of the payment's newest other refund that the approver was shown, or 0.
     newest_shown       BIGINT        NULL,
     CONSTRAINT pk_review_resolutions PRIMARY KEY (id),
+    CONSTRAINT ck_review_resolutions_subject CHECK ((provider IS NULL) = (scope IS NOT NULL AND payment_id IS NOT NULL)),
     CONSTRAINT ck_review_resolutions_status CHECK (status IN ('waiting', 'requested', 'applied', 'rejected', 'outdated')),
     CONSTRAINT ck_review_resolutions_four_eyes CHECK (approved_by IS NULL OR approved_by <> proposed_by),
     CONSTRAINT ck_review_resolutions_moved CHECK (moved_minor IS NULL OR moved_minor > 0)
@@ -704,8 +707,20 @@ CREATE TABLE database_identity (
     -- A refund that was accepted before old_before may have lost a cancel or a decision; before doubt_until, a send.
     old_before      DATETIME(6)  NULL,
     doubt_until     DATETIME(6)  NULL,
+    -- The epoch in which lost_from was set. lost_from covers the losses of all later adoptions.
+    epoch_before_loss BIGINT NOT NULL DEFAULT 0,
     CONSTRAINT pk_database_identity PRIMARY KEY (id),
     CONSTRAINT ck_database_identity_one_row CHECK (id = 1)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+-- Each adoption opens a gap in every provider's webhooks (WebhookGaps). A provider without a row has closed none.
+CREATE TABLE closed_gaps (
+    provider          VARCHAR(32) NOT NULL,
+    -- The newest epoch of database_identity whose gap reports have covered, or two operators have accepted.
+    closed_epoch      BIGINT      NOT NULL DEFAULT 0,
+    -- At a provider without a look-up: the newest epoch whose lost sends reports have shown.
+    sends_known_epoch BIGINT      NOT NULL DEFAULT 0,
+    CONSTRAINT pk_closed_gaps PRIMARY KEY (provider)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 -- One row for each start of the application. Only that process raises its beat, so a lower one proves that commits were lost.

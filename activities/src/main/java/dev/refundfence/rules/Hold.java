@@ -9,7 +9,10 @@ public enum Hold {
     /** An operator must approve the refund. */
     APPROVAL("it is sent when an operator has approved it"),
     /** Another refund of the payment is in flight at a provider without keys. */
-    TURN("it is sent when the payment's other refund has ended, because this provider cannot tell two apart");
+    TURN("it is sent when the payment's other refund has ended, because this provider cannot tell two apart"),
+    /** A failover may have lost webhooks of a provider that cannot be read. */
+    WEBHOOK_GAP(
+            "webhooks of the provider may have been lost; it goes on when reports cover that gap, or operators accept it");
 
     private final String explanation;
 

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param firstSentAt when the first send under the present provider key began; null if none has
  * @param calls all claims under that key, oldest first; the last is the current one, with its call's outcome already recorded
  * @param pauseChangedAt when sends to the provider were last paused or resumed; null if never
- * @param doubt what the database may have lost about it; null if nothing
+ * @param trust what the database may have lost about it
  * @param lockOuts the provider's, since the refund was accepted
  * @param waitBefore the refund's wait before the current claim; null if it had none
  */
@@ -32,7 +32,7 @@ public record RefundFacts(
         @Nullable Instant firstSentAt,
         List<Call> calls,
         @Nullable Instant pauseChangedAt,
-        @Nullable Doubt doubt,
+        DatabaseTrust trust,
         List<LockOut> lockOuts,
         @Nullable Wait waitBefore) {
 
@@ -40,6 +40,11 @@ public record RefundFacts(
     public RefundFacts {
         calls = List.copyOf(calls);
         lockOuts = List.copyOf(lockOuts);
+    }
+
+    /** Null unless a send of the refund may have been lost. */
+    public @Nullable Doubt doubt() {
+        return trust.doubt();
     }
 
     /** The time between the two that counts towards a time limit. Lock-outs do not, up to {@code mostLockedOut}. */
@@ -96,7 +101,7 @@ public record RefundFacts(
     }
 
     private Optional<Instant> latestOrLost(Stream<Call> sends) {
-        return Stream.concat(sends.map(Call::begun), Stream.ofNullable(doubt).map(Doubt::until))
+        return Stream.concat(sends.map(Call::begun), Stream.ofNullable(doubt()).map(Doubt::until))
                 .max(Comparator.naturalOrder());
     }
 
@@ -104,12 +109,13 @@ public record RefundFacts(
     public Instant visibleFrom(ProviderContract contract) {
         Instant recorded =
                 lastSendBegunAt().orElse(Instant.EPOCH).plus(contract.lookup().visibilityDelay());
+        Doubt doubt = doubt();
         return doubt == null || recorded.isAfter(doubt.visibleFrom(contract)) ? recorded : doubt.visibleFrom(contract);
     }
 
     /** Whether the current claim is a look-up, although no send can have reached the provider, not even one that the database has lost. */
     public boolean isLookUpOfUnsentRefund() {
-        return action == NextAction.RECONCILE && doubt == null && openSends().isEmpty();
+        return action == NextAction.RECONCILE && doubt() == null && openSends().isEmpty();
     }
 
     /** Whether the current claim's look-up has found that the provider offers none for this payment. */
@@ -179,7 +185,7 @@ public record RefundFacts(
 
     /**
      * The time of the first send, or of the first claim if no send has begun. A refusal may be weeks old, so after one the first send
-     * counts that was not declined, if there is any.
+     * counts that was not declined, if there is any. Claims from before a loss of commits do not count.
      */
     public Optional<Instant> underWaySince() {
         return openSends().stream()
@@ -187,7 +193,32 @@ public record RefundFacts(
                 .findFirst()
                 .map(Call::begun)
                 .or(() -> Optional.ofNullable(firstSentAt))
-                .or(() -> calls.stream().findFirst().map(Call::claimedAt));
+                .or(() -> calls.stream()
+                        .map(Call::claimedAt)
+                        .filter(this::isAfterLoss)
+                        .findFirst());
+    }
+
+    /**
+     * Since when the outcome is unknown. If only a lost send could have paid, that is the first of the latest look-ups that got no answer.
+     * For example, a refund has waited three days for a dispute to end when commits are lost. One look-up that times out then starts a
+     * whole day of retries.
+     */
+    Optional<Instant> unknownSince() {
+        return doubt() == null || !openSends().isEmpty()
+                ? underWaySince()
+                : trailing(call -> call.kind() == NextAction.RECONCILE
+                                && call.isInconclusive()
+                                && !Call.NOT_FOUND.equals(call.outcome()))
+                        .stream()
+                        .map(Call::claimedAt)
+                        .filter(this::isAfterLoss)
+                        .findFirst();
+    }
+
+    private boolean isAfterLoss(Instant time) {
+        Doubt doubt = doubt();
+        return doubt == null || !time.isBefore(doubt.until());
     }
 
     private Stream<Call> begunSends() {

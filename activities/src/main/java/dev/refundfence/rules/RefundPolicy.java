@@ -237,13 +237,14 @@ public final class RefundPolicy {
         StopReason reason = notSent.reason();
         Wait before = facts.waiting();
         Wait wait = before == null ? new Wait(reason, now) : before.after(reason, now);
-        if (!timeLeft(wait).isPositive()) {
+        // One decision closes a webhook gap for all refunds, so no refund goes to review for it.
+        if (reason != StopReason.WEBHOOK_GAP && !timeLeft(wait).isPositive()) {
             return giveUp(wait, why);
         }
         int tries = facts.stoppedCalls().size();
         Duration pause = switch (reason) {
-            // The next claim is held until the turn is free, or refused until the lock-out has ended.
-            case TURN_TAKEN, LOCKED_OUT -> Duration.ZERO;
+            // The next claim is held until the turn is free or the gap is closed, or refused during the lock-out.
+            case TURN_TAKEN, WEBHOOK_GAP, LOCKED_OUT -> Duration.ZERO;
             case DAILY_BATCH -> contract.account().waitForBatch(now, contract.longestCall());
             case NOT_CAPTURED, OTHER_REFUND_PENDING ->
                 Backoff.shorter(timeLeft(wait), contract.timeLimits().pollAfter(Math.max(0, tries - 1)));
@@ -405,7 +406,7 @@ public final class RefundPolicy {
     }
 
     private boolean isUnknownForTooLong() {
-        return hasExpired(contract.timeLimits().unknownFor(), facts.underWaySince());
+        return hasExpired(contract.timeLimits().unknownFor(), facts.unknownSince());
     }
 
     private boolean hasExpired(Duration limit, Optional<Instant> since) {

@@ -59,6 +59,7 @@ public final class RefundTransitions {
             new Row(RUNNING, Cause.FAILED, FAILED, Booking.RELEASE, "refund.failed"),
             new Row(RUNNING, Cause.REVIEW, MANUAL_REVIEW, Booking.NONE, "refund.manual_review"),
             new Row(READY, Cause.CANCELLED, CANCELLED, Booking.RELEASE, "refund.cancelled"),
+            new Row(MANUAL_REVIEW, Cause.CANCELLED, CANCELLED, Booking.RELEASE, "refund.cancelled"),
             new Row(MANUAL_REVIEW, Cause.REOPENED, READY, Booking.NONE, null),
             new Row(MANUAL_REVIEW, Cause.LOOK_UP_AGAIN, READY, Booking.NONE, null),
             new Row(MANUAL_REVIEW, Cause.SEND_AGAIN, READY, Booking.NONE, null),

@@ -18,19 +18,10 @@ public record SendFacts(
         Instant now,
         @Nullable ProviderContract contract,
         @Nullable String pause,
-        Database database,
+
         Claim claim,
         Refund refund,
         Payment payment) {
-
-    /**
-     * How far the database can be trusted (docs/explanation/failover.md). {@link RefundFacts#doubt} has what an adoption has left open.
-     *
-     * @param mayBeBehind whether it may lack commits that no adoption has accounted for
-     * @param unchecked whether this process has not been able to check lately that no other database has replaced it
-     * @param lostKeyMayHaveExpired whether the provider may have forgotten a key under which a lost send has paid the refund
-     */
-    public record Database(boolean mayBeBehind, boolean unchecked, boolean lostKeyMayHaveExpired) {}
 
     /**
      * The claim that wants to call.

@@ -27,6 +27,7 @@ import static dev.refundfence.provider.StopReason.STALLED;
 import static dev.refundfence.provider.StopReason.TOTAL_DIFFERS;
 import static dev.refundfence.provider.StopReason.TRANSFER_UNAPPROVED;
 import static dev.refundfence.provider.StopReason.TURN_TAKEN;
+import static dev.refundfence.provider.StopReason.WEBHOOK_GAP;
 import static dev.refundfence.provider.StopReason.WRONG_ACCOUNT;
 
 import dev.refundfence.core.Money;
@@ -42,6 +43,7 @@ import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.rules.BeginAnswer.Refused;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -80,13 +82,12 @@ public final class SendRules {
         send(TURN_TAKEN,                 SendRules::waitsForItsTurn,    "another refund of the payment is in flight"),
         send(PAUSED,                     SendRules::pause),
 
-        // The database. These come before any row that ends the refund, because a lost send may have paid it.
+        // The DatabaseTrust. These come before any row that ends the refund, because a lost send may have paid it.
         send(DATABASE_IN_DOUBT,          SendRules::isDatabaseInDoubt,  "the database may have lost commits"),
-        send(LOST_COMMITS,               SendRules::mayLostKeyBeOld,    "the key of a lost send may have expired"),
         send(LOOK_UP_FIRST,              SendRules::canLookUpLostSend,  "the database may have lost a send"),
-        send(LOST_COMMITS,               SendRules::isLossUndecidable,  "a cancel, a decision or a send may be lost"),
+        send(WEBHOOK_GAP,                SendRules::waitsForWebhooks,   "webhooks about the payment may have been lost"),
         send(OTHER_MONEY_UNCONFIRMED,    SendRules::mayLostSendArrive,  "a lost send may still reach the provider"),
-        send(LOST_COMMITS,               SendRules::cannotAskByResend,  "a send may be lost, and no other may be made"),
+        send(LOST_COMMITS,               SendRules::undecidableLoss),
         send(DATABASE_IN_DOUBT,          SendRules::isCancelRequested,  "its caller has cancelled it"),
 
         // The provider's view, where it makes our books meaningless.
@@ -146,6 +147,7 @@ public final class SendRules {
             case TOTAL_DIFFERS -> Effect.RETRY.then(ReviewReason.TOTAL_DIFFERS);
 
             case LOCKED_OUT, DAILY_BATCH, TURN_TAKEN -> Effect.WAIT.then(ReviewReason.PROVIDER_UNREACHABLE);
+            case WEBHOOK_GAP -> Effect.WAIT.then(ReviewReason.LOST_COMMITS);
             case NOT_CAPTURED -> Effect.WAIT.then(ReviewReason.NOT_CAPTURED);
             case OTHER_REFUND_PENDING -> Effect.WAIT.then(ReviewReason.TOTAL_DIFFERS);
 
@@ -192,12 +194,14 @@ public final class SendRules {
 
     private final SendFacts facts;
     private final RefundFacts history;
+    private final DatabaseTrust trust;
     private final PaymentBooks books;
     private final PaymentBooks.Refund refund;
 
     private SendRules(SendFacts facts) {
         this.facts = facts;
         this.history = facts.refund().history();
+        this.trust = history.trust();
         this.books = facts.payment().books();
         this.refund = books.refund(facts.refund().id());
     }
@@ -212,8 +216,15 @@ public final class SendRules {
                 .orElse(null);
     }
 
+    /** Whether the refund's last claim was stopped by a webhook gap that is still open. It is then held, even with an open send. */
+    public static boolean isHeldForWebhookGap(RefundFacts history) {
+        return history.trust().hasWebhookGap()
+                && !history.calls().isEmpty()
+                && history.calls().getLast().stopReason() == WEBHOOK_GAP;
+    }
+
     /**
-     * Three stops can last for weeks, so a refund that they would stop is held without a due time, and nothing polls it. Null if the
+     * Three more stops can last for weeks, so a refund that they would stop is held without a due time, and nothing polls it. Null if the
      * refund is not held. A refund whose send may be open or lost is not held for long causes, because its time limits must keep running.
      */
     public static @Nullable Hold hold(
@@ -266,7 +277,7 @@ public final class SendRules {
 
     // A refund whose send may be lost must be looked up instead of being held.
     private boolean waitsForItsTurn() {
-        return books.isTurnTakenFrom(refund) && !facts.database().mayBeBehind() && history.doubt() == null;
+        return books.isTurnTakenFrom(refund) && !trust.mayHaveLostSend();
     }
 
     private @Nullable String pause() {
@@ -274,31 +285,46 @@ public final class SendRules {
     }
 
     private boolean isDatabaseInDoubt() {
-        return facts.database().mayBeBehind() || facts.database().unchecked();
+        return trust.check() != DatabaseTrust.Check.PASSED;
     }
 
-    private boolean mayLostKeyBeOld() {
-        return facts.database().lostKeyMayHaveExpired();
+    private boolean waitsForWebhooks() {
+        return trust.waitsForLostWebhooks(contract());
     }
 
     private boolean canLookUpLostSend() {
-        return history.doubt() != null && contract().lookup().findsWithoutId();
-    }
-
-    private boolean isLossUndecidable() {
-        Doubt doubt = history.doubt();
-        return doubt != null && !doubt.isCoveredByKey(contract(), facts.now());
+        return trust.doubt() != null && contract().lookup().findsWithoutId();
     }
 
     // Otherwise our send could be declined, and the lost send be carried out after it.
     private boolean mayLostSendArrive() {
-        Doubt doubt = history.doubt();
+        Doubt doubt = trust.doubt();
         return doubt != null && facts.now().isBefore(doubt.visibleFrom(contract()));
     }
 
-    // Without a look-up, only the reply to a resend could tell whether the lost send has paid.
-    private boolean cannotAskByResend() {
-        return history.doubt() != null && (isCancelRequested() || hasLostDispute() || lacksApproval() || isDisputed());
+    private @Nullable String undecidableLoss() {
+        Instant repeatsSince = trust.repeatsSince();
+        // A suspect leads to a review of its own, and one doubt must cost only one decision.
+        if (repeatsSince != null && !isOverruled(LOST_COMMITS) && suspect() == null) {
+            PaymentBooks.Refund other = books.suspects(refund).replacementSince(repeatsSince);
+            if (other != null) {
+                return "its refusal may be lost, and refund " + other.operationKey() + " may have replaced it";
+            }
+        }
+        if (trust.mayLostKeyHaveExpired(contract(), facts.now())) {
+            return "the key of a lost send may have expired";
+        }
+        Doubt doubt = trust.doubt();
+        if (doubt == null) {
+            return null;
+        }
+        if (!doubt.isCoveredByKey(contract(), facts.now())) {
+            return "a cancel, a decision or a send may be lost";
+        }
+        // Without a look-up, only the reply to a resend could tell whether the lost send has paid.
+        return isCancelRequested() || hasLostDispute() || lacksApproval() || isDisputed()
+                ? "a send may be lost, and no other may be made"
+                : null;
     }
 
     // The next claim closes the refund.
@@ -461,6 +487,7 @@ public final class SendRules {
         return !books.isPlain()
                 || books.hasHadTrouble()
                 || facts.refund().neededAPerson()
+                || trust.hasWebhookGap()
                 || facts.payment().unplaced() != SendFacts.Unplaced.NONE
                 || facts.now().isAfter(refund.acceptedAt().plus(LONG_WAIT));
     }

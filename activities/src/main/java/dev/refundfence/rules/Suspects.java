@@ -68,7 +68,7 @@ public final class Suspects {
     public List<Outflow> ofTransfer() {
         Stream<Outflow> dismissed = books.outflows().stream().filter(Outflow::isDismissedAgainstProof);
         return Stream.concat(dismissed, books.irregular().filter(Outflow::isConfirmed))
-                .filter(outflow -> owed.stream().noneMatch(answer -> answer.knew(outflow)))
+                .filter(outflow -> !isAlsoOwed(outflow))
                 .toList();
     }
 
@@ -125,6 +125,34 @@ public final class Suspects {
         return laterRefunds().stream().filter(this::stopsSend).toList();
     }
 
+    /**
+     * The refund with which the caller may have replaced this one during a loss of commits; null if there is none. Needs books with all
+     * refunds.
+     *
+     * <p>For example, a request for 30.00 is refused, and the shop asks again under a new key. A failover loses both, and the shop repeats
+     * both. Nothing shows that the first was refused. So of two refunds of one amount only the later is sent without a person, or the one
+     * that is sent already. A refund that a lost send has paid counts whatever its amount is.
+     *
+     * @param since the start of the loss. If the replacement had survived, so would the refusal before it
+     */
+    PaymentBooks.@Nullable Refund replacementSince(Instant since) {
+        return refund.sent() || refund.byOperator()
+                ? null
+                : refunds.stream()
+                        .filter(other ->
+                                other.id() != refund.id() && !other.acceptedAt().isBefore(since))
+                        .filter(other -> mayReplaceLostRefusal(other) && !isAlsoOwed(other))
+                        .filter(other -> books.paying(other).stream().noneMatch(this::isAlsoOwed))
+                        .findFirst()
+                        .orElse(null);
+    }
+
+    private boolean mayReplaceLostRefusal(Refund other) {
+        boolean isPaid = other.isToldPaid() || !books.paying(other).isEmpty();
+        boolean goesFirst = !other.state().isClosed() && (other.sent() || other.id() > refund.id());
+        return other.amountMinor() == refund.amountMinor() ? isPaid || goesFirst : isPaid && !other.sent();
+    }
+
     private boolean stopsSend(Refund other) {
         boolean mayBePaid =
                 other.sent() || other.isToldPaid() || !books.paying(other).isEmpty();
@@ -150,6 +178,10 @@ public final class Suspects {
     private boolean wasUnderWay(Refund other) {
         PaymentBooks.Booking booking = other.booking();
         return !other.state().isClosed() || (booking != null && booking.at().isAfter(firstAsked()));
+    }
+
+    private boolean isAlsoOwed(Outflow outflow) {
+        return owed.stream().anyMatch(answer -> answer.knew(outflow));
     }
 
     private boolean isAlsoOwed(Refund other) {

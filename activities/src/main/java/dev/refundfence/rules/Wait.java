@@ -37,7 +37,7 @@ public record Wait(StopReason cause, Instant since) {
 
     private static int weight(StopReason cause) {
         return switch (cause) {
-            case DAILY_BATCH, LOCKED_OUT, TURN_TAKEN -> 0;
+            case DAILY_BATCH, LOCKED_OUT, TURN_TAKEN, WEBHOOK_GAP -> 0;
             case NOT_CAPTURED, OTHER_REFUND_PENDING -> 2;
             default -> 1;
         };

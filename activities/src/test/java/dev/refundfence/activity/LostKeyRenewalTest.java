@@ -302,12 +302,13 @@ class LostKeyRenewalTest {
         gateway.send(new CallOrder(store.rows.key(job), LEDGER, key, payment, AMOUNT, null, request, null));
     }
 
-    /** Adopts a restored database, and waits until every lost send has arrived. */
+    /** Adopts a restored database, accepts its gap without the lost webhooks, and waits until every lost send has arrived. */
     private void restore() {
         DatabaseWatch watch = store.watch();
         watch.check();
         store.rows.execute("UPDATE database_identity SET server = 'the old primary'");
         watch.adopt(ANN, true);
+        store.acceptGaps();
         passes("3 HOUR");
     }
 

@@ -4,6 +4,7 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.refund.Attempt;
 import dev.refundfence.rules.ClaimFacts;
+import dev.refundfence.rules.DatabaseTrust;
 import dev.refundfence.rules.RefundFacts;
 import dev.refundfence.rules.RefundFacts.Call;
 import dev.refundfence.store.evidence.Observation;
@@ -43,7 +44,13 @@ final class History {
                 .findFirst()
                 .orElse(null);
         return new RefundFacts(
-                calls.getLast().kind(), firstSentAt, calls, null, null, List.of(), ClaimFacts.waitBefore(calls));
+                calls.getLast().kind(),
+                firstSentAt,
+                calls,
+                null,
+                DatabaseTrust.FULL,
+                List.of(),
+                ClaimFacts.waitBefore(calls));
     }
 
     private Attempt next() {

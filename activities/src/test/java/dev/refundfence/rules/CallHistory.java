@@ -99,7 +99,7 @@ record CallHistory(List<Call> calls) {
                 firstSentAt,
                 calls,
                 pauseChangedAt,
-                null,
+                DatabaseTrust.FULL,
                 List.of(),
                 ClaimFacts.waitBefore(calls));
     }

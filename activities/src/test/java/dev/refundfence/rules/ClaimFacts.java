@@ -56,12 +56,11 @@ public final class ClaimFacts {
                 List.of(),
                 List.of(),
                 new PaymentBooks.Summed(0, bookedMinor));
-        var history = new RefundFacts(NextAction.SEND, null, List.of(), null, null, List.of(), null);
+        var history = new RefundFacts(NextAction.SEND, null, List.of(), null, DatabaseTrust.FULL, List.of(), null);
         return SendRules.stop(new SendFacts(
                 now,
                 Contracts.BY_DIFFERENCE,
                 null,
-                new SendFacts.Database(false, false, false),
                 new SendFacts.Claim(NextAction.SEND, now, now, Instant.MAX, false),
                 new SendFacts.Refund(1, history, false, false, false, Set.of(), false),
                 new SendFacts.Payment(books, false, SendFacts.Unplaced.NONE, new PaymentRead.Shown(captured, total))));

@@ -58,6 +58,7 @@ class SendRulesTest {
             old key                                 | KEY_TOO_OLD         |
             send lost                               |                     |
             send lost, lost after                   | LOST_COMMITS        |
+            webhooks lost, lost after               | WEBHOOK_GAP         |
             send lost, unapproved                   | LOST_COMMITS        |
             send lost, disputed                     | LOST_COMMITS        |
             """)
@@ -135,14 +136,18 @@ class SendRulesTest {
                         ? List.of(new RefundFacts.Call(new Attempt(1), NextAction.SEND, longAgo, longAgo, null, null))
                         : List.of(),
                 null,
-                facts.contains("send lost") ? new Doubt(yesterday, yesterday, false) : null,
+                new DatabaseTrust(
+                        facts.contains("new server") ? DatabaseTrust.Check.FAILED : DatabaseTrust.Check.PASSED,
+                        facts.contains("webhooks lost"),
+                        facts.contains("send lost") ? new Doubt(yesterday, yesterday, false) : null,
+                        null,
+                        null),
                 List.of(),
                 null);
         return new SendFacts(
                 now,
                 Archetype.WEBHOOK_ONLY.contract(),
                 facts.contains("paused") ? "dispute_lost" : null,
-                new SendFacts.Database(facts.contains("new server"), false, false),
                 new SendFacts.Claim(NextAction.SEND, now, now, Instant.MAX, false),
                 new SendFacts.Refund(REFUND, history, facts.contains("unapproved"), false, false, overruled, false),
                 new SendFacts.Payment(books(facts), facts.contains("disputed"), SendFacts.Unplaced.NONE, read));

@@ -60,6 +60,7 @@ import dev.refundfence.store.review.Reviews;
 import dev.refundfence.store.review.Staff;
 import dev.refundfence.store.review.Standing;
 import dev.refundfence.store.review.Subject;
+import dev.refundfence.store.review.WebhookGaps;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -173,6 +174,17 @@ public final class StoreFixture implements AutoCloseable {
                 transactions,
                 new InMemoryRegistry(),
                 new DatabaseWatch.Settings(Duration.ofHours(1), Duration.ofDays(30), Duration.ZERO, false));
+    }
+
+    /** Ann and Bob accept every open webhook gap. */
+    public void acceptGaps() {
+        var gaps = new WebhookGaps(transactions, STAFF);
+        gaps.open()
+                .forEach(gap -> gaps.propose(
+                        gap.provider(), gap.version(), new Proposal.Grounds("ticket", "sent again"), "ann"));
+        gaps.open()
+                .forEach(gap -> resolutions.approve(
+                        gap.proposal().id(), gap.proposal().effect(), "bob", Resolutions.Manner.SINGLY));
     }
 
     public Claims claims(Duration lease) {

@@ -42,6 +42,7 @@ import picocli.CommandLine.Spec;
             ProviderCommand.Resume.class,
             ProviderCommand.RateLimit.class,
             LowBalanceCommand.class,
+            WebhookGapCommand.class,
             CheckCommand.Parent.class,
             Unwedge.class,
             Verify.class,

@@ -56,6 +56,9 @@ record ReviewText(PrintWriter out, JsonNode details) {
             details.path("later_refunds").forEach(key -> out.println("  " + Cells.clean(key.asString())));
         }
         section("Cases", "cases", "id reason operation_key outflow amount_minor since accepted");
+        if (details.path("cancel_requested").asBoolean()) {
+            out.printf("%nIts caller has cancelled it.%n");
+        }
         if (details.path("disputed").asBoolean()) {
             out.printf("%nThe payment is disputed.%n");
         }

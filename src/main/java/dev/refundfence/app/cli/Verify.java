@@ -19,7 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
                 "Recomputes our records from their rows and names each difference. Exit status 1 if there is one.",
         footer = {
             "It compares our own tables with each other. Only a settlement file shows what the provider did:",
-            "see ./refunds reconcile. Open cases are counted, and do not change the exit status.",
+            "see ./refunds reconcile. Open cases and webhook gaps are shown, and do not change the exit status.",
             "Only reads, and may run beside the application. The database is REFUNDS_DB_URL with",
             "REFUNDS_DB_USER and REFUNDS_DB_PASSWORD, else that of the stack that is up."
         })
@@ -28,24 +28,34 @@ final class Verify extends PrintingCommand {
     @Override
     public Integer call() {
         Findings findings = DatabaseStart.readBooks(
-                login(System.getenv()), audit -> new Findings(audit.differences(), audit.openCases()));
+                login(System.getenv()),
+                audit -> new Findings(audit.differences(), audit.openCases(), audit.webhookGaps()));
         return report(findings, out());
     }
 
-    record Findings(List<BookDifference> differences, int openCases) {}
+    record Findings(List<BookDifference> differences, int openCases, List<String> webhookGaps) {}
 
     int report(Findings findings, PrintWriter out) {
         List<BookDifference> differences = findings.differences();
         if (json) {
             out.println(JsonMapper.shared()
-                    .writeValueAsString(
-                            new TreeMap<>(Map.of("differences", differences, "open_cases", findings.openCases()))));
+                    .writeValueAsString(new TreeMap<>(Map.of(
+                            "differences",
+                            differences,
+                            "open_cases",
+                            findings.openCases(),
+                            "webhook_gaps",
+                            findings.webhookGaps()))));
         } else {
             differences.forEach(found -> out.println(Cells.clean(found.where() + ": " + found.what() + " is "
                     + found.stored() + ", recomputed " + found.recomputed())));
             out.println(differences.isEmpty() ? "our records are consistent" : "differences: " + differences.size());
             out.println("open cases: " + findings.openCases()
                     + (findings.openCases() == 0 ? "" : "; see ./refunds review list"));
+            if (!findings.webhookGaps().isEmpty()) {
+                out.println("our records may be incomplete: a failover may have lost webhooks of "
+                        + String.join(", ", findings.webhookGaps()) + "; see ./refunds webhook-gap");
+            }
             out.println("This compares our own tables. Only a settlement file shows what the provider did:"
                     + " ./refunds reconcile");
         }

@@ -96,11 +96,14 @@ class DeskSecurity {
                         HttpMethod.POST,
                         "/desk/providers/resume",
                         "/desk/providers/not-restored",
+                        "/desk/providers/gap/approve",
                         "/desk/providers/topped-up")
                 .hasAuthority("approver");
-        paths.requestMatchers(HttpMethod.POST, "/desk/providers/pause", "/desk/many/clear/*")
+        paths.requestMatchers(
+                        HttpMethod.POST, "/desk/providers/pause", "/desk/providers/gap/reject", "/desk/many/clear/*")
                 .hasAnyAuthority("reviewer", "approver");
-        paths.requestMatchers(HttpMethod.POST, "/desk/ask/**", "/desk/close/*").hasAuthority("reviewer");
+        paths.requestMatchers(HttpMethod.POST, "/desk/ask/**", "/desk/providers/gap/accept", "/desk/close/*")
+                .hasAuthority("reviewer");
         paths.requestMatchers(HttpMethod.POST, "/desk/approvals/approve").hasAuthority("approver");
         paths.requestMatchers(HttpMethod.POST, "/desk/approvals/reject", "/desk/reject")
                 .hasAnyAuthority("reviewer", "approver");

@@ -13,6 +13,7 @@ import dev.refundfence.store.operations.BacklogCounts.Backlog;
 import dev.refundfence.store.operations.BacklogCounts.Calls;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl;
+import dev.refundfence.store.review.WebhookGaps;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,13 +40,16 @@ class ProvidersPageController {
     private final ProviderService service;
     private final BacklogCounts backlog;
     private final LowBalances balances;
+    private final WebhookGaps gaps;
 
     ProvidersPageController(
             Providers providers,
             ProviderControls controls,
             ProviderService service,
             BacklogCounts backlog,
-            LowBalances balances) {
+            LowBalances balances,
+            WebhookGaps gaps) {
+        this.gaps = gaps;
         this.providers = providers;
         this.controls = controls;
         this.service = service;
@@ -104,6 +108,7 @@ class ProvidersPageController {
         model.addAttribute("sample", BacklogCounts.SAMPLED_CALLS);
         model.addAttribute("most", BacklogCounts.MOST_JOBS);
         model.addAttribute("question", service.restoreQuestion());
+        model.addAttribute("gaps", gaps.open());
         return "providers";
     }
 
@@ -175,7 +180,7 @@ class ProvidersPageController {
     }
 
     /** {@code done}: the message that confirms the change. */
-    private static String change(String done, Runnable command, Reader reader, RedirectAttributes redirect) {
+    static String change(String done, Runnable command, Reader reader, RedirectAttributes redirect) {
         try {
             command.run();
             Notice.done(redirect, done);

@@ -1,6 +1,9 @@
 package dev.refundfence.app.dispatch;
 
 import dev.refundfence.activity.OutflowCalls;
+import dev.refundfence.activity.Providers;
+import dev.refundfence.app.settings.RefundsProperties;
+import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
@@ -9,6 +12,7 @@ import dev.refundfence.store.inbox.OrphanMatcher;
 import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.LowBalances;
 import dev.refundfence.store.query.RefundQueries;
+import dev.refundfence.store.review.WebhookGaps;
 import dev.refundfence.workflow.contract.RefundStarts;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowServiceException;
@@ -31,9 +35,21 @@ final class Sweep {
     private final OutflowCalls outflows;
     private final RefundQueries refunds;
     private final WorkflowClient client;
+    private final WebhookGaps gaps;
+    private final Providers providers;
+    private final RefundsProperties properties;
     private volatile long lastReview;
 
-    Sweep(Transactions transactions, OutflowCalls outflows, WorkflowClient client) {
+    Sweep(
+            Transactions transactions,
+            OutflowCalls outflows,
+            WorkflowClient client,
+            WebhookGaps gaps,
+            Providers providers,
+            RefundsProperties properties) {
+        this.gaps = gaps;
+        this.providers = providers;
+        this.properties = properties;
         this.holds = new Holds(transactions);
         this.lowBalances = new LowBalances(transactions);
         this.orphans = new OrphanMatcher(transactions);
@@ -42,10 +58,16 @@ final class Sweep {
         this.client = client;
     }
 
-    /** Lifts left-over holds, releases refunds after a top-up, rechecks disputes and matches orphans. The dispatcher takes what becomes due. */
+    /** Closes covered webhook gaps, lifts left-over holds, releases refunds after a top-up, rechecks disputes and matches orphans. The dispatcher takes what becomes due. */
     @Scheduled(fixedDelayString = "${refunds.sweep-every:5s}", initialDelayString = "${refunds.sweep-every:5s}")
     void pass() {
         try {
+            properties.providers().forEach((name, settings) -> {
+                ProviderGateway gateway = providers.find(name);
+                if (gateway != null) {
+                    gaps.closeIfCovered(name, gateway.account(), gateway.contract(), settings.settlementDelay());
+                }
+            });
             while (holds.liftLeftOver(PAGE).size() >= PAGE
                     || lowBalances.releaseToppedUp(PAGE).size() >= PAGE) {
                 LOG.debug("a whole page of refunds is no longer held, so the next page follows at once");

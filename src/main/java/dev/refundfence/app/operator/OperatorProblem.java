@@ -65,6 +65,16 @@ public enum OperatorProblem implements ProblemCode {
      * first.
      */
     MAY_BE_PAID(409, "May be paid"),
+    /**
+     * A failover may have lost webhooks about the payment, and the provider cannot be asked. Close that gap before a transfer (see
+     * docs/explanation/failover.md).
+     */
+    WEBHOOK_GAP(409, "Webhook gap"),
+    /**
+     * The caller has cancelled the refund after a failover. Book it if the provider has paid it, and otherwise end it with
+     * {@code confirm_nothing_moved}.
+     */
+    CANCEL_REQUESTED(409, "Cancel requested"),
     /** The payment is disputed. A transfer must wait until the dispute is decided. */
     PAYMENT_DISPUTED(409, "Payment disputed"),
     /**

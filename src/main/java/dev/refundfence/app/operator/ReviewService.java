@@ -57,7 +57,8 @@ public final class ReviewService {
         return outcome(resolutions.reject(id, ResolutionBody.text("reason", reason), operator));
     }
 
-    private Outcome outcome(ResolutionAnswer answer) {
+    /** Throws a {@link ProblemException} for a refusal. */
+    public static Outcome outcome(ResolutionAnswer answer) {
         Outcome outcome = switch (answer) {
             case ResolutionAnswer.Applied applied -> new Outcome(applied.id(), "applied");
             case ResolutionAnswer.AwaitingApproval(long id) -> new Outcome(id, "awaiting_approval");

@@ -118,6 +118,7 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
                                 "/operator/v1/refunds",
                                 "/operator/v1/reviews/**",
                                 "/operator/v1/payments/*/*/resolutions",
+                                "/operator/v1/webhook-gaps/*/accept",
                                 "/operator/v1/settlements/**")
                         .hasAuthority("reviewer")
                         .requestMatchers(

@@ -42,6 +42,7 @@ import dev.refundfence.store.review.Resolutions;
 import dev.refundfence.store.review.Reviews;
 import dev.refundfence.store.review.Staff;
 import dev.refundfence.store.review.WaitingSends;
+import dev.refundfence.store.review.WebhookGaps;
 import dev.refundfence.workflow.contract.RefundActivities.CallLimits;
 import java.lang.management.ManagementFactory;
 import java.util.HashMap;
@@ -75,6 +76,7 @@ import org.springframework.context.annotation.Import;
     EvidenceInbox.class,
     Reviews.class,
     WaitingSends.class,
+    WebhookGaps.class,
     Outbox.class,
     UndeliveredEvents.class,
     SeenNonces.class,

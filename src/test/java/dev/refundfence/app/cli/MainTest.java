@@ -45,6 +45,7 @@ class MainTest {
                 "resume",
                 "rate-limit",
                 "low-balance",
+                "webhook-gap",
                 "unwedge",
                 "verify",
                 "generate-completion"
@@ -65,9 +66,9 @@ class MainTest {
     void verify_names_each_difference_and_fails_only_if_there_is_one() {
         var differences = List.of(new BookDifference("reserved_minor", "payment shop/p", 15, 1));
 
-        assertThat(new Verify().report(new Verify.Findings(List.of(), 3), new PrintWriter(out)))
+        assertThat(new Verify().report(new Verify.Findings(List.of(), 3, List.of()), new PrintWriter(out)))
                 .isEqualTo(ExitStatus.DONE);
-        assertThat(new Verify().report(new Verify.Findings(differences, 0), new PrintWriter(out)))
+        assertThat(new Verify().report(new Verify.Findings(differences, 0, List.of()), new PrintWriter(out)))
                 .isEqualTo(ExitStatus.WRONG);
         assertThat(out.toString())
                 .contains(

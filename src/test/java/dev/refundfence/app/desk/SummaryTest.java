@@ -153,7 +153,10 @@ class SummaryTest {
     }
 
     private static Story story(RefundDetails.Refund refund, String hold, List<RefundDetails.Claim> claims) {
-        return story(new RefundDetails(refund, claims, List.of(), List.of(), List.of(), hold, null), false, List.of());
+        return story(
+                new RefundDetails(refund, claims, List.of(), List.of(), List.of(), hold, false, null),
+                false,
+                List.of());
     }
 
     private static String known(Observation... evidence) {
@@ -193,7 +196,7 @@ class SummaryTest {
     private static Story story(
             String state, String failure, boolean mayHaveLostSend, List<Entry> suspects, Observation... evidence) {
         var details = new RefundDetails(
-                refund(state, null, failure), List.of(), List.of(evidence), List.of(), List.of(), null, null);
+                refund(state, null, failure), List.of(), List.of(evidence), List.of(), List.of(), null, false, null);
         return story(details, mayHaveLostSend, suspects);
     }
 

@@ -5,15 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.cli.CommandFixture;
 import dev.refundfence.app.cli.Commands;
+import dev.refundfence.app.desk.DeskClient;
 import dev.refundfence.app.orders.OrdersCaller.Response;
 import java.time.Duration;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A failover loses knowledge about payments, and Adyen cannot be asked for it again. Each test puts the rows of a payment of 100.00 back to
@@ -136,7 +137,7 @@ class GapAfterFailoverIT {
                     .isZero();
         }
 
-        acceptGap();
+        acceptGapAtTheDesk();
 
         for (Purchase purchase : purchases) {
             purchase.await("the send", () -> purchase.paid() > 0);
@@ -163,27 +164,29 @@ class GapAfterFailoverIT {
             each.awaitSendOrStop("waits");
         }
 
-        long mentions = mentionsOfCancel(purchase);
-        long usualMentions = mentionsOfCancel(twin);
-        Response transfer = purchase.propose("waits", "paid_another_way", "");
-        assertThat(mentions > usualMentions && transfer.status() == 409)
-                .withFailMessage(
-                        "operators read \"cancel\" %d times, and %d times without a cancel; a transfer of 30.00 gets %s",
-                        mentions, usualMentions, transfer.body())
-                .isTrue();
+        assertThat(isCancelShown(purchase)).isTrue();
+        assertThat(isCancelShown(twin)).isFalse();
+        assertThat(RefusalScene.desk()
+                        .open("/desk/refund?scope=" + Purchase.SCOPE + "&key=" + purchase.key("waits"))
+                        .text())
+                .contains("The shop has cancelled this refund");
 
         acceptGap();
-        assertThat(purchase.awaitDecision("waits", TWO_HOURS)).isIn("cancelled", "manual_review");
-        assertThat(purchase.propose("waits", "paid_another_way", "").status()).isEqualTo(409);
+        assertThat(purchase.awaitDecision("waits", TWO_HOURS)).isEqualTo("manual_review");
+        for (String resolution : List.of("paid_another_way", "send_again")) {
+            assertThat(purchase.propose("waits", resolution, "").text("code")).isEqualTo("cancel_requested");
+        }
+        Purchase.approve(purchase.propose("waits", "confirm_nothing_moved", ""));
+        assertThat(purchase.state("waits")).isEqualTo("cancelled");
         assertThat(purchase.paid()).isZero();
         twin.awaitDecision("waits", Duration.ofDays(1));
     }
 
-    private static long mentionsOfCancel(Purchase purchase) {
-        return Pattern.compile("(?i)cancel")
-                .matcher(purchase.refundForOperators("waits").body().toString())
-                .results()
-                .count();
+    private static boolean isCancelShown(Purchase purchase) {
+        return purchase.refundForOperators("waits")
+                .body()
+                .path("cancel_requested")
+                .asBoolean();
     }
 
     /** Has 30.00 refunded, and returns the webhook that proved it. */
@@ -229,9 +232,36 @@ class GapAfterFailoverIT {
 
     /** Two operators accept, for all of Adyen's payments, that webhooks from the time of the loss may be missing. */
     private static void acceptGap() {
-        Purchase.approve(OPERATORS.post(
+        String version = adyensGap().path("version").asString();
+        Response proposal = OPERATORS.post(
                 SharedStack.STACK.operators().first(),
-                "/providers/adyen/resolutions",
-                "{\"resolution\":\"accept_gap\",\"evidence\":\"ticket\",\"reason\":\"seen\"}"));
+                "/webhook-gaps/adyen/accept",
+                "{\"version\":" + version + ",\"evidence\":\"ticket\",\"reason\":\"seen\"}");
+        assertThat(proposal.text("status")).as("%s", proposal.body()).isEqualTo("awaiting_approval");
+        assertThat(Commands.refunds("webhook-gap")).contains("accept gap " + version + " at adyen");
+        OPERATORS.approve(proposal, adyensGap().at("/proposal/effect").asString());
+    }
+
+    private static void acceptGapAtTheDesk() {
+        var first = SharedStack.STACK.operators().first();
+        DeskClient.logIn(SharedStack.STACK.applicationUrl(), first.name(), first.secret())
+                .open("/desk/providers")
+                .send("/desk/providers/gap/accept", "provider", "adyen", "evidence", "ticket", "reason", "seen");
+        assertThat(RefusalScene.desk()
+                        .open("/desk/providers")
+                        .send("/desk/providers/gap/approve")
+                        .text())
+                .contains("The gap is accepted");
+    }
+
+    private static JsonNode adyensGap() {
+        return OPERATORS
+                .get("/webhook-gaps")
+                .body()
+                .path("items")
+                .valueStream()
+                .filter(gap -> gap.path("provider").asString().equals("adyen"))
+                .findFirst()
+                .orElseThrow();
     }
 }

@@ -1,7 +1,5 @@
 package dev.refundfence.store.intake;
 
-import static dev.refundfence.schema.Tables.DATABASE_IDENTITY;
-
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.refundfence.core.Money;
@@ -27,11 +25,11 @@ import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.database.Transactions;
-import dev.refundfence.store.database.Witnesses;
 import dev.refundfence.store.job.Admissions;
 import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.Lane;
+import dev.refundfence.store.job.LostCommits;
 import dev.refundfence.store.job.Transitions;
 import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.payment.LockedPayment;
@@ -44,7 +42,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jooq.DSLContext;
-import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -262,13 +259,7 @@ public final class RefundIntake {
     private static boolean mayBeLostRequest(LockedPayment payment, long amountMinor) {
         PaymentsRecord row = payment.row;
         return row.getReservedMinor() + row.getRefundedMinor() + amountMinor <= row.getCapturedMinor()
-                && payment.sql.fetchExists(
-                        DATABASE_IDENTITY,
-                        DATABASE_IDENTITY
-                                .UNADOPTED
-                                .isTrue()
-                                .or(DATABASE_IDENTITY.DOUBT_UNTIL.gt(payment.lockedAt))
-                                .or(DATABASE_IDENTITY.SERVER.ne(DSL.field(Witnesses.SERVER, String.class))));
+                && LostCommits.mayHaveLostRequest(payment.sql, payment.lockedAt);
     }
 
     private TransactionResult<AcceptAnswer> store(DSLContext sql, RefundRequest request, @Nullable String operator) {

@@ -15,7 +15,6 @@ import dev.refundfence.rules.RefundFacts;
 import dev.refundfence.rules.SendFacts;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.store.database.Transactions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
@@ -41,10 +40,6 @@ final class CallFacts {
                 history.now(),
                 contract,
                 history.pause(),
-                new SendFacts.Database(
-                        history.database().mayBeBehind(),
-                        !Transactions.of(refund.sql).witnesses().holdsLease(),
-                        contract != null && history.mayLostKeyHaveExpired(row, contract)),
                 new SendFacts.Claim(
                         claim.kind(),
                         claim.claimedAt(),
@@ -60,7 +55,7 @@ final class CallFacts {
                         history.wasInReview() ? overruled(refund) : Set.of(),
                         facts.isRefusalUnexplained() && history.lastRefusal() == ReviewReason.REFUSAL_UNCLEAR),
                 new SendFacts.Payment(
-                        refund.books(),
+                        isSend && facts.trust().repeatsSince() != null ? refund.payment.allBooks() : refund.books(),
                         refund.payment.row.getDisputed(),
                         isSend && contract != null
                                 ? UnplacedRefunds.ofSend(refund, contract, claim.claimedAt())

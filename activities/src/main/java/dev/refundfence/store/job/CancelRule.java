@@ -2,9 +2,12 @@ package dev.refundfence.store.job;
 
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Cause;
-import dev.refundfence.store.database.Transactions;
+import dev.refundfence.rules.DatabaseTrust;
 
-/** When a refund can be cancelled. A cancel that only the state of the database prevents is remembered, and carried out by a later claim. */
+/**
+ * When a refund can be cancelled. A cancel that only the {@link DatabaseTrust} prevents is remembered. A later claim carries it out, or
+ * operators do with {@code confirm_nothing_moved}.
+ */
 public final class CancelRule {
 
     private CancelRule() {}
@@ -14,13 +17,7 @@ public final class CancelRule {
         return refund.state() == RefundState.READY
                 && refund.row.getFirstSentAt() == null
                 && !EvidenceRule.hasUnreadProof(refund)
-                && !isDatabaseInDoubt(refund);
-    }
-
-    // Without the lease, another database may have taken over, and would send the refund.
-    private static boolean isDatabaseInDoubt(LockedRefund refund) {
-        return refund.history().mayHaveLostSend(refund.row)
-                || !Transactions.of(refund.sql).witnesses().holdsLease();
+                && refund.history().trust(refund.row).allowsCancel();
     }
 
     /** Closes a refund that {@link #allows} it. */
@@ -30,7 +27,9 @@ public final class CancelRule {
 
     /** Keeps an open refund without a recorded send from being sent, if the database is in doubt. Returns whether it did. */
     public static boolean remember(LockedRefund refund) {
-        if (refund.state().isClosed() || refund.row.getFirstSentAt() != null || !isDatabaseInDoubt(refund)) {
+        if (refund.state().isClosed()
+                || refund.row.getFirstSentAt() != null
+                || refund.history().trust(refund.row).allowsCancel()) {
             return false;
         }
         refund.row.setCancelRequested(true);

@@ -144,10 +144,16 @@ public final class Holds {
         row.setNextRunAt(null);
     }
 
-    // A remembered cancel waits for a claim to carry it out.
     private static @Nullable Hold hold(LockedRefund refund) {
         RefundJobsRecord row = refund.row;
-        if (NextAction.of(row.getNextAction()) != NextAction.SEND || row.getCancelRequested()) {
+        if (NextAction.of(row.getNextAction()) != NextAction.SEND) {
+            return null;
+        }
+        if (SendRules.isHeldForWebhookGap(refund.history().facts(row))) {
+            return Hold.WEBHOOK_GAP;
+        }
+        // A remembered cancel waits for a claim to carry it out.
+        if (row.getCancelRequested()) {
             return null;
         }
         boolean lacksApproval = lacksApproval(refund);
@@ -192,16 +198,21 @@ public final class Holds {
     }
 
     /**
-     * Lifts the holds that outlived their dispute because a process died between the two commits, and those whose end and send may be
-     * among lost commits. Each call goes on where this object's last call ended, and lifts at most {@code limit} holds of each kind and
-     * provider. Returns the refunds' ids.
+     * Lifts the holds whose webhook gap is closed, those that outlived their dispute because a process died between the two commits, and
+     * those whose end and send may be among lost commits. Each call goes on where this object's last call ended, and lifts at most
+     * {@code limit} holds of each kind and provider. Returns the refunds' ids.
      */
     public List<Long> liftLeftOver(int limit) {
         Condition outlived = REFUND_JOBS
                 .WAITS_FOR
                 .eq(Waits.cause(Hold.DISPUTED))
                 .andExists(DSL.selectOne().from(PAYMENTS).where(IS_PAYMENT_OF_REFUND, PAYMENTS.DISPUTED.isFalse()));
-        return transactions.read(sql -> held.next(sql, outlived.or(LostCommits.IS_IN_DOUBT), limit)).stream()
+        Condition isForGap = REFUND_JOBS.WAITS_FOR.eq(Waits.cause(Hold.WEBHOOK_GAP));
+        Condition isLeftOver = DSL.or(
+                outlived,
+                isForGap.andNot(LostCommits.hasWebhookGap(REFUND_JOBS.PROVIDER)),
+                LostCommits.IS_IN_DOUBT.andNot(isForGap));
+        return transactions.read(sql -> held.next(sql, isLeftOver, limit)).stream()
                 .filter(id -> transactions.write(sql -> update(LockedRefund.lock(sql, id))))
                 .toList();
     }

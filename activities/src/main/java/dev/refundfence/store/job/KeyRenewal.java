@@ -12,7 +12,7 @@ import dev.refundfence.schema.tables.records.RefundJobsRecord;
  * same key would only get Adyen's first reply again, and Stripe likewise repeats a refusal for a day. Such a key is used up: nothing was
  * paid under it, and nothing can be. So the claim for the next send, which only an operator can have requested, takes the
  * {@linkplain ProviderKey#next next key}. After lost commits that key may have been used already: see
- * {@link LostCommits#mayLostKeyHaveExpired}.
+ * {@link dev.refundfence.rules.DatabaseTrust.LostKeys}.
  */
 final class KeyRenewal {
 
@@ -40,7 +40,7 @@ final class KeyRenewal {
 
     private static boolean mayBePaid(LockedRefund refund) {
         RefundJobsRecord row = refund.row;
-        return refund.history().mayHaveLostSend(row)
+        return refund.history().trust(row).mayHaveLostSend()
                 || !refund.history().unread().isEmpty()
                 || refund.outflows().stream().anyMatch(Outflow::counts);
     }

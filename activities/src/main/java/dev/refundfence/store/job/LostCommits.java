@@ -1,31 +1,35 @@
 package dev.refundfence.store.job;
 
+import static dev.refundfence.schema.Tables.CLOSED_GAPS;
 import static dev.refundfence.schema.Tables.DATABASE_IDENTITY;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
-import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.rules.DatabaseTrust;
+import dev.refundfence.rules.DatabaseTrust.Check;
 import dev.refundfence.rules.Doubt;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.Witnesses;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.Objects;
+import java.util.function.Supplier;
 import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Field;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the database may have lost, as each {@link RefundHistory} reads it from {@code database_identity}. That table explains the times.
- *
- * @param changed whether this is another server or lacks a witness, or that was noticed and no operator has adopted it yet
- * @param unadopted whether that was noticed and recorded
- * @param restarted whether the server has restarted, and another instance may be about to miss a witness
+ * Turns the rows of {@code database_identity} and {@code closed_gaps} into a refund's {@link DatabaseTrust}. Those tables explain the
+ * fields. Each {@link RefundHistory} reads them.
  */
 public record LostCommits(
-        boolean changed,
+        Check check,
         boolean unadopted,
         long epoch,
-        boolean restarted,
+        long closedEpoch,
+        long sendsKnownEpoch,
         @Nullable Instant lostFrom,
         @Nullable Instant lostUntil,
         @Nullable Instant oldBefore,
@@ -34,73 +38,104 @@ public record LostCommits(
     /** Takes {@link Witnesses#values}. */
     static final String COLUMNS = "(i.unadopted OR i.server <> " + Witnesses.SERVER + " OR NOT " + Witnesses.ARE_PRESENT
             + ") AS database_changed, " + Witnesses.SERVER_START
-            + " AS server_start, i.unadopted, i.epoch, i.lost_from, i.lost_until, i.old_before, i.doubt_until,\n";
+            + " AS server_start, i.unadopted, i.epoch, g.closed_epoch, g.sends_known_epoch,"
+            + " i.lost_from, i.lost_until, i.old_before, i.doubt_until,\n";
 
-    /** The refunds that have a {@link #doubt} from the last adoption. */
+    /** The refunds whose send may be among the commits that the last adoption has given up. */
     static final Condition IS_IN_DOUBT = DSL.exists(DSL.selectOne()
             .from(DATABASE_IDENTITY)
             .where(DATABASE_IDENTITY.EPOCH.gt(REFUND_JOBS.CLEARED_EPOCH))
+            .and(isAfter(CLOSED_GAPS.SENDS_KNOWN_EPOCH, REFUND_JOBS.PROVIDER))
             .and(DATABASE_IDENTITY.DOUBT_UNTIL.gt(REFUND_JOBS.CREATED_AT)));
+
+    /** Whether that provider's webhook gap is open. */
+    public static Condition hasWebhookGap(Field<String> provider) {
+        return DSL.exists(DSL.selectOne()
+                .from(DATABASE_IDENTITY)
+                .where(DATABASE_IDENTITY.LOST_UNTIL.isNotNull(), isAfter(CLOSED_GAPS.CLOSED_EPOCH, provider)));
+    }
+
+    private static Condition isAfter(Field<Long> epoch, Field<String> provider) {
+        Field<Long> stored = DSL.field(DSL.select(epoch).from(CLOSED_GAPS).where(CLOSED_GAPS.PROVIDER.eq(provider)));
+        return DATABASE_IDENTITY.EPOCH.gt(DSL.coalesce(stored, DSL.inline(0L)));
+    }
+
+    /** Whether a request that arrives at this time may repeat one that the database has lost. Takes one statement. */
+    public static boolean mayHaveLostRequest(DSLContext sql, Instant now) {
+        return sql.fetchExists(
+                DATABASE_IDENTITY,
+                DSL.or(
+                        DATABASE_IDENTITY.UNADOPTED.isTrue(),
+                        DATABASE_IDENTITY.DOUBT_UNTIL.gt(now),
+                        DATABASE_IDENTITY.SERVER.ne(DSL.field(Witnesses.SERVER, String.class))));
+    }
 
     static LostCommits of(ResultSet row, Witnesses witnesses) throws SQLException {
         return new LostCommits(
-                row.getBoolean("database_changed"),
+                check(row, witnesses),
                 row.getBoolean("unadopted"),
                 row.getLong("epoch"),
-                witnesses.awaitsChecks(row.getLong("server_start")),
+                row.getLong("closed_epoch"),
+                row.getLong("sends_known_epoch"),
                 RefundHistory.timeOrNull(row, "lost_from"),
                 RefundHistory.timeOrNull(row, "lost_until"),
                 RefundHistory.timeOrNull(row, "old_before"),
                 RefundHistory.timeOrNull(row, "doubt_until"));
     }
 
-    /** Whether the tables may lack a send that no adoption has accounted for. */
-    public boolean mayBeBehind() {
-        return changed || restarted;
-    }
-
-    /**
-     * Null if nothing about this refund can have been lost. A refund that was accepted afterwards is in doubt too: it may be the repeated
-     * request for one that was lost together with its send.
-     */
-    @Nullable
-    Doubt doubt(RefundJobsRecord job, Instant now) {
-        if (unadopted) {
-            // The old server may still be sending.
-            return new Doubt(lostFrom, now, true);
+    // The lease is asked after the statement has read the time, so a send that is dated by that time began within the
+    // lease.
+    private static Check check(ResultSet row, Witnesses witnesses) throws SQLException {
+        if (row.getBoolean("database_changed")) {
+            return Check.FAILED;
         }
-        return lostUntil != null
-                        && epoch > job.getClearedEpoch()
-                        && job.getCreatedAt().isBefore(doubtUntil)
-                ? new Doubt(lostFrom, lostUntil, job.getCreatedAt().isBefore(oldBefore) && !job.getCancelRequested())
-                : null;
+        if (witnesses.awaitsChecks(row.getLong("server_start"))) {
+            return Check.RESTARTED;
+        }
+        return witnesses.holdsLease() ? Check.PASSED : Check.OVERDUE;
     }
 
-    /**
-     * Whether the provider may have forgotten a key under which a lost send has paid this refund, and no read of the payment would show that.
-     *
-     * <p>For example, Adyen refuses 45.00 for a low balance on day 0, and pays it on day 1 under the {@linkplain KeyRenewal next key}. A
-     * restore loses that send. A send of the same key on day 9 would be the first in our records, but Adyen would pay again. Any number of
-     * renewals may be lost, so no key of the refund counts as younger than the loss, even after operators have ended the {@link #doubt}.
-     *
-     * @param keySentAt the first recorded send under the key that the next send would carry; null if there is none
-     */
-    boolean mayLostKeyHaveExpired(
-            RefundJobsRecord job, @Nullable Instant keySentAt, ProviderContract contract, Instant now) {
+    /** {@code keySentAt}: the first recorded send under the key that the next send would carry, or null. */
+    DatabaseTrust trust(RefundJobsRecord job, Supplier<@Nullable Instant> keySentAt, Instant now) {
+        // The old server may still be sending until this one is adopted.
+        Doubt doubt = unadopted ? new Doubt(lostFrom, now, true) : doubt(job);
+        if (lostUntil == null) {
+            return new DatabaseTrust(check, false, doubt, null, null);
+        }
+        DatabaseTrust.LostKeys keys = null;
         Instant firstSentAt = job.getFirstSentAt();
-        boolean wasInDoubt = job.getClearedEpoch() > 0 || doubt(job, now) != null;
-        if (contract.showsOutflows() || !wasInDoubt || firstSentAt == null || lostUntil == null) {
-            return false;
-        }
-        if (lostFrom != null && firstSentAt.isBefore(lostFrom.plus(contract.resendWindow()))) {
+        if (firstSentAt != null && (doubt != null || job.getClearedEpoch() > 0) && !areSendsKnown()) {
             // lostFrom may not cover an earlier loss, whose keys can be as old as the refund's first send.
             boolean hasEarlierLoss = epoch > 1 || unadopted;
-            Instant sentAt = hasEarlierLoss ? firstSentAt : keySentAt;
-            Instant oldestKey = sentAt != null && sentAt.isBefore(lostFrom) ? sentAt : lostFrom;
-            return !now.isBefore(oldestKey.plus(contract.resendWindow()));
+            keys = new DatabaseTrust.LostKeys(
+                    lostFrom, lostUntil, firstSentAt, hasEarlierLoss ? firstSentAt : keySentAt.get());
         }
-        // A first send after the lost keys had expired relied on the operators' check, and not on any key.
-        return firstSentAt.isBefore(lostUntil) && !now.isBefore(firstSentAt.plus(contract.resendWindow()));
+        boolean mayRepeat = job.getCreatedAt().isBefore(doubtUntil) && !isOld(job);
+        return new DatabaseTrust(
+                check,
+                epoch > closedEpoch,
+                doubt,
+                keys,
+                mayRepeat ? Objects.requireNonNullElse(lostFrom, Instant.EPOCH) : null);
+    }
+
+    // A refund that was accepted after the loss is in doubt too: its request may have been lost together with its send.
+    private @Nullable Doubt doubt(RefundJobsRecord job) {
+        if (lostUntil == null
+                || epoch <= job.getClearedEpoch()
+                || !job.getCreatedAt().isBefore(doubtUntil)) {
+            return null;
+        }
+        boolean mayBeUnwanted = isOld(job) && !job.getCancelRequested();
+        return mayBeUnwanted || !areSendsKnown() ? new Doubt(lostFrom, lostUntil, mayBeUnwanted) : null;
+    }
+
+    private boolean isOld(RefundJobsRecord job) {
+        return job.getCreatedAt().isBefore(oldBefore);
+    }
+
+    private boolean areSendsKnown() {
+        return !unadopted && sendsKnownEpoch >= epoch;
     }
 
     /** Ends the refund's doubt. The row must be locked, and updated afterwards. */

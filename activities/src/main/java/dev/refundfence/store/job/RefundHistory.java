@@ -1,12 +1,12 @@
 package dev.refundfence.store.job;
 
 import dev.refundfence.core.NextAction;
-import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Attempt;
 import dev.refundfence.rules.Cause;
+import dev.refundfence.rules.DatabaseTrust;
 import dev.refundfence.rules.LockOut;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.rules.RefundFacts;
@@ -90,6 +90,7 @@ public record RefundHistory(
             FROM payments p
             LEFT JOIN provider_controls s ON s.provider = p.provider
             LEFT JOIN database_identity i ON i.id = 1
+            LEFT JOIN closed_gaps g ON g.provider = p.provider
             LEFT JOIN (SELECT job_id, attempt, NULL AS observation FROM refund_attempts WHERE job_id = ?
                 UNION ALL SELECT job_id, NULL, id FROM provider_observations WHERE job_id = ?
                 UNION ALL SELECT job_id, NULL, observation_id FROM observation_matches WHERE job_id = ?) k ON TRUE
@@ -248,7 +249,8 @@ public record RefundHistory(
                 firstSentAt,
                 calls,
                 pauseChangedAt,
-                database.doubt(job, now),
+                // The next send replaces a key whose refund has failed.
+                database.trust(job, () -> hasFailedForNow() ? null : firstSentAt, now),
                 lockOuts,
                 Waits.ofStoppedCalls(job));
     }
@@ -319,9 +321,9 @@ public record RefundHistory(
                 now, lockOuts.isEmpty() ? null : lockOuts.getLast().until());
     }
 
-    /** Whether the database may have lost a send of this refund. */
-    public boolean mayHaveLostSend(RefundJobsRecord job) {
-        return database.mayBeBehind() || database.doubt(job, now) != null;
+    /** How far the database can be trusted about this refund. */
+    public DatabaseTrust trust(RefundJobsRecord job) {
+        return facts(job).trust();
     }
 
     /** Whether the provider may have carried out one of our sends. */
@@ -332,13 +334,6 @@ public record RefundHistory(
     /** Whether a send under the refund's present key is neither declined nor proven failed. */
     boolean mayPresentKeyHavePaid(RefundJobsRecord job) {
         return facts(job).openSends().stream().anyMatch(send -> !send.isDeclined()) && !hasFailedForNow();
-    }
-
-    /** See {@link LostCommits#mayLostKeyHaveExpired}. */
-    public boolean mayLostKeyHaveExpired(RefundJobsRecord job, ProviderContract contract) {
-        // The next send replaces a key whose refund has failed.
-        Instant keySentAt = hasFailedForNow() ? null : facts(job).firstSentAt();
-        return database.mayLostKeyHaveExpired(job, keySentAt, contract, now);
     }
 
     /** Whether the provider has replied to a send that it has made or accepted the refund. */

@@ -95,7 +95,7 @@ final class TotalLookUps {
 
     /** A send that a failover has lost left no baseline. It counts as a refund made outside, which may have paid this debt. */
     private static ProviderOutcome withoutSend(LockedRefund refund, RefundedTotal total, PaymentBooks books) {
-        if (refund.history().mayHaveLostSend(refund.row)) {
+        if (refund.history().trust(refund.row).mayHaveLostSend()) {
             if (total.pending() || total.minor() != DifferenceRules.booked(books)) {
                 return new ProviderOutcome.Unknown("the payment's total is not that of our records");
             }

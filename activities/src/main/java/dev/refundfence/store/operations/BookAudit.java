@@ -12,6 +12,7 @@ import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.payment.Cases;
 import dev.refundfence.store.payment.LockedPayment;
+import dev.refundfence.store.review.WebhookGaps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -73,6 +74,13 @@ public final class BookAudit {
     /** How many cases are open. They are differences between our records and what callers or people know, not within our records. */
     public int openCases() {
         return transactions.read(sql -> sql.fetchCount(CASES, CASES.ACCEPTED.isFalse()));
+    }
+
+    /** The providers whose webhooks a failover may have lost, so that even consistent records may be wrong. */
+    public List<String> webhookGaps() {
+        return transactions.read(WebhookGaps::open).stream()
+                .map(WebhookGaps.Gap::provider)
+                .toList();
     }
 
     private List<PaymentsRecord> page(@Nullable PaymentsRecord after) {

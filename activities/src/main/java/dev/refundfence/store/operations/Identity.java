@@ -162,6 +162,7 @@ final class Identity {
                         || now.isBefore(row.getLostUntil().plus(SAME_LOSS_WITHIN)));
         if (!continuesEarlierLoss) {
             row.setLostFrom(from);
+            row.setEpochBeforeLoss(row.getEpoch());
         }
     }
 

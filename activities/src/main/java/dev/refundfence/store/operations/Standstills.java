@@ -9,6 +9,7 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
+import dev.refundfence.rules.Hold;
 import dev.refundfence.rules.SendRules;
 import dev.refundfence.schema.tables.records.ProviderControlsRecord;
 import dev.refundfence.schema.tables.records.RefundAttemptsRecord;
@@ -18,6 +19,8 @@ import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.Lane;
+import dev.refundfence.store.job.WaitingRefunds;
+import dev.refundfence.store.job.Waits;
 import dev.refundfence.store.job.WorkQueue;
 import java.time.Duration;
 import java.time.Instant;
@@ -102,6 +105,8 @@ public final class Standstills {
         RESTORE_QUESTION_OPEN,
         /** The database may have lost commits, and an operator must adopt it. */
         DATABASE_NOT_ADOPTED,
+        /** A failover may have lost webhooks, and the provider cannot be read. Reports or two operators close that gap. */
+        WEBHOOK_GAP,
         /** An operator or the application has paused the provider's sends. */
         PAUSED,
         /** The provider takes no call of the account for a time that it has named. */
@@ -167,8 +172,19 @@ public final class Standstills {
                             account.provider(), cause(sql, account, sample, now), Jobs.key(stuck.row())));
                 }
             });
+            standstills.addAll(heldForWebhookGaps(sql));
             return new Report(standstills, queueWaits);
         });
+    }
+
+    /** Held refunds are in no queue. Their wait is reported at once, because it takes days to end without operators. */
+    private static List<Standstill> heldForWebhookGaps(DSLContext sql) {
+        String cause = Waits.cause(Hold.WEBHOOK_GAP);
+        return sql.select(REFUND_JOBS.fields())
+                .from(WaitingRefunds.rows(
+                        WaitingRefunds.oldest(sql, group -> group.waitsFor().equals(cause), DSL.noCondition(), 1)))
+                .fetchInto(REFUND_JOBS)
+                .map(row -> new Standstill(row.getProvider(), Cause.WEBHOOK_GAP, Jobs.key(row)));
     }
 
     /** A refund that has waited since then, while the provider has answered no call of the kind that it waits for; null if there is none. */

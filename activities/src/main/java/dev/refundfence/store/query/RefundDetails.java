@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param transitions every change of its state, oldest first
  * @param resolutions what operators proposed or applied, oldest first
  * @param hold the {@link Hold#word} of why it is held; null if it is not
+ * @param cancelRequested whether its caller has cancelled it after a failover, so that it is neither sent nor paid by transfer
  * @param requestedBy the operator who asked for it; null if its caller did
  */
 public record RefundDetails(
@@ -24,6 +25,7 @@ public record RefundDetails(
         List<Transition> transitions,
         List<Resolved> resolutions,
         @Nullable String hold,
+        boolean cancelRequested,
         @Nullable String requestedBy) {
 
     public RefundDetails {

@@ -166,7 +166,7 @@ public final class RefundQueries {
     public boolean mayHaveLostSend(RefundKey key) {
         return transactions.read(sql -> {
             RefundJobsRecord job = Objects.requireNonNull(Jobs.find(sql, key));
-            return RefundHistory.read(sql, job).mayHaveLostSend(job);
+            return RefundHistory.read(sql, job).trust(job).mayHaveLostSend();
         });
     }
 
@@ -304,6 +304,7 @@ public final class RefundQueries {
                 transitions,
                 resolutions,
                 Optional.ofNullable(Waits.hold(row)).map(Hold::word).orElse(null),
+                row.getCancelRequested(),
                 row.getRequestedBy());
     }
 

@@ -3,6 +3,7 @@ package dev.refundfence.store.review;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.refund.OperatorText;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.rules.DatabaseTrust.Check;
 import dev.refundfence.rules.RefundFacts;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.job.RefundHistory;
@@ -29,10 +30,7 @@ record OpenSends(Situation situation, ProviderContract contract) {
     /** Before the refund is booked as a provider's refund that did not answer our own send. */
     @Nullable
     Refused beforeOtherBooking() {
-        return facts().lastUnansweredSendAt().isPresent()
-                        || situation.history().database().mayBeBehind()
-                ? beforeEnd()
-                : null;
+        return facts().lastUnansweredSendAt().isPresent() || facts().trust().mayBeBehind() ? beforeEnd() : null;
     }
 
     /** Before the refund's outflow is dismissed. Some providers execute it again when an unanswered send arrives. */
@@ -61,10 +59,10 @@ record OpenSends(Situation situation, ProviderContract contract) {
     }
 
     private @Nullable Refused inFlight() {
-        if (situation.history().database().changed()) {
+        if (facts().trust().check() == Check.FAILED) {
             return UNADOPTED;
         }
-        if (situation.history().database().restarted()) {
+        if (facts().trust().check() == Check.RESTARTED) {
             return new Refused(
                     Obstacle.TOO_EARLY,
                     "the database has just restarted, and is checked for lost sends; decide in a minute");
@@ -101,7 +99,7 @@ record OpenSends(Situation situation, ProviderContract contract) {
         RefundHistory history = situation.history();
         // The age of a key whose refund has failed does not matter, because the next send replaces that key.
         return (!history.hasFailedForNow() && facts().isKeyTooOld(contract, history.now()))
-                || history.mayLostKeyHaveExpired(situation.row(), contract);
+                || facts().trust().mayLostKeyHaveExpired(contract, history.now());
     }
 
     // RefundPolicy opens such a review only when no recorded send can be carried out any more.

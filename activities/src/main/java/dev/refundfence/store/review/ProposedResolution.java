@@ -76,6 +76,20 @@ record ProposedResolution(ReviewResolutionsRecord row) {
         row.update();
     }
 
+    /** Null if this approver may approve what {@code author} has proposed. {@code author}: null if a caller asked for the refund. */
+    ResolutionAnswer.@Nullable Refused refusalOfApprover(@Nullable String author, String approver, Staff staff) {
+        if (approver.equalsIgnoreCase(author)) {
+            return new ResolutionAnswer.Refused(
+                    ResolutionAnswer.Obstacle.OWN_RESOLUTION,
+                    "another person must approve what you proposed or asked for");
+        }
+        return author != null && isOpen() && !staff.has(author, Staff.Role.REVIEWER)
+                ? new ResolutionAnswer.Refused(
+                        ResolutionAnswer.Obstacle.AUTHOR_REMOVED,
+                        author + " is no longer a reviewer; if this is right, a reviewer must propose it anew")
+                : null;
+    }
+
     Details details() {
         return new Details(
                 row.getProviderRefundId(),

@@ -44,6 +44,10 @@ public sealed interface ResolutionAnswer extends DecisionStep {
         PAYMENT_DISPUTED,
         /** A transfer needs the provider's account of the payment, and it gave none that can be used. */
         PAYMENT_UNREAD,
+        /** A failover may have lost webhooks about the payment, and the provider cannot be asked. */
+        WEBHOOK_GAP,
+        /** The refund's caller has cancelled it. */
+        CANCEL_REQUESTED,
         /** A send may still be carried out, or a refund must be looked up before it is rejected. */
         TOO_EARLY,
         /** The provider has not been asked since a send could have been carried out. */

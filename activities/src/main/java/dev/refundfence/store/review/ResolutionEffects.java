@@ -98,7 +98,14 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
         String reason = proposed.row().getReason();
         switch (proposed.resolution()) {
             case CONFIRM_SUCCEEDED -> book(refund);
-            case CONFIRM_NOTHING_MOVED -> endUnpaid(refund, cause);
+            case CONFIRM_NOTHING_MOVED -> {
+                // A caller that heard "failed" might ask for the money again.
+                if (row.getCancelRequested() && refund.state() == RefundState.MANUAL_REVIEW) {
+                    cause = Cause.CANCELLED;
+                } else {
+                    endUnpaid(refund, cause);
+                }
+            }
             case PAID_ANOTHER_WAY -> {
                 LockedOutflow transfer = transfer();
                 transfer.set(transfer.outflow().status().overruledAs(Outflow.State.CONFIRMED));

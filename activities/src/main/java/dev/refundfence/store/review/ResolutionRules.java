@@ -129,6 +129,7 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
                         () -> sends().beforeEnd());
             case SEND_AGAIN ->
                 first(
+                        this::cancelled,
                         () -> unpaid(situation.books().paying(situation.refund())),
                         () -> suspects(
                                 situation.suspects().ofSend(),
@@ -142,7 +143,12 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
                         () -> unpaid(situation.own(Kind.REFUND)),
                         () -> situation.isTransferConfirmed()
                                 ? null
-                                : first(this::otherMoney, () -> sends().beforeEnd(), this::doubtfulDebt));
+                                : first(
+                                        this::cancelled,
+                                        this::otherMoney,
+                                        this::webhookGap,
+                                        () -> sends().beforeEnd(),
+                                        this::doubtfulDebt));
             case BOTH_OWED -> unpaid(situation.books().paying(situation.refund()));
             case DISMISS_OUTFLOW -> {
                 Situation paid = situation.ofRefundPaidBy(details.outflow());
@@ -198,6 +204,22 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
         return situation.history().unread().isEmpty()
                 ? null
                 : new Refused(Obstacle.REVIEW_CHANGED, "look again: new evidence has not been evaluated yet");
+    }
+
+    private @Nullable Refused cancelled() {
+        return situation.row().getCancelRequested()
+                ? new Refused(
+                        Obstacle.CANCEL_REQUESTED,
+                        "its caller has cancelled it: book it if the provider has paid it, and otherwise end it with confirm_nothing_moved")
+                : null;
+    }
+
+    private @Nullable Refused webhookGap() {
+        return situation.history().trust(situation.row()).waitsForLostWebhooks(contract)
+                ? new Refused(
+                        Obstacle.WEBHOOK_GAP,
+                        "a failover may have lost webhooks about this payment: close that gap first, see ./refunds webhook-gap")
+                : null;
     }
 
     private @Nullable Refused otherMoney() {

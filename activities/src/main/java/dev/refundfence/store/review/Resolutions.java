@@ -179,24 +179,19 @@ public final class Resolutions {
         if (!staff.has(approver, Staff.Role.APPROVER)) {
             return new Refused(Obstacle.ROLE_MISSING, "approving needs the role approver");
         }
-        return answer(id, (locked, stored) -> {
+        return answer(id, (sql, gap) -> WebhookGaps.approve(sql, gap, effect, approver, staff), (locked, stored) -> {
             ReviewResolutionsRecord row = stored.row();
             Situation situation = locked.situation();
-            String author = stored.author(situation);
-            if (approver.equalsIgnoreCase(author)) {
-                return refuse(new Refused(
-                        Obstacle.OWN_RESOLUTION, "another person must approve what you proposed or asked for"));
+            Refused notThisApprover = stored.refusalOfApprover(stored.author(situation), approver, staff);
+            if (notThisApprover != null) {
+                return refuse(notThisApprover);
             }
             if (!stored.isOpen()) {
                 // A repetition commits too: the first COMMIT may have gone unconfirmed, and so have no witness.
                 // The stored effect of a send lacks the other money, which may have changed since.
                 return effect.startsWith(row.getEffect()) ? TransactionResult.commit(repeated(row)) : refuse(CHANGED);
             }
-            if (author != null && !staff.has(author, Staff.Role.REVIEWER)) {
-                return refuse(new Refused(
-                        Obstacle.AUTHOR_REMOVED,
-                        author + " is no longer a reviewer; if this is right, a reviewer must propose it anew"));
-            }
+
             if (!situation.isCurrent(row)) {
                 return lapse(locked, stored);
             }
@@ -235,7 +230,7 @@ public final class Resolutions {
         if (!staff.mayReject(operator)) {
             return new Refused(Obstacle.ROLE_MISSING, "rejecting needs the role reviewer or approver");
         }
-        return answer(id, (locked, stored) -> {
+        return answer(id, (sql, gap) -> WebhookGaps.reject(sql, gap, reason, operator), (locked, stored) -> {
             ReviewResolutionsRecord row = stored.row();
             if (row.getStatus().equals(APPLIED)) {
                 return refuse(new Refused(Obstacle.REVIEW_CHANGED, "look again: proposal " + id + " is applied"));
@@ -267,11 +262,16 @@ public final class Resolutions {
     }
 
     private ResolutionAnswer answer(
-            long id, BiFunction<Locked, ProposedResolution, TransactionResult<DecisionStep>> action) {
+            long id,
+            BiFunction<DSLContext, ProposedResolution, ResolutionAnswer> aboutGap,
+            BiFunction<Locked, ProposedResolution, TransactionResult<DecisionStep>> action) {
         return run((sql, read) -> {
             ProposedResolution found = ProposedResolution.find(sql, id);
             if (found == null) {
                 return refuse(new Refused(Obstacle.NOT_FOUND, "there is no resolution of this id"));
+            }
+            if (found.row().getProvider() != null) {
+                return TransactionResult.commit(aboutGap.apply(sql, found));
             }
             Locked locked = Objects.requireNonNull(
                     lock(sql, found.subject(sql), found.details().outflow(), read));

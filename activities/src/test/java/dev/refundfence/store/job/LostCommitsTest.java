@@ -17,6 +17,7 @@ import dev.refundfence.refund.Fence;
 import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.rules.BeginAnswer.Begun;
 import dev.refundfence.rules.BeginAnswer.Refused;
+import dev.refundfence.rules.Decision;
 import dev.refundfence.store.AnswerWord;
 import dev.refundfence.store.InMemoryRegistry;
 import dev.refundfence.store.StoreFixture;
@@ -58,6 +59,9 @@ class LostCommitsTest {
         watch.check();
         store.rows.execute("UPDATE database_identity SET server = 'the old primary'");
         watch.adopt(new By("ann", "the replica was behind"), true);
+        // WebhookGapTest has the time before this.
+        store.payment();
+        store.acceptGaps();
     }
 
     /** Moves the loss and these refunds into the past. */
@@ -248,9 +252,77 @@ class LostCommitsTest {
         confirmAbsence(job);
         cancel(job);
 
-        decide(job, Resolution.SEND_AGAIN);
+        assertThat(obstacle(job, Resolution.SEND_AGAIN)).isEqualTo(Obstacle.CANCEL_REQUESTED);
+        assertThat(obstacle(job, Resolution.PAID_ANOTHER_WAY)).isEqualTo(Obstacle.CANCEL_REQUESTED);
+        decide(job, Resolution.CONFIRM_NOTHING_MOVED);
+        assertThat(store.rows.job(job).getState()).isEqualTo("cancelled");
+    }
 
-        assertThat(store.claim(job).result()).isEqualTo(ClaimAnswer.Result.CLOSED);
+    @Test
+    void refund_that_waited_for_days_before_the_loss_has_a_whole_day_for_its_look_ups() {
+        long job = store.accepted();
+        store.write(
+                store.claimed(job), new Decision.Reschedule(SEND, Duration.ZERO, Decision.Why.because("not captured")));
+        passes("3 DAY", job);
+        failOver();
+        tryToSend(job);
+        passes("2 HOUR", job);
+
+        assertThat(lookUp(job, new ProviderOutcome.Unknown("timeout"))).isEqualTo("reconcile");
+        passes("1 DAY", job);
+        assertThat(lookUp(job, new ProviderOutcome.Unknown("timeout"))).isEqualTo("outcome_unknown");
+    }
+
+    /** The first request was refused, and the second replaced it. The caller repeats both. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void of_two_repeated_requests_for_one_amount_only_one_is_sent_without_a_person(boolean replacementWasPaid) {
+        String payment = store.payment();
+        failOver();
+        passes("11 MINUTE");
+        long refused = store.accepted(payment);
+        long replacement = store.accepted(payment);
+        tryToSend(replacement);
+        if (replacementWasPaid) {
+            lookUp(replacement, new ProviderOutcome.Succeeded("pr-lost"));
+        }
+        tryToSend(refused);
+        passes("2 HOUR", refused, replacement);
+        lookUp(refused, new NotFound("key"));
+        passes("1 MINUTE", refused, replacement);
+        lookUp(refused, new NotFound("key"));
+
+        assertThat(tryToSend(refused))
+                .satisfies(AnswerWord.stoppedBy(
+                        replacementWasPaid ? StopReason.REFUNDED_OUTSIDE : StopReason.LOST_COMMITS));
+        if (!replacementWasPaid) {
+            lookUp(replacement, new NotFound("key"));
+            passes("1 MINUTE", refused, replacement);
+            lookUp(replacement, new NotFound("key"));
+            assertThat(tryToSend(replacement)).isInstanceOf(Begun.class);
+        }
+        decide(refused, replacementWasPaid ? Resolution.BOTH_OWED : Resolution.SEND_AGAIN);
+        assertThat(tryToSend(refused)).as("one decision is enough").isInstanceOf(Begun.class);
+    }
+
+    @Test
+    void repeated_request_of_another_amount_is_not_sent_beside_a_refund_that_a_lost_send_has_paid() {
+        String payment = store.payment();
+        failOver();
+        passes("11 MINUTE");
+        long replacement = store.accepted(payment);
+        tryToSend(replacement);
+        lookUp(replacement, new ProviderOutcome.Succeeded("pr-lost"));
+        store.asOwner(
+                "UPDATE outflows SET counted_at = counted_at - INTERVAL 1 DAY, confirmed_at = confirmed_at - INTERVAL 1 DAY");
+        var request = StoreFixture.request(payment, 2_000);
+        store.acceptances.accept(request);
+        long refused = store.rows.jobId(request.key());
+
+        tryToSend(refused);
+        confirmAbsence(refused);
+
+        assertThat(tryToSend(refused)).satisfies(AnswerWord.stoppedBy(StopReason.LOST_COMMITS));
     }
 
     @Test

@@ -86,7 +86,7 @@ class TransitionsTest {
             case RESCHEDULED -> rescheduled(store.sending());
             case FAILED -> failed(store.refused());
             case REVIEW -> reviewed(store.sending());
-            case CANCELLED -> cancelled(store.accepted());
+            case CANCELLED -> row.from() == RefundState.READY ? cancelled(store.accepted()) : cancelledInReview();
             case REOPENED -> store.reopened(store.inReview().jobId());
             case LOOK_UP_AGAIN, SEND_AGAIN ->
                 decided(store.inReview().jobId(), Resolution.of(row.cause().word()), Details.NONE);
@@ -98,6 +98,12 @@ class TransitionsTest {
             case ALREADY_PAID -> alreadyPaid(in(row.from()));
             case RETURNED -> store.returned(store.closedAsSucceeded().jobId());
         };
+    }
+
+    private static long cancelledInReview() {
+        long job = in(RefundState.MANUAL_REVIEW);
+        store.rows.execute("UPDATE refund_jobs SET cancel_requested = TRUE WHERE id = " + job);
+        return decided(job, Resolution.CONFIRM_NOTHING_MOVED, Details.NONE);
     }
 
     private static long cancelled(long job) {

@@ -23,6 +23,8 @@ public enum StopReason {
     DATABASE_IN_DOUBT,
     /** The database may have lost a send, a cancel or a decision, and neither a look-up nor the key can tell. */
     LOST_COMMITS,
+    /** A failover may have lost webhooks about the payment, and the provider cannot be asked. */
+    WEBHOOK_GAP,
     /** A dispute of the payment was lost after the refund was accepted. */
     DISPUTE_LOST,
     /** The refund needs an approval, and has none for what would be sent. */

@@ -1,0 +1,85 @@
+package dev.refundfence.app.cli;
+
+import dev.refundfence.app.cli.call.Call;
+import dev.refundfence.app.text.Cells;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+
+/** Lists the webhook gaps that a failover has left, and lets two operators accept one. */
+@Command(
+        name = "webhook-gap",
+        mixinStandardHelpOptions = true,
+        description = "Lists the providers whose webhooks a failover may have lost, or accepts such a gap.",
+        footer = "Accepting takes two operators, and holds for all payments; see docs/explanation/failover.md.")
+final class WebhookGapCommand extends PrintingCommand {
+
+    @Override
+    public Integer call() {
+        JsonNode answer = OperatorClient.ofEnvironment().get("/webhook-gaps");
+        return print(answer, () -> {
+            if (answer.path("items").isEmpty()) {
+                out().println("No webhook gap is open.");
+                return;
+            }
+            Cells.print(out(), answer.path("items"), "provider version from until");
+            for (JsonNode gap : answer.path("items")) {
+                if (gap.hasNonNull("proposal")) {
+                    out().printf("%nWaits for ./refunds webhook-gap approve or reject%n");
+                    Cells.fields(out(), gap.path("proposal"));
+                }
+            }
+        });
+    }
+
+    @Command(
+            name = "accept",
+            mixinStandardHelpOptions = true,
+            description = "Proposes to accept a gap. Have the provider send its webhooks of that time again first.")
+    int accept(
+            @Parameters(paramLabel = "PROVIDER", description = "The provider's configured name.") String provider,
+            @Option(
+                            names = "--gap",
+                            required = true,
+                            paramLabel = "VERSION",
+                            description = "The version that was listed.")
+                    long version,
+            @Option(names = "--evidence", required = true, description = "What you checked, such as a ticket.")
+                    String evidence,
+            @Option(names = "--reason", required = true, description = "The reason, for the record.") String reason) {
+        return post(
+                "/webhook-gaps/" + Call.part(provider) + "/accept",
+                Map.of("version", version, "evidence", evidence, "reason", reason));
+    }
+
+    @Command(name = "approve", mixinStandardHelpOptions = true, description = "Approves another operator's proposal.")
+    int approve(
+            @Parameters(paramLabel = "ID", description = "The proposal's id.") long proposal,
+            @Option(
+                            names = "--effect",
+                            required = true,
+                            description = "Its effect, as listed: 'accept gap 1 at adyen'.")
+                    String effect) {
+        return post("/resolutions/" + proposal + "/approve", Map.of("effect", effect));
+    }
+
+    @Command(
+            name = "reject",
+            mixinStandardHelpOptions = true,
+            description = "Turns a proposal down, or withdraws your own.")
+    int reject(
+            @Parameters(paramLabel = "ID", description = "The proposal's id.") long proposal,
+            @Option(names = "--reason", required = true, description = "Why it is wrong.") String reason) {
+        return post("/resolutions/" + proposal + "/reject", Map.of("reason", reason));
+    }
+
+    private int post(String path, Map<String, Object> body) {
+        JsonNode outcome = OperatorClient.ofEnvironment().post(path, body);
+        return printLine(
+                outcome,
+                "resolution " + outcome.path("id").asLong() + ": "
+                        + Cells.clean(outcome.path("status").asString()));
+    }
+}

@@ -1,0 +1,53 @@
+package dev.refundfence.app.desk;
+
+import static dev.refundfence.app.desk.Words.say;
+
+import dev.refundfence.app.operator.ResolutionBody;
+import dev.refundfence.app.operator.ReviewService;
+import dev.refundfence.store.review.Proposal;
+import dev.refundfence.store.review.WebhookGaps;
+import org.springframework.stereotype.Controller;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
+
+/** The forms of the providers page by which two operators accept a webhook gap. */
+@Controller
+class WebhookGapController {
+
+    private final WebhookGaps gaps;
+    private final ReviewService reviews;
+
+    WebhookGapController(WebhookGaps gaps, ReviewService reviews) {
+        this.gaps = gaps;
+        this.reviews = reviews;
+    }
+
+    @PostMapping("/desk/providers/gap/accept")
+    String accept(
+            @RequestParam String provider,
+            @RequestParam long version,
+            @RequestParam String evidence,
+            @RequestParam String reason,
+            Reader reader,
+            RedirectAttributes redirect) {
+        Runnable propose = () -> {
+            var grounds = new Proposal.Grounds(
+                    ResolutionBody.text("evidence", evidence), ResolutionBody.text("reason", reason));
+            ReviewService.outcome(gaps.propose(provider, version, grounds, reader.name()));
+        };
+        return ProvidersPageController.change(say("gap.now_proposed"), propose, reader, redirect);
+    }
+
+    @PostMapping("/desk/providers/gap/approve")
+    String approve(@RequestParam long id, @RequestParam String effect, Reader reader, RedirectAttributes redirect) {
+        return ProvidersPageController.change(
+                say("gap.now_accepted"), () -> reviews.approve(id, effect, reader.name()), reader, redirect);
+    }
+
+    @PostMapping("/desk/providers/gap/reject")
+    String reject(@RequestParam long id, @RequestParam String reason, Reader reader, RedirectAttributes redirect) {
+        return ProvidersPageController.change(
+                say("gap.now_rejected"), () -> reviews.reject(id, reason, reader.name()), reader, redirect);
+    }
+}

@@ -1,0 +1,70 @@
+package dev.refundfence.app.reviews;
+
+import dev.refundfence.app.operator.ResolutionBody;
+import dev.refundfence.app.operator.ReviewService;
+import dev.refundfence.http.RequestReader;
+import dev.refundfence.store.review.Proposal;
+import dev.refundfence.store.review.WebhookGaps;
+import dev.refundfence.store.review.WebhookGaps.Gap;
+import dev.refundfence.store.review.WebhookGaps.Proposed;
+import jakarta.servlet.http.HttpServletRequest;
+import java.security.Principal;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Shows the providers whose webhooks a failover may have lost, and takes proposals to accept that. */
+@RestController
+@RequestMapping(path = "/operator/v1/webhook-gaps", produces = MediaType.APPLICATION_JSON_VALUE)
+class WebhookGapsController {
+
+    private final WebhookGaps gaps;
+
+    WebhookGapsController(WebhookGaps gaps) {
+        this.gaps = gaps;
+    }
+
+    /**
+     * The gap that you saw, and why it may be accepted.
+     *
+     * @param version The gap's version, as it is listed.
+     * @param evidence What you checked, in at most 500 characters.
+     * @param reason Why, in at most 500 characters.
+     */
+    record AcceptBody(
+            long version,
+            @Nullable String evidence,
+            @Nullable String reason) {}
+
+    /**
+     * Lists the times from which a provider's webhooks may be missing (see docs/explanation/failover.md).
+     *
+     * @return 200 with {@code {items}}, each {@link Gap}. A proposal that waits is {@link Proposed}.
+     */
+    @GetMapping
+    String list() {
+        return OperatorJson.write(Map.of("items", gaps.open()));
+    }
+
+    /**
+     * Proposes to accept a provider's gap for all its payments. A second operator approves or rejects that like any other resolution.
+     *
+     * @return 201 with {@link ReviewService.Outcome}. The status is {@code awaiting_approval}.
+     */
+    @PostMapping("/{provider}/accept")
+    ResponseEntity<String> accept(@PathVariable String provider, HttpServletRequest request, Principal operator) {
+        AcceptBody body = RequestReader.readBody(request, AcceptBody.class);
+        var grounds = new Proposal.Grounds(
+                ResolutionBody.text("evidence", body.evidence()), ResolutionBody.text("reason", body.reason()));
+        ReviewService.Outcome outcome =
+                ReviewService.outcome(gaps.propose(provider, body.version(), grounds, operator.getName()));
+        return ResponseEntity.status(HttpStatus.CREATED).body(OperatorJson.write(outcome));
+    }
+}
