@@ -122,7 +122,7 @@ groups:
           runbook: docs/how-to/runbook.md#refundbookingdiffers
 
       - alert: RefundEvidenceUnconfirmed
-        expr: max(refund_review_open{reason="hint_unproven"}) > 0
+        expr: max(refund_review_open{reason=~"hint_unproven|payment_unread"}) > 0
         labels: {severity: ticket}
         annotations:
           summary: "{{ $value }} reports of money were neither confirmed nor refuted by a look-up"

@@ -1,7 +1,7 @@
 -- What the application's own database user may do. MySQL can only grant, not deny, so each table is named; the append-only tables get
 -- neither UPDATE nor DELETE. Runs after every migration; granting again changes nothing.
 -- UPDATE names columns where the others say whose money goes where: what was paid, ordered or proposed never changes.
-GRANT SELECT, INSERT, UPDATE (reserved_minor, refunded_minor, outside_minor, excess_minor, disputed, dispute_open, dispute_cleared_at, first_refused_at, plain) ON `${schema}`.payments TO ${accounts};
+GRANT SELECT, INSERT, UPDATE (reserved_minor, refunded_minor, outside_minor, excess_minor, disputed, dispute_open, read_due_at, read_version, first_refused_at, plain) ON `${schema}`.payments TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (state, next_action, attempt, claim_id, lease_until, next_run_at, first_sent_at, sent_request,
     provider_refund_id, pending_reason, review_reason, failure_code, moved_minor, moved_currency, refused, ended_unpaid,
     lane, wake_at, permits, provider_key, key_renewed_after, waits_for, waiting_since,
@@ -15,6 +15,7 @@ GRANT SELECT, INSERT ON `${schema}`.settlement_explanations TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.observation_matches TO ${accounts};
 GRANT SELECT, INSERT, DELETE ON `${schema}`.unread_evidence TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.outflows TO ${accounts};
+GRANT SELECT, INSERT, UPDATE (overdue), DELETE ON `${schema}`.read_requests TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (accepted), DELETE ON `${schema}`.cases TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.suspect_answers TO ${accounts};
 GRANT SELECT, INSERT, UPDATE, DELETE ON `${schema}`.outbox_events TO ${accounts};

@@ -194,8 +194,9 @@ CREATE TABLE payments (
     -- The flag that stops refunds, which the caller can set and clear, and the provider's word that a dispute is open.
     disputed            BOOLEAN      NOT NULL DEFAULT FALSE,
     dispute_open        BOOLEAN      NOT NULL DEFAULT FALSE,
-    -- When the caller last cleared the flag. A read of the payment that began earlier may have missed that dispute.
-    dispute_cleared_at  DATETIME(6)  NULL,
+    -- When it is next read at its provider; null if never. A read counts only if the version has not risen since it began.
+    read_due_at         DATETIME(6)  NULL,
+    read_version        BIGINT       NOT NULL DEFAULT 0,
     -- When a request of the caller was first refused, stored or not, so that the caller may still repeat it.
     -- A request under the key of an operator's open refund counts as refused, because operators can still reject that.
     first_refused_at    DATETIME(6)  NULL,
@@ -210,7 +211,18 @@ CREATE TABLE payments (
     CONSTRAINT ck_payments_not_over_refunded CHECK
         (outside_minor >= 0 AND reserved_minor + refunded_minor + outside_minor - excess_minor <= captured_minor)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
-CREATE INDEX ix_payments_disputed ON payments (provider, disputed, dispute_open);
+CREATE INDEX ix_payments_read_due ON payments (provider, provider_account, read_due_at);
+
+-- The payments whose records a report has put in doubt, registered or not yet (PaymentReads). No money leaves such a payment.
+CREATE TABLE read_requests (
+    provider            VARCHAR(32)  NOT NULL,
+    provider_account    VARCHAR(128) NOT NULL,
+    provider_payment_id VARCHAR(255) NOT NULL,
+    requested_at        DATETIME(6)  NOT NULL,
+    -- Whether the provider cannot be asked or has not answered in time, so that operators must look.
+    overdue             BOOLEAN      NOT NULL DEFAULT FALSE,
+    CONSTRAINT pk_read_requests PRIMARY KEY (provider, provider_account, provider_payment_id)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 -- One movement of money to a customer, whoever caused it (docs/explanation/outflows.md). This is a refund's business row: it is
 -- booked in the transaction that ends the refund. A row changes only under its payment's lock.
@@ -243,15 +255,13 @@ CREATE TABLE outflows (
     hint_refutable      BOOLEAN      NOT NULL DEFAULT FALSE,
     hinted_at           DATETIME(6)  NULL,
     denials             INT          NOT NULL DEFAULT 0,
-    first_denied_at     DATETIME(6)  NULL,
     overdue             BOOLEAN      NOT NULL DEFAULT FALSE,
 
     -- Whether operators have ever decided on it or relied on it. It is then polled, even after a proof.
     watched             BOOLEAN      NOT NULL DEFAULT FALSE,
-    -- The fence of its look-ups: each claim and each change raises attempt. not_before is the provider's Retry-After.
+    -- The fence of its look-ups: each claim and each change raises attempt.
     attempt             BIGINT       NOT NULL DEFAULT 0,
     next_look_up_at     DATETIME(6)  NULL,
-    not_before          DATETIME(6)  NULL,
 
     -- A time by which the provider had made it; null if it does not say. A late report makes this earlier than counted_at.
     made_by             DATETIME(6)  NULL,

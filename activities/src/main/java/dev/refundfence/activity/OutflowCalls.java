@@ -18,17 +18,24 @@ import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.StopReason;
+import dev.refundfence.rules.Backoff;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.inbox.OutflowLookUps;
 import dev.refundfence.store.inbox.OutflowLookUps.Claim;
 import dev.refundfence.store.payment.Payment;
+import dev.refundfence.store.payment.PaymentReads;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 
-/** Looks outflows up, by any way that the contract has. No lock or database connection is held during a call. Thread-safe. */
+/** Looks outflows up by any way that the contract has, and makes the due reads of payments. No lock or database connection is held during a call. Thread-safe. */
 public final class OutflowCalls {
+
+    /** A provider that has refused one look-up would refuse the next ones too. They rest for this long, or for its Retry-After. */
+    public static final Duration REST_AFTER_REFUSAL = Duration.ofSeconds(5);
 
     private final OutflowLookUps lookUps;
     private final EvidenceInbox inbox;
@@ -40,36 +47,32 @@ public final class OutflowCalls {
         this.providers = providers;
     }
 
-    /** Makes a read due of each payment that has long been disputed, at the providers whose payments can be read. */
-    public void recheckDisputes() {
-        for (String provider : providers.names()) {
-            ProviderGateway gateway = providers.get(provider);
-            if (gateway.contract().terms().readsPayment()) {
-                lookUps.recheckDisputes(
-                        provider,
-                        gateway.account(),
-                        gateway.contract().timeLimits().polling().getLast());
-            }
+    /** Reads the payment, unless that is no longer due. Returns and throws as {@link #lookUp(String, long)}. */
+    public Duration readPayment(String provider, String scope, String paymentId) {
+        ProviderContract contract = providers.get(provider).contract();
+        PaymentReads reads = lookUps.reads();
+        PaymentReads.Claim claim = reads.claim(scope, paymentId, contract);
+        if (claim == null) {
+            return Duration.ZERO;
         }
+        PaymentRead read =
+                new PaymentReader(providers, inbox).read(query(claim.payment())).read();
+        reads.conclude(claim, read, contract);
+        return read instanceof PaymentRead.NoAnswer missing ? restAfter(missing.notSent()) : Duration.ZERO;
     }
 
-    /** Looks the outflow up, unless that is no longer due. Throws only if the database fails. */
-    public Ending lookUp(String provider, long outflowId) {
+    /**
+     * Looks the outflow up, unless that is no longer due. Returns how long the provider's other look-ups should rest: zero unless it has
+     * refused our credentials or asked us to wait. Throws only if the database fails.
+     */
+    public Duration lookUp(String provider, long outflowId) {
         ProviderGateway gateway = providers.get(provider);
         return lookUps.claim(outflowId, gateway.contract())
                 .map(claim -> lookUp(gateway, claim))
-                .orElse(Ending.DONE);
+                .orElse(Duration.ZERO);
     }
 
-    /** What a look-up means for the provider's other look-ups. */
-    public enum Ending {
-        /** They can go on. */
-        DONE,
-        /** The provider has refused our credentials or asked us to wait. */
-        TURNED_AWAY
-    }
-
-    private Ending lookUp(ProviderGateway gateway, Claim claim) {
+    private Duration lookUp(ProviderGateway gateway, Claim claim) {
         ProviderContract contract = gateway.contract();
         Outflow outflow = claim.outflow();
         Payment payment = claim.payment();
@@ -106,31 +109,38 @@ public final class OutflowCalls {
                     && !named.isEmpty()
                     && !named.contains(payment.at().providerPaymentId());
             lookUps.writeNoRefund(claim, ofAnother, contract);
-            return Ending.DONE;
+            return Duration.ZERO;
         }
         if (shown.isEmpty()) {
             return unshown(claim, result.outcome(), contract);
         }
         lookUps.writeShown(claim, shown.get(), contract);
-        return Ending.DONE;
+        return Duration.ZERO;
     }
 
-    private Ending readTotal(Claim claim, Payment payment, ProviderContract contract) {
+    private Duration readTotal(Claim claim, Payment payment, ProviderContract contract) {
         PaymentRead read =
                 new PaymentReader(providers, inbox).read(query(payment)).read();
         if (read instanceof PaymentRead.NoAnswer missing) {
             return unshown(claim, missing.notSent(), contract);
         }
         lookUps.writeTotal(claim, Objects.requireNonNull(((PaymentRead.Shown) read).total()), contract);
-        return Ending.DONE;
+        return Duration.ZERO;
     }
 
-    private Ending unshown(Claim claim, ProviderOutcome outcome, ProviderContract contract) {
+    private Duration unshown(Claim claim, ProviderOutcome outcome, ProviderContract contract) {
         lookUps.writeUnshown(claim, outcome, contract);
-        return outcome instanceof ProviderOutcome.NotSent notSent
-                        && (notSent.retryAfter() != null || notSent.reason() == StopReason.CREDENTIALS_REFUSED)
-                ? Ending.TURNED_AWAY
-                : Ending.DONE;
+        return restAfter(outcome);
+    }
+
+    private static Duration restAfter(ProviderOutcome outcome) {
+        if (!(outcome instanceof ProviderOutcome.NotSent notSent)
+                || (notSent.retryAfter() == null && notSent.reason() != StopReason.CREDENTIALS_REFUSED)) {
+            return Duration.ZERO;
+        }
+        // A lock-out is stored, and the dispatcher obeys it by itself.
+        boolean isLockedOut = notSent.reason() == StopReason.LOCKED_OUT || notSent.lockOut() != null;
+        return isLockedOut ? REST_AFTER_REFUSAL : Backoff.atLeastAsAsked(REST_AFTER_REFUSAL, notSent);
     }
 
     private static ProviderResult find(ProviderGateway gateway, Claim claim) {
@@ -162,14 +172,15 @@ public final class OutflowCalls {
     }
 
     /** Reads the payment, which shows its disputes and explains its total. */
-    private Ending read(ProviderGateway gateway, Claim claim, Payment payment) {
+    private Duration read(ProviderGateway gateway, Claim claim, Payment payment) {
         ProviderContract contract = gateway.contract();
         PaymentResult result = new PaymentReader(providers, inbox).read(query(payment));
         if (!(result.read() instanceof PaymentRead.Shown shown)) {
             return unshown(claim, ((PaymentRead.NoAnswer) result.read()).notSent(), contract);
         }
         Outflow outflow = claim.outflow();
-        boolean explained = shown.refunds() == PaymentRead.Refunds.EXPLAINED && namesItsMoney(result, outflow);
+        boolean explained = shown.refunds() == PaymentRead.Refunds.EXPLAINED
+                && namesItsMoney(result, outflow, payment.at().providerPaymentId());
         Optional<ReportedRefund.Status> status = outflow.kind() == Outflow.Kind.UNEXPLAINED
                 ? Optional.of(ReportedRefund.Status.FAILED).filter(noMoreMoney -> explained)
                 : result.disputes().stream()
@@ -179,21 +190,21 @@ public final class OutflowCalls {
         status.ifPresentOrElse(
                 found -> lookUps.writeStatus(claim, found, contract),
                 () -> lookUps.writeUnshown(claim, new ProviderOutcome.NotFound("in the payment"), contract));
-        return Ending.DONE;
+        return Duration.ZERO;
     }
 
     /** A provider that says "the customer has it", and then shows nothing or only something else, has not explained itself. */
-    private static boolean namesItsMoney(PaymentResult read, Outflow unexplained) {
-        String awaited = unexplained.awaitedDispute();
-        if (awaited == null) {
+    private static boolean namesItsMoney(PaymentResult read, Outflow unexplained, String providerPaymentId) {
+        if (unexplained.source() != Outflow.Source.BANK) {
             return unexplained.amount() != null
                     || read.refunds().stream().anyMatch(OutflowCalls::mayHavePaid)
                     || !read.disputes().isEmpty();
         }
+        Predicate<String> awaits =
+                id -> unexplained.reference().equals(Outflow.unexplainedReference(providerPaymentId, id));
         return read.disputes().stream()
-                .anyMatch(dispute -> awaited.equals(PaymentHint.ANY_DISPUTE)
-                        ? dispute.status() != Dispute.Status.WON
-                        : awaited.equals(dispute.id()));
+                .anyMatch(dispute -> awaits.test(dispute.id())
+                        || (awaits.test(PaymentHint.ANY_DISPUTE) && dispute.status() != Dispute.Status.WON));
     }
 
     private static boolean shows(ProviderEvent event, Outflow outflow) {

@@ -67,6 +67,10 @@ public final class PaymentReader {
             LOG.error("a payment at {} cannot be read: {}", query.provider(), e.getMessage());
             return noAnswer(StopReason.REQUEST_CANNOT_BE_RENDERED);
         }
+        // The list of a read that broke off may have an entry that is no refund.
+        if (result.read() instanceof PaymentRead.Shown) {
+            inbox.confirmListed(query, gateway.contract(), result.refunds());
+        }
         inbox.storeListed(query.provider(), query.account(), gateway.contract(), result.refunds());
         result.disputes()
                 .forEach(dispute -> inbox.storeShown(

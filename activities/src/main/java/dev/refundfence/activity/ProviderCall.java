@@ -69,10 +69,10 @@ public final class ProviderCall {
     ProviderOutcome make(Fence fence, NextAction kind) {
         long started = nanoClock.getAsLong();
         BeginAnswer answer = calls.begin(fence, kind, order -> request(order, PaymentRead.NONE));
-        if (answer instanceof BeginAnswer.ReadFirst(PaymentQuery query)) {
+        if (answer instanceof BeginAnswer.ReadFirst(PaymentQuery query, long readVersion)) {
             PaymentRead read = readPayment(query);
             started = nanoClock.getAsLong();
-            answer = calls.begin(fence, kind, read, order -> request(order, read));
+            answer = calls.begin(fence, kind, read, readVersion, order -> request(order, read));
         }
         return switch (answer) {
             case BeginAnswer.Superseded superseded -> null;

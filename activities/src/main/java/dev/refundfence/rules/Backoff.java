@@ -1,5 +1,6 @@
 package dev.refundfence.rules;
 
+import dev.refundfence.provider.ProviderOutcome;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -43,5 +44,12 @@ public final class Backoff {
 
     static Duration shorter(Duration a, Duration b) {
         return a.compareTo(b) <= 0 ? a : b;
+    }
+
+    /** The wait, or the provider's Retry-After if that is longer. {@code outcome} is that of the last call; null if it was answered. */
+    public static Duration atLeastAsAsked(Duration wait, @Nullable ProviderOutcome outcome) {
+        return outcome instanceof ProviderOutcome.NotSent notSent && notSent.retryAfter() != null
+                ? longer(wait, shorter(notSent.retryAfter(), LONGEST_ASKED_FOR))
+                : wait;
     }
 }

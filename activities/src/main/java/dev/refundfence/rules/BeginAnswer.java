@@ -12,7 +12,7 @@ public sealed interface BeginAnswer {
     record Begun(CallOrder order, Sending sending) implements BeginAnswer {}
 
     /** Nothing has stopped the send so far, but its payment must be read at the provider. Begin again with the answer. */
-    record ReadFirst(PaymentQuery query) implements BeginAnswer {}
+    record ReadFirst(PaymentQuery query, long readVersion) implements BeginAnswer {}
 
     /** {@link SendRules} stops the call. {@code note} is for people, and no decision reads it. */
     record Refused(StopReason reason, String note) implements BeginAnswer {

@@ -17,9 +17,11 @@ public enum CaseReason {
     /** No look-up has confirmed or refuted a hint in time, or the reply to a send has shown a higher total than our records. */
     HINT_UNPROVEN,
     /** An operator has recorded a transfer, and no second one has confirmed it. */
-    TRANSFER_UNAPPROVED;
+    TRANSFER_UNAPPROVED,
+    /** A report has put the payment's books in doubt, and the provider cannot be asked about it or has not answered in time. */
+    PAYMENT_UNREAD;
 
-    /** Whether the facts are known, so that two operators can accept them. In the other cases they must decide what is true. */
+    /** Whether two operators can accept our records as they are. In the other cases they must confirm or dismiss an outflow. */
     public boolean isDifference() {
         return this != HINT_UNPROVEN && this != TRANSFER_UNAPPROVED;
     }

@@ -36,6 +36,9 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
                 cases.add(new Case(reason, outflow.pays(), outflow.id(), books.counted(outflow), ""));
             }
         }
+        if (books.read() == PaymentBooks.Read.OVERDUE) {
+            cases.add(new Case(CaseReason.PAYMENT_UNREAD, null, null, captured.minor(), ""));
+        }
         long excess = books.summed().refunded() + books.sum(Outflow::isConfirmed) - captured.minor();
         if (excess > 0) {
             cases.add(new Case(CaseReason.EXCEEDS_CAPTURED, null, null, excess, excess + " " + money(null)));

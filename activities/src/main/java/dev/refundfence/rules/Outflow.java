@@ -2,6 +2,7 @@ package dev.refundfence.rules;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.ReportedRefund;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Objects;
@@ -34,36 +35,17 @@ public record Outflow(
         @Nullable Instant countedAt,
         @Nullable Instant confirmedAt) {
 
-    // No payment's id has a blank.
-    private static final String AWAITS = " awaits dispute ";
-    private static final String POLL = " is polled";
-    private static final String UNCOLLECTED = " was not collected: ";
+    /** Covers two clocks, and a customer who asks the shop and its support on the same day. */
+    private static final Duration DATE_MARGIN = Duration.ofDays(1);
 
-    /** The reference of a payment's unexplained money. {@code disputeId}: as in {@link dev.refundfence.provider.PaymentHint}. */
-    public static String unexplainedReference(String providerPaymentId, @Nullable String disputeId) {
-        return disputeId == null ? providerPaymentId : providerPaymentId + AWAITS + disputeId;
+    /** The reference of a payment's unexplained money. {@code cause}: the dispute's id or the event's type; null if none is named. */
+    public static String unexplainedReference(String providerPaymentId, @Nullable String cause) {
+        return cause == null ? providerPaymentId : providerPaymentId + " " + cause;
     }
 
-    /** The reference of unexplained money of no amount, whose look-ups go on reading a payment that has no webhooks. */
-    public static String pollReference(String providerPaymentId) {
-        return providerPaymentId + POLL;
-    }
-
-    /** The reference of unexplained money that stands for a payment which, by the provider's event of that type, was never collected. */
-    public static String uncollectedReference(String providerPaymentId, String eventType) {
-        return providerPaymentId + UNCOLLECTED + eventType;
-    }
-
-    /** The event type in an {@link #uncollectedReference}; null for any other reference. */
-    public static @Nullable String uncollectedBy(String reference) {
-        int at = reference.indexOf(UNCOLLECTED);
-        return at < 0 ? null : reference.substring(at + UNCOLLECTED.length());
-    }
-
-    /** Of unexplained money: the {@code disputeId} in its reference; null if it has none. */
-    public @Nullable String awaitedDispute() {
-        int at = reference.indexOf(AWAITS);
-        return at < 0 ? null : reference.substring(at + AWAITS.length());
+    /** For people: the type of the event that an {@link Source#UNCOLLECTED} outflow stands for; null for any other source. */
+    static @Nullable String uncollectedBy(Source source, String reference) {
+        return source == Source.UNCOLLECTED ? reference.substring(reference.indexOf(' ') + 1) : null;
     }
 
     /** How the money left. */
@@ -114,7 +96,13 @@ public record Outflow(
         LOOKUP,
         /** Our send got no answer, and the payment's total has risen by its amount. */
         INFERRED,
+        /** A rise of the payment's total at a provider without keys. It may be the sum of several refunds. */
+        TOTAL,
         EVENT,
+        /** An event that says that a bank has taken money, without the amount. Only a dispute explains it. */
+        BANK,
+        /** An event that says that the payment was never collected. */
+        UNCOLLECTED,
         SETTLEMENT,
         CALLER,
         OPERATOR;
@@ -135,15 +123,9 @@ public record Outflow(
         }
     }
 
-    /** How the reference begins of refunds that only a rise of the payment's total has shown. */
-    public static final String DIFFERENCE_PREFIX = "difference-";
-
-    /** Whether it is such a rise and more than this amount, so that a refund of this amount may be a part of it. */
+    /** Whether it is a rise of the payment's total by more than this amount, so that a refund of this amount may be a part of it. */
     boolean mayContain(long minor) {
-        return kind == Kind.REFUND
-                && reference.startsWith(DIFFERENCE_PREFIX)
-                && amount != null
-                && amount.minor() > minor;
+        return source == Source.TOTAL && amount != null && amount.minor() > minor;
     }
 
     /** How the reference of every transfer begins. */
@@ -177,15 +159,23 @@ public record Outflow(
         return Objects.requireNonNull(kind == Kind.DISPUTE && isConfirmed() ? confirmedAt : countedAt);
     }
 
+    /**
+     * Whether it is older than a request of that time. A refund's date at the provider counts, if it is earlier by more than a day. For
+     * example, goodwill of a month ago is older than today's request even if its webhook was lost.
+     */
+    boolean predates(Instant request) {
+        return learntAt().isBefore(request) || (kind == Kind.REFUND && isBefore(madeBy, request.minus(DATE_MARGIN)));
+    }
+
     /** Whether we had heard of it, or the provider had made it, before that time. */
     public boolean leftBefore(Instant time) {
         return isBefore(countedAt, time) || isBefore(madeBy, time);
     }
 
-    /** Whether operators have dismissed it, and the provider has since said something that is not looked up yet. */
-    public boolean isDismissedButInDoubt() {
+    /** Whether it has failed or was dismissed, and the provider has since said something else that no look-up has answered. */
+    public boolean isReversedButInDoubt() {
         OutflowStatus.Doubt doubt = status.doubt();
-        return !counts() && status.overruled() && doubt != null && !doubt.refutable() && status.isInDoubt();
+        return !counts() && doubt != null && !doubt.refutable() && status.isInDoubt();
     }
 
     /** Whether it is confirmed, and a hint that no look-up has answered says something else than "succeeded". */
@@ -220,13 +210,7 @@ public record Outflow(
     public boolean needsLookUp() {
         boolean isDismissedUnproven = status.overruled() && status.proven() == null && source != Source.CALLER;
         return status.needsLookUp()
-                || isPollOfPayment()
                 || (kind != Kind.TRANSFER && watched && (counts() || isDismissedAgainstProof() || isDismissedUnproven));
-    }
-
-    /** Whether it has a {@link #pollReference}. */
-    public boolean isPollOfPayment() {
-        return kind == Kind.UNEXPLAINED && reference.endsWith(POLL);
     }
 
     /** What a decision about it rests on. */
@@ -241,10 +225,10 @@ public record Outflow(
 
     /** For people, such as {@code refund re_1 of 25.00 EUR}. */
     public String describe() {
-        if (uncollectedBy(reference) != null) {
-            return "an uncollected amount (" + uncollectedBy(reference) + ")";
+        if (source == Source.UNCOLLECTED) {
+            return "an uncollected amount (" + uncollectedBy(source, reference) + ")";
         }
-        String of = amount == null || amount.minor() == 0 ? "" : " of " + amount;
+        String of = amount == null ? "" : " of " + amount;
         return kind == Kind.UNEXPLAINED ? "an unexplained outflow" + of : kind.word() + " " + reference + of;
     }
 

@@ -36,16 +36,9 @@ public record OutflowStatus(
      *
      * @param refutable whether a person wrote it
      * @param denials how many look-ups have contradicted it
-     * @param firstDeniedAt null while there is no denial
      * @param overdue whether a person must decide
      */
-    public record Doubt(
-            Status says,
-            boolean refutable,
-            Instant since,
-            int denials,
-            @Nullable Instant firstDeniedAt,
-            boolean overdue) {
+    public record Doubt(Status says, boolean refutable, Instant since, int denials, boolean overdue) {
 
         // Hints come in any order. A look-up may lag behind one of a failure, so no other hint replaces that.
         private Doubt and(Status also, boolean alsoRefutable) {
@@ -55,26 +48,25 @@ public record OutflowStatus(
             // Any proof of a success would end a doubt that says "succeeded", even a proof that is older than this
             // hint.
             if (also == Status.SUCCEEDED) {
-                return new Doubt(says, alsoRefutable && refutable, since, 0, null, overdue);
+                return new Doubt(says, alsoRefutable && refutable, since, 0, overdue);
             }
-            return new Doubt(also, alsoRefutable && (refutable || says != also), since, 0, null, overdue);
+            return new Doubt(also, alsoRefutable && (refutable || says != also), since, 0, overdue);
         }
 
         private Doubt denied(LookupPromise promise, Instant now) {
             return now.isBefore(since.plus(promise.visibilityDelay()))
                     ? this
-                    : new Doubt(
-                            says, refutable, since, denials + 1, firstDeniedAt == null ? now : firstDeniedAt, overdue);
+                    : new Doubt(says, refutable, since, denials + 1, overdue);
         }
 
+        // The look-ups of a denied hint are spread over the contract's span: see pause.
         private boolean isRefuted(LookupPromise promise, Instant now) {
-            return firstDeniedAt != null
-                    && denials >= promise.notFoundTimes()
-                    && !now.isBefore(firstDeniedAt.plus(promise.notFoundSpan()));
+            return denials >= promise.notFoundTimes()
+                    && !now.isBefore(since.plus(promise.visibilityDelay()).plus(promise.notFoundSpan()));
         }
 
         private Doubt forPeople() {
-            return new Doubt(says, refutable, since, denials, firstDeniedAt, true);
+            return new Doubt(says, refutable, since, denials, true);
         }
     }
 
@@ -117,7 +109,7 @@ public record OutflowStatus(
                 revives ? State.REPORTED : state,
                 proven,
                 overruled && !revives,
-                doubt == null ? new Doubt(says, refutable, now, 0, null, false) : doubt.and(says, refutable));
+                doubt == null ? new Doubt(says, refutable, now, 0, false) : doubt.and(says, refutable));
     }
 
     /** After a file's line about a dispute. Where the provider has proven the loss, the line may be a further amount, so a look-up is due. */
@@ -150,8 +142,7 @@ public record OutflowStatus(
                         || (doubt.says() == Status.PENDING && shown == Status.SUCCEEDED));
         // Operators may have seen a return that is newer than this first proof.
         if (overruled && state == State.REVERSED && proven == null && !failed) {
-            return new OutflowStatus(
-                    State.CONFIRMED, shown, false, new Doubt(Status.FAILED, true, now, 0, null, false));
+            return new OutflowStatus(State.CONFIRMED, shown, false, new Doubt(Status.FAILED, true, now, 0, false));
         }
         return new OutflowStatus(
                 stands ? state : failed ? State.REVERSED : State.CONFIRMED, shown, stands, mayBeNewer ? doubt : null);
@@ -161,6 +152,15 @@ public record OutflowStatus(
     public OutflowStatus shown(Status shown, boolean failureIsFinal, ProviderContract contract, Instant now) {
         if (shown == Status.UNKNOWN) {
             return unanswered(contract, now);
+        }
+        // Example: the provider answers "failed", and a look-up then shows "succeeded". Once that look-up cannot be
+        // a stale one, the money counts, although the provider has promised that its failures are final.
+        if (failureIsFinal && proven == Status.FAILED && shown != Status.FAILED) {
+            boolean mayBeStale = doubt == null
+                    || now.isBefore(doubt.since().plus(contract.lookup().visibilityDelay()));
+            return mayBeStale
+                    ? hinted(shown, false, true, now)
+                    : proven(shown, true, false, now).with(null);
         }
         OutflowStatus after = proven(shown, true, failureIsFinal, now);
         Doubt open = after.doubt;
@@ -207,7 +207,7 @@ public record OutflowStatus(
         if (doubt != null) {
             return with(doubt.forPeople());
         }
-        return ofAnotherPayment ? with(new Doubt(Status.SUCCEEDED, true, now, 0, null, true)) : this;
+        return ofAnotherPayment ? with(new Doubt(Status.SUCCEEDED, true, now, 0, true)) : this;
     }
 
     /** After a look-up without an answer, or where none is possible. */
@@ -215,11 +215,12 @@ public record OutflowStatus(
         if (doubt == null || doubt.overdue()) {
             return this;
         }
-        // Where nothing can be asked, "pending" after a success is nearly always a late webhook.
-        if ((state == State.REVERSED && proven == Status.FAILED && contract.isFailureFinal())
-                || (state == State.CONFIRMED
-                        && isPendingAgain()
-                        && contract.lookup().ways().isEmpty())) {
+        // Where nothing can be asked, a hint against a final failure or "pending" after a success is nearly always
+        // late.
+        boolean canAsk = !contract.lookup().ways().isEmpty();
+        boolean hasFailed = state == State.REVERSED && proven == Status.FAILED && contract.isFailureFinal();
+        if ((hasFailed && (doubt.refutable() || !canAsk))
+                || (state == State.CONFIRMED && isPendingAgain() && !canAsk)) {
             return with(null);
         }
         if (now.isBefore(doubt.since().plus(contract.timeLimits().unknownFor()))) {
@@ -264,7 +265,12 @@ public record OutflowStatus(
                 State.CONFIRMED,
                 lastWord(),
                 true,
-                mayHaveFailed ? doubt : new Doubt(Status.SUCCEEDED, true, now, 0, null, false));
+                mayHaveFailed ? doubt : new Doubt(Status.SUCCEEDED, true, now, 0, false));
+    }
+
+    /** After operators have seen at the provider that a pending refund has succeeded, where no look-up could ever confirm that. */
+    public OutflowStatus noLongerPending() {
+        return proven == Status.PENDING ? new OutflowStatus(state, null, overruled, doubt) : this;
     }
 
     /** When to look it up next, after a look-up: as long as it has been in doubt, within the contract's polling intervals. */
@@ -275,8 +281,12 @@ public record OutflowStatus(
         if (contract.goesByDifference() && !needsLookUp()) {
             return Backoff.longer(limits.maxInFlight().plus(contract.lookup().visibilityDelay()), age);
         }
+        LookupPromise promise = contract.lookup();
+        Duration betweenDenials = doubt == null || doubt.denials() == 0 || doubt.denials() >= promise.notFoundTimes()
+                ? Duration.ZERO
+                : promise.notFoundSpan().dividedBy(promise.notFoundTimes() - 1L);
         return Backoff.longer(
-                limits.polling().getFirst(),
+                Backoff.longer(limits.polling().getFirst(), betweenDenials),
                 Collections.min(List.of(age, limits.polling().getLast())));
     }
 

@@ -70,6 +70,11 @@ public final class PaymentBooks {
             return tookTurn && !turnedAway && !state.isClosed();
         }
 
+        /** Whether it has ended unpaid at a provider without keys, although its send may have reached that provider. */
+        public boolean mayBePaidLate() {
+            return tookTurn && !turnedAway && state.isClosed() && booking == null;
+        }
+
         /** Whether that outflow of it is just what we sent, and its caller never heard that it failed. Any other may be for another debt. */
         boolean explains(Outflow outflow, long countedMinor) {
             return !endedUnpaid && wasSentAs(outflow, countedMinor);
@@ -170,11 +175,20 @@ public final class PaymentBooks {
 
         /** The provider's event that says that the payment was never collected; null if it stands for money that has left. */
         public @Nullable String uncollectedBy() {
-            return Outflow.uncollectedBy(reference);
+            return Outflow.uncollectedBy(source, reference);
         }
     }
 
+    /** Whether a report has put the books in doubt, so that no money may leave until the payment has been read at its provider. */
+    public enum Read {
+        NOT_NEEDED,
+        AWAITED,
+        /** The provider cannot be asked, or has not answered in time. Operators must look. */
+        OVERDUE
+    }
+
     private final Money captured;
+    private final Read read;
     private final @Nullable Instant firstRefusedAt;
     private final Map<Long, Refund> refunds = new LinkedHashMap<>();
     private final List<Outflow> outflows;
@@ -194,6 +208,18 @@ public final class PaymentBooks {
             List<Outflow> outflows,
             List<Answer> answers,
             Summed summed) {
+        this(captured, firstRefusedAt, refunds, outflows, answers, summed, Read.NOT_NEEDED);
+    }
+
+    private PaymentBooks(
+            Money captured,
+            @Nullable Instant firstRefusedAt,
+            List<Refund> refunds,
+            List<Outflow> outflows,
+            List<Answer> answers,
+            Summed summed,
+            Read read) {
+        this.read = read;
         this.summed = summed;
         this.captured = captured;
         this.firstRefusedAt = firstRefusedAt;
@@ -213,7 +239,8 @@ public final class PaymentBooks {
     public PaymentBooks with(Refund refund) {
         Map<Long, Refund> changed = new LinkedHashMap<>(refunds);
         changed.put(refund.id(), refund);
-        return new PaymentBooks(captured, firstRefusedAt, List.copyOf(changed.values()), outflows, answers, summed);
+        return new PaymentBooks(
+                captured, firstRefusedAt, List.copyOf(changed.values()), outflows, answers, summed, read);
     }
 
     /** A copy in which this outflow is new or changed. */
@@ -222,14 +249,23 @@ public final class PaymentBooks {
                         outflows.stream().filter(other -> other.id() != outflow.id()), Stream.of(outflow))
                 .sorted(Comparator.comparingLong(Outflow::id))
                 .toList();
-        return new PaymentBooks(captured, firstRefusedAt, refunds(), changed, answers, summed);
+        return new PaymentBooks(captured, firstRefusedAt, refunds(), changed, answers, summed, read);
     }
 
     /** A copy that has as a sum whatever the payment's stored balance has beyond these refunds. */
     public PaymentBooks completedTo(long reserved, long refunded) {
         Sums own = sums();
         var rest = new Summed(reserved - own.reserved(), refunded - own.refunded());
-        return new PaymentBooks(captured, firstRefusedAt, refunds(), outflows, answers, rest);
+        return new PaymentBooks(captured, firstRefusedAt, refunds(), outflows, answers, rest, read);
+    }
+
+    /** A copy that waits for this read. */
+    public PaymentBooks with(Read needed) {
+        return new PaymentBooks(captured, firstRefusedAt, refunds(), outflows, answers, summed, needed);
+    }
+
+    public Read read() {
+        return read;
     }
 
     Money captured() {
@@ -360,12 +396,13 @@ public final class PaymentBooks {
      * person. No rule compares one refund of such a payment with another.
      */
     public boolean isPlain() {
-        return open().noneMatch(Refund::byOperator)
+        return read == Read.NOT_NEEDED
+                && open().noneMatch(Refund::byOperator)
                 && refunds.values().stream().noneMatch(Refund::paidAnotherWay)
                 && outflows.stream()
                         .noneMatch(outflow -> outflow.counts()
                                 ? !isPlain(outflow) || isByOperator(outflow) || lacksProof(outflow)
-                                : outflow.isDismissedAgainstProof() || outflow.isDismissedButInDoubt())
+                                : outflow.isDismissedAgainstProof() || outflow.isReversedButInDoubt())
                 // A negative sum shows that the stored balance is wrong.
                 && summed.reserved() >= 0
                 && sums().excess() == 0
@@ -462,13 +499,13 @@ public final class PaymentBooks {
     }
 
     /**
-     * The outflows that must be confirmed or refuted before more money leaves. They include a total that counts as nothing (the sends
-     * that seem to explain it may not have been carried out), a succeeded refund that may have come back, and a loss that may have grown.
+     * The outflows that must be confirmed or refuted before more money leaves. They include a failed refund that may have been
+     * paid after all, a succeeded refund that may have come back, and a loss that may have grown.
      */
     public List<Outflow> awaited() {
         return Stream.concat(
                         outflows.stream()
-                                .filter(outflow -> outflow.isDismissedButInDoubt()
+                                .filter(outflow -> outflow.isReversedButInDoubt()
                                         || outflow.mayHaveGrown()
                                         || (isBooked(outflow) && outflow.mayHaveComeBack())),
                         irregular().filter(outflow -> !outflow.isConfirmed()))

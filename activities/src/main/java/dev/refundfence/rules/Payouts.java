@@ -102,7 +102,7 @@ record Payouts(PaymentBooks books, List<Answer> answers) {
     /** Whether the rules of that send have seen it, and knew which refunds the two would be used for. */
     private boolean wasKnownToSend(Payout payout, Payout send) {
         Refund sent = owner(send);
-        return payout.outflow().learntAt().isBefore(books.suspects(sent).firstAsked())
+        return payout.outflow().predates(books.suspects(sent).firstAsked())
                 && payout.refunds().stream()
                         .filter(refund -> refund.mayBeRepeatedBy(sent))
                         .map(Refund::booking)

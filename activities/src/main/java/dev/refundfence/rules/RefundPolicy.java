@@ -340,7 +340,24 @@ public final class RefundPolicy {
             return reconcile(absence.untilNext(now), text + "; too early or too few look-ups to mean anything");
         }
         // Absence is confirmed, but only the provider's guarantee about the key makes a resend safe.
-        return isResendAllowedNow() ? resend(text) : review(ReviewReason.NO_RESEND_GUARANTEE, text);
+        return isResendAllowedNow() ? resend(text) : reviewOnceAbsent(text);
+    }
+
+    /**
+     * Operators can decide nothing while the lost request may still arrive, and would then have to ask for a look-up. So the review
+     * opens only after that look-up, which books the refund if the request has arrived after all.
+     */
+    private Decision reviewOnceAbsent(String text) {
+        Duration maxInFlight = contract.timeLimits().maxInFlight();
+        boolean mayArriveUnseen = contract.lookup().findsWithoutId()
+                && !facts.hasNoLookUp()
+                && facts.lastUnansweredSendAt()
+                        .filter(sent -> !facts.isLookedUpSince(sent.plus(maxInFlight)))
+                        .isPresent();
+        return mayArriveUnseen
+                ? reconcile(
+                        Backoff.longer(Backoff.FIRST, remainingInFlight()), text + ", but the request may still arrive")
+                : review(ReviewReason.NO_RESEND_GUARANTEE, text);
     }
 
     /** For a refund without an open send. The current fence keeps older claims from beginning one. */
@@ -373,7 +390,7 @@ public final class RefundPolicy {
         // If begin-call would refuse the resend as too late, go to review now.
         return sinceFirstSend().plus(wait).compareTo(contract.resendWindow()) < 0
                 ? new Reschedule(NextAction.SEND, wait, Why.because(text + "; the same key may be sent again"))
-                : review(ReviewReason.NO_RESEND_GUARANTEE, text);
+                : reviewOnceAbsent(text);
     }
 
     /** Whether the contract allows a resend now. Begin-call checks the key's age again. */

@@ -100,6 +100,7 @@ public final class SendRules {
         send(DISPUTED,                   SendRules::isDisputed,         "the payment is disputed"),
         send(TRANSFER_UNAPPROVED,        SendRules::hasOwnTransfer,     "it may have been paid another way"),
         send(OTHER_MONEY_UNCONFIRMED,    SendRules::awaitedOutflow),
+        send(OTHER_MONEY_UNCONFIRMED,    SendRules::awaitsRead,         "a report has put the payment's records in doubt"),
         send(OTHER_MONEY_UNCONFIRMED,    SendRules::awaitsUnplaced,     "a refund was reported whose payment is not known yet"),
         send(OTHER_MONEY_UNCONFIRMED,    SendRules::mayOtherSendArrive, "another refund's unanswered send may still be paid"),
         send(EXCEEDS_REFUNDABLE,         SendRules::isExceeded,         "other money has left, and too little of the payment remains"),
@@ -365,6 +366,10 @@ public final class SendRules {
         return awaited.isEmpty()
                 ? null
                 : awaited.getLast().describe() + " was reported for this payment, and is not confirmed yet";
+    }
+
+    private boolean awaitsRead() {
+        return books.read() != PaymentBooks.Read.NOT_NEEDED;
     }
 
     private boolean awaitsUnplaced() {

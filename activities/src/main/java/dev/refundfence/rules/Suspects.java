@@ -50,7 +50,7 @@ public final class Suspects {
                         || books.counted(outflow) == refund.amountMinor()
                         || outflow.mayContain(refund.amountMinor())
                         || books.paying(refund).stream().anyMatch(own -> books.counted(own) == books.counted(outflow))
-                        || !outflow.learntAt().isBefore(firstAsked))
+                        || !outflow.predates(firstAsked))
                 .toList();
     }
 

@@ -34,7 +34,7 @@ class HalfAnswersTest extends ReadablePayment {
                 new ProviderOutcome.NotSent("no list"), new PaymentHint(List.of(provider.name), new Money(0, "EUR")));
         turn(books.accept(1_000));
 
-        assertThat(books.entries()).as("a read is due").contains("reported 0");
+        assertThat(store.rows.dueReads(StoreFixture.LEDGER, provider.name)).hasSize(1);
     }
 
     @Test

@@ -2,6 +2,8 @@ package dev.refundfence.activity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.rules.Outflow;
@@ -93,12 +95,21 @@ class HiddenChangesTest extends ReadablePayment {
     }
 
     @Test
-    void the_read_that_a_dismissed_total_stood_for_is_still_made() {
+    void a_read_is_still_made_after_operators_have_accepted_its_case() {
         long job = books.accept(3_000);
         turn(job);
         provider.refunds.getFirst().status = Status.FAILED;
         hint(0);
-        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.UNEXPLAINED);
+        PaymentRead answered = answer;
+        answer = new PaymentRead.NoAnswer(new ProviderOutcome.NotSent("busy"));
+        unlisted = 1;
+        books.aDayPasses();
+        books.lookUp();
+        assertThat(books.cases()).containsExactly("payment_unread");
+        acceptCases();
+        answer = answered;
+        unlisted = 0;
+        readsAfter(7);
 
         books.lookUp();
 

@@ -146,6 +146,13 @@ final class OnePayment {
                 "UPDATE outflows SET next_look_up_at = UTC_TIMESTAMP(6) WHERE provider = ? AND provider_account = ? AND next_look_up_at IS NOT NULL",
                 LEDGER,
                 name));
+        // The poll of a dispute is left out: it is no answer to a report, and never ends.
+        planned += transactions.write(sql -> sql.execute(
+                "UPDATE payments p SET read_due_at = UTC_TIMESTAMP(6) WHERE provider = ? AND provider_account = ? AND read_due_at IS NOT NULL"
+                        + " AND (read_due_at < UTC_TIMESTAMP() + INTERVAL 5 HOUR OR EXISTS (SELECT 1 FROM read_requests r"
+                        + " WHERE r.provider_account = p.provider_account AND r.provider_payment_id = p.provider_payment_id))",
+                LEDGER,
+                name));
         if (planned > 0) {
             lookUpDue();
         }
@@ -164,6 +171,9 @@ final class OnePayment {
 
     void aDayPasses() {
         store.rows.hintsAge(name, "25 HOUR");
+        store.asOwner(
+                "UPDATE read_requests SET requested_at = requested_at - INTERVAL 25 HOUR WHERE provider_account = '"
+                        + name + "'");
     }
 
     StoredPayment balance() {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.rules.Outflow;
@@ -40,7 +42,11 @@ class OutdatedDecisionTest extends ReadablePayment {
         var byHand = provider.make(null, 3_000);
         long other = books.accept(4_000);
         if (listedBefore) {
+            PaymentRead whole = answer;
+            // The list of a read that breaks off is only a hint.
+            answer = new PaymentRead.NoAnswer(new ProviderOutcome.NotSent("broke off"));
             turn(other);
+            answer = whole;
         }
         putInReview(other);
         assertThat(books.resolve(other, Resolution.CONFIRM_SUCCEEDED, Details.booking(byHand.id, 4_000L)))

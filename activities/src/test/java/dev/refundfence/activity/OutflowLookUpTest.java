@@ -248,15 +248,14 @@ class OutflowLookUpTest {
     }
 
     @Test
-    void retry_after_ends_the_round_and_outlasts_a_new_hint() {
-        byHand(1_000);
+    void retry_after_puts_off_this_look_up_and_all_others_at_the_provider() {
         Refund newest = byHand(3_000);
         scripted = new ProviderResult(new ProviderOutcome.NotSent("rate_limited", Duration.ofMinutes(50)), null);
 
-        books.lookUpDue();
-        books.tell(provider.event(newest, Form.THIN));
+        Duration rest = books.outflowCalls.lookUp(
+                StoreFixture.LEDGER, store.rows.outflow(newest.id).getId());
 
-        assertThat(asked).hasSize(1);
+        assertThat(rest).isEqualTo(Duration.ofMinutes(50));
         var row = store.rows.outflow(newest.id);
         assertThat(row.getNextLookUpAt()).isAfterOrEqualTo(row.getCountedAt().plus(Duration.ofMinutes(50)));
     }

@@ -96,6 +96,7 @@ class OverlookedMoneyTest extends ReadablePayment {
             books.tell(provider.event(refund, DashboardProvider.Form.FULL));
             unanswered = refund.id;
         }
+        unlisted = 25;
 
         books.lookUpDue();
 

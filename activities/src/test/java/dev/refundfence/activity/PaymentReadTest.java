@@ -106,20 +106,15 @@ class PaymentReadTest {
         turn(job);
         provider.make(null, 3_000);
 
-        assertThat(turn(job)).isEqualTo("ready");
-        books.lookUp();
-
         assertThat(turn(job)).isEqualTo("manual_review refunded_outside");
         assertThat(provider.refunds).hasSize(1);
     }
 
     @Test
-    void a_refund_that_only_the_read_shows_is_looked_up_and_stops_the_send() {
+    void a_refund_that_only_the_read_shows_is_confirmed_and_stops_the_send() {
         provider.make(null, 2_000);
         long job = books.accept(3_000);
 
-        assertThat(turn(job)).isEqualTo("ready");
-        books.lookUp();
         assertThat(turn(job)).isEqualTo("manual_review refunded_outside");
         assertThat(provider.refunds).hasSize(1);
 

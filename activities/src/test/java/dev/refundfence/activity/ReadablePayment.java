@@ -158,8 +158,8 @@ abstract class ReadablePayment {
         String passed = " - INTERVAL " + hours + " HOUR";
         store.asOwner("UPDATE dispute_reports SET received_at = received_at" + passed + " WHERE provider_account = '"
                 + provider.name + "'");
-        store.rows.execute(
-                "UPDATE outflows SET not_before = not_before" + passed + " WHERE payment_id = '" + provider.name + "'");
+        store.rows.execute("UPDATE payments SET read_due_at = read_due_at" + passed + " WHERE payment_id = '"
+                + provider.name + "'");
         books.lookUpDue();
         return reads;
     }

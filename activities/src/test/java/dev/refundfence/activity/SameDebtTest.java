@@ -50,7 +50,7 @@ class SameDebtTest extends ReadablePayment {
 
         assertTransferIsRefused(job, Obstacle.REVIEW_CHANGED);
         assertTransferIsRefused(job, Obstacle.MAY_BE_PAID);
-        assertThat(books.entries()).containsExactly("reported 2000");
+        assertThat(books.entries()).containsExactly("confirmed 2000");
     }
 
     @Test
@@ -332,7 +332,11 @@ class SameDebtTest extends ReadablePayment {
     void a_refund_that_operators_have_dismissed_without_a_proof_stops_a_send_whose_read_lists_it() {
         provider.make(null, 3_000);
         long job = books.accept(3_000);
+        PaymentRead whole = answer;
+        // The list of a read that breaks off is only a hint.
+        answer = new PaymentRead.NoAnswer(new ProviderOutcome.NotSent("broke off"));
         turn(job);
+        answer = whole;
         overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.REFUND);
 
         assertThat(turn(job)).isEqualTo("ready");

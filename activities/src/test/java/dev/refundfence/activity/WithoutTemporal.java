@@ -1,11 +1,11 @@
 package dev.refundfence.activity;
 
-import dev.refundfence.activity.OutflowCalls.Ending;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.store.Rows;
 import dev.refundfence.store.database.Transactions;
 import java.util.List;
+import java.util.Map;
 
 /** Opens the activities' provider call to the tests of other packages, which have no Temporal context. */
 public final class WithoutTemporal {
@@ -17,12 +17,17 @@ public final class WithoutTemporal {
         call.make(fence, kind);
     }
 
-    /** Looks the account's due outflows up, as the sweep and the dispatcher do, until none is due or the provider turns us away. */
+    /** Makes the account's due look-ups and reads, as the dispatcher does, until none is due or the provider turns us away. */
     public static void lookUpDue(OutflowCalls calls, Transactions transactions, String provider, String account) {
-        calls.recheckDisputes();
+
         for (int round = 0; round < 100; round++) {
             List<Long> due = new Rows(transactions).dueOutflows(provider, account);
-            if (due.isEmpty() || due.stream().anyMatch(id -> calls.lookUp(provider, id) == Ending.TURNED_AWAY)) {
+            List<Map.Entry<String, String>> reads = new Rows(transactions).dueReads(provider, account);
+            if ((due.isEmpty() && reads.isEmpty())
+                    || reads.stream()
+                            .anyMatch(it -> calls.readPayment(provider, it.getKey(), it.getValue())
+                                    .isPositive())
+                    || due.stream().anyMatch(id -> calls.lookUp(provider, id).isPositive())) {
                 return;
             }
         }

@@ -36,7 +36,7 @@ class WrongLinesTest extends ReadablePayment {
         register(wrong);
 
         assertThat(waitedFor(trueLineFirst ? wrong : late)).containsExactly("refund");
-        assertThat(waitedFor(trueLineFirst ? late : wrong)).containsExactly("unexplained");
+        assertThat(waitedFor(trueLineFirst ? late : wrong)).containsExactly("read");
     }
 
     @Test
@@ -46,7 +46,7 @@ class WrongLinesTest extends ReadablePayment {
 
         register(late);
 
-        assertThat(waitedFor(late)).containsExactly("unexplained");
+        assertThat(waitedFor(late)).containsExactly("read");
     }
 
     @Test
@@ -91,7 +91,7 @@ class WrongLinesTest extends ReadablePayment {
         files.markStored(file.id());
         files.compare(file);
 
-        assertThat(waitedFor(late)).containsExactly("unexplained");
+        assertThat(waitedFor(late)).containsExactly("read");
     }
 
     @Test
@@ -102,7 +102,7 @@ class WrongLinesTest extends ReadablePayment {
 
         register(late);
 
-        assertThat(waitedFor(late)).containsExactly("unexplained");
+        assertThat(waitedFor(late)).containsExactly("read");
     }
 
     @Test
@@ -112,7 +112,7 @@ class WrongLinesTest extends ReadablePayment {
 
         books.importLine(line(late, Status.SUCCEEDED));
 
-        assertThat(waitedFor(late)).containsExactly("unexplained");
+        assertThat(waitedFor(late)).containsExactly("read");
     }
 
     @Test
@@ -140,10 +140,13 @@ class WrongLinesTest extends ReadablePayment {
                 SHOP, payment, new Payment.At(LEDGER, provider.name, payment), new Money(OnePayment.CAPTURED, "EUR")));
     }
 
-    /** The kinds of the payment's outflows that stop its sends until a look-up, which is due, has answered. */
+    /** What stops the payment's sends until a call, which is due, has answered: the kinds of its outflows, and a read. */
     private List<String> waitedFor(String payment) {
         return books.transactions.read(sql -> sql.fetch(
-                        "SELECT kind FROM outflows WHERE payment_id = ? AND state = 'reported' AND next_look_up_at IS NOT NULL",
+                        "SELECT kind FROM outflows WHERE payment_id = ? AND state = 'reported' AND next_look_up_at IS NOT NULL"
+                                + " UNION ALL SELECT 'read' FROM payments JOIN read_requests USING (provider, provider_account, provider_payment_id)"
+                                + " WHERE payment_id = ? AND read_due_at IS NOT NULL",
+                        payment,
                         payment)
                 .getValues(0, String.class));
     }

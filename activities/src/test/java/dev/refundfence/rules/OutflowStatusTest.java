@@ -129,13 +129,18 @@ class OutflowStatusTest {
     }
 
     @Test
-    void a_final_failure_beats_a_success_in_any_order() {
+    void a_final_failure_beats_a_success_until_a_later_look_up_shows_that_success() {
         assertThat(CAME_BACK.state()).isEqualTo(REVERSED);
         assertThat(CAME_BACK.proven(SUCCEEDED, true, true, START)).isEqualTo(CAME_BACK);
 
         OutflowStatus doubted = CAME_BACK.hinted(SUCCEEDED, false, true, START);
         assertThat(doubted.state()).isEqualTo(REVERSED);
-        assertThat(doubted.unanswered(CONTRACT, START)).isEqualTo(CAME_BACK);
+        assertThat(doubted.shown(SUCCEEDED, true, CONTRACT, START.plusSeconds(4))
+                        .state())
+                .isEqualTo(REVERSED);
+        assertThat(doubted.shown(SUCCEEDED, true, CONTRACT, START.plusSeconds(5))
+                        .state())
+                .isEqualTo(Outflow.State.CONFIRMED);
     }
 
     @Test

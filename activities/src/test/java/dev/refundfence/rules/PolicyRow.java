@@ -357,15 +357,22 @@ enum PolicyRow {
             again: as long as it has lasted    | send 0 unknown, send 400 unknown, look-up 461 not_found, look-up 761 not_found           | not_found | usual | 762          | reschedule send 762.0s
             again, within the limit: an hour   | send 0 unknown, send 7199.999999 unknown, look-up 7260 not_found, look-up 7560 not_found | not_found | usual | 7561         | reschedule send 3600.0s
             """),
+    NOT_FOUND_MAY_ARRIVE(
+            "NotFound",
+            "absence is confirmed and the contract does not allow a resend, but the last look-up began within `max-in-flight`",
+            "reschedule reconcile",
+            """
+            one more look-up when it can no longer arrive | send 0 unknown, look-up 60.000001 not_found, look-up 360.000001 not_found | not_found | nothing | 361 | reschedule reconcile 3239.0s
+            """),
     NOT_FOUND_NO_GUARANTEE(
             "NotFound",
             "absence is confirmed, and the contract does not allow a resend",
             "review no_resend_guarantee",
             """
-            at key life less margin | send 0 unknown, look-up 60.000001 not_found, look-up 360.000001 not_found | not_found | usual   | 82792 | review no_resend_guarantee
-            it would be too late    | send 0 unknown, look-up 60.000001 not_found, look-up 360.000001 not_found | not_found | usual   | 82791 | review no_resend_guarantee
-            nothing promised        | send 0 unknown, look-up 60.000001 not_found, look-up 360.000001 not_found | not_found | nothing | 361   | review no_resend_guarantee
-            no key is taken         | send 0 unknown, look-up 60.000001 not_found, look-up 360.000001 not_found | not_found | keyless | 361   | review no_resend_guarantee
+            at key life less margin | send 0 unknown, look-up 60.000001 not_found, look-up 3600 not_found | not_found | usual   | 82792 | review no_resend_guarantee
+            it would be too late    | send 0 unknown, look-up 60.000001 not_found, look-up 3600 not_found | not_found | usual   | 82791 | review no_resend_guarantee
+            nothing promised        | send 0 unknown, look-up 60.000001 not_found, look-up 3600 not_found | not_found | nothing | 3601  | review no_resend_guarantee
+            no key is taken         | send 0 unknown, look-up 60.000001 not_found, look-up 3600 not_found | not_found | keyless | 3601  | review no_resend_guarantee
             """),
     NOT_FOUND_LAST_RESEND(
             "NotFound",

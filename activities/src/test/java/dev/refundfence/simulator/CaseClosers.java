@@ -39,11 +39,13 @@ record CaseClosers(Truth truth, Desk desk, Operators operators, boolean canAsk) 
             }
         }
         Page page = desk.open(null);
-        // They accept only what no decision can put right: two payouts that are both real.
+        // They accept only what no decision can put right: two payouts that are both real, or records that they have
+        // checked.
         return any
                 || page.standing().cases().stream()
-                        .filter(open ->
-                                open.reason() == CaseReason.PAID_TWICE || open.reason() == CaseReason.EXCEEDS_CAPTURED)
+                        .filter(open -> open.reason() == CaseReason.PAID_TWICE
+                                || open.reason() == CaseReason.EXCEEDS_CAPTURED
+                                || open.reason() == CaseReason.PAYMENT_UNREAD)
                         .anyMatch(open -> Operators.isTaken(
                                 operators.submit(page, new Command(Verb.ACCEPT, null, open.id()), true)));
     }

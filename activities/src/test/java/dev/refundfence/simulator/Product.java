@@ -86,7 +86,9 @@ class Product {
             SELECT id, operation_key, COALESCE(lease_until, next_run_at), FALSE, IF(due_at IS NULL, state, NULL)
             FROM refund_jobs WHERE NOT refused
             UNION ALL SELECT id, NULL, next_look_up_at, hint IS NOT NULL AND NOT overdue, NULL FROM outflows
-            WHERE next_look_up_at IS NOT NULL""";
+            WHERE next_look_up_at IS NOT NULL
+            UNION ALL SELECT 0, NULL, read_due_at, EXISTS (SELECT 1 FROM read_requests WHERE NOT overdue), NULL FROM payments
+            WHERE read_due_at IS NOT NULL""";
 
     enum Acceptance {
         ACCEPTED,

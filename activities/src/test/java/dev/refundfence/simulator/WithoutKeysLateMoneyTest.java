@@ -110,7 +110,6 @@ class WithoutKeysLateMoneyTest extends OnePaymentWithoutKeys {
 
         till.pass(ofDays(6));
 
-        assertThat(till.rows.outflow(Outflow.pollReference(till.payment)))
-                .matches(poll -> poll.getState().equals("reversed") && poll.getNextLookUpAt() != null);
+        assertThat(till.rows.nextRead(Till.PAYMENT)).isNotNull();
     }
 }

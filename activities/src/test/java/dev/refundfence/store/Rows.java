@@ -24,6 +24,7 @@ import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.Lane;
 import dev.refundfence.store.job.LockedRefund;
 import dev.refundfence.store.job.RefundHistory;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -156,6 +157,22 @@ public final class Rows {
                 .fetch(OUTFLOWS.ID));
     }
 
+    /** The scope and the id of each of the account's payments whose read is due. */
+    public List<Map.Entry<String, String>> dueReads(String provider, String account) {
+        return transactions.read(sql -> sql.select(PAYMENTS.SCOPE, PAYMENTS.PAYMENT_ID)
+                .from(PAYMENTS)
+                .where(PAYMENTS.PROVIDER.eq(provider), PAYMENTS.PROVIDER_ACCOUNT.eq(account))
+                .and(PAYMENTS.READ_DUE_AT.le(DatabaseClock.NOW))
+                .fetch(row -> Map.entry(row.value1(), row.value2())));
+    }
+
+    /** When the payment is next read; null if never. */
+    public Instant nextRead(String paymentId) {
+        return transactions
+                .read(sql -> sql.fetchSingle(PAYMENTS, PAYMENTS.PAYMENT_ID.eq(paymentId)))
+                .getReadDueAt();
+    }
+
     public void leaseIsOver(long jobId) {
         changeTime(jobId, REFUND_JOBS.LEASE_UNTIL, "UTC_TIMESTAMP(6) - INTERVAL 1 SECOND");
     }
@@ -209,7 +226,7 @@ public final class Rows {
     /** Makes the hints about the payment's outflows older; {@code time}: as in INTERVAL. */
     public void hintsAge(String paymentId, String time) {
         execute("UPDATE outflows SET hinted_at = hinted_at - INTERVAL " + time
-                + ", first_denied_at = first_denied_at - INTERVAL " + time + " WHERE '" + paymentId
+                + " WHERE '" + paymentId
                 + "' IN (payment_id, provider_account)");
     }
 

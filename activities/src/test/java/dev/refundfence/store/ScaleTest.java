@@ -1,7 +1,5 @@
 package dev.refundfence.store;
 
-import static dev.refundfence.store.StoreFixture.ACCOUNT;
-import static dev.refundfence.store.StoreFixture.LEDGER;
 import static dev.refundfence.store.StoreFixture.SHOP;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,7 +14,6 @@ import dev.refundfence.store.database.DatabaseChecks;
 import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.OrphanMatcher;
-import dev.refundfence.store.inbox.OutflowLookUps;
 import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.LowBalances;
 import dev.refundfence.store.job.PermitBalances;
@@ -161,7 +158,6 @@ class ScaleTest {
     }
 
     private static Map<String, Runnable> periodicTasks(Transactions transactions) {
-        var lookUps = new OutflowLookUps(transactions, Duration.ofSeconds(30));
         var outbox = new Outbox(transactions);
         Map<String, Runnable> tasks = new LinkedHashMap<>();
         tasks.put("gauges", new BacklogCounts(transactions)::read);
@@ -173,7 +169,7 @@ class ScaleTest {
                 "dispatcher",
                 () -> StoreFixture.admissions(transactions, new PermitBalances())
                         .admitDueWork());
-        tasks.put("dispute rechecks", () -> lookUps.recheckDisputes(LEDGER, ACCOUNT, Duration.ofHours(6)));
+
         tasks.put("event relay", () -> outbox.take(SHOP, PAGE, Duration.ofHours(1)));
         tasks.put("event pruning", () -> outbox.prune(Duration.ofDays(30)));
         return tasks;
@@ -251,27 +247,17 @@ class ScaleTest {
     @Test
     void periodic_tasks_reach_the_far_end_of_a_backlog() {
         store.asOwner("UPDATE payments SET disputed = FALSE WHERE payment_id = 'disputed-b-998'");
-        store.asOwner(
-                "UPDATE payments SET created_at = created_at - INTERVAL 1 DAY WHERE payment_id = 'disputed-b-999'");
+
         store.asOwner(
                 "UPDATE refund_jobs SET provider_refund_id = (SELECT provider_refund_id FROM provider_observations"
                         + " WHERE dedup_key = 'succeeded-a-0') WHERE operation_key = 'pending-a-0'");
         var holds = new Holds(store.transactions);
         var orphans = new OrphanMatcher(store.transactions);
-        var lookUps = new OutflowLookUps(store.transactions, Duration.ofSeconds(30));
 
         assertThat(findsInOneRound(() -> holds.liftLeftOver(PAGE).size()))
                 .as("hold")
                 .isTrue();
         assertThat(findsInOneRound(() -> orphans.matchNext(PAGE))).as("orphan").isTrue();
-        assertThat(findsInOneRound(() -> {
-                    lookUps.recheckDisputes(LEDGER, ACCOUNT, Duration.ofHours(6));
-                    return store.transactions.read(
-                            sql -> sql.fetch("SELECT id FROM outflows WHERE reference = 'disputed-b-999'")
-                                    .size());
-                }))
-                .as("dispute")
-                .isTrue();
     }
 
     private static boolean findsInOneRound(IntSupplier pass) {

@@ -16,6 +16,7 @@ import io.temporal.client.WorkflowExecutionDescription;
 import io.temporal.client.WorkflowNotFoundException;
 import io.temporal.client.WorkflowTargetOptions;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -25,7 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts or wakes the workflows of the refunds that {@link Admissions} admits, and looks admitted outflows up
+ * Starts or wakes the workflows of the refunds that {@link Admissions} admits, and makes the admitted look-ups and reads
  * (docs/explanation/dispatcher.md). Each instance runs one. It keeps no backlog in memory: if a start fails or the process dies, the
  * admission runs out and the refund is due again. Thread-safe.
  */
@@ -113,7 +114,7 @@ public final class Dispatcher {
     private void handOver(Admissions.Work work) {
         switch (work) {
             case Admissions.Refund refund -> startOrWake(refund);
-            case Admissions.OutflowLookUp lookUp -> lookUp(lookUp);
+            case Admissions.LookUp lookUp -> lookUp(lookUp);
         }
     }
 
@@ -155,14 +156,22 @@ public final class Dispatcher {
                 && task.getState() == PendingWorkflowTaskState.PENDING_WORKFLOW_TASK_STATE_SCHEDULED;
     }
 
-    private void lookUp(Admissions.OutflowLookUp lookUp) {
+    private void lookUp(Admissions.LookUp lookUp) {
         // An exception, such as a database failure, counts as a refusal, which pauses the provider's other look-ups.
-        OutflowCalls.Ending ending = OutflowCalls.Ending.TURNED_AWAY;
+        Duration rest = OutflowCalls.REST_AFTER_REFUSAL;
+        String provider = lookUp.permits().provider();
+        Long outflowId = lookUp.outflowId();
         try {
-            ending = balances.spend(
-                    lookUp.permits(), () -> outflows.lookUp(lookUp.permits().provider(), lookUp.outflowId()));
+            rest = balances.spend(
+                    lookUp.permits(),
+                    () -> outflowId == null
+                            ? outflows.readPayment(
+                                    provider,
+                                    Objects.requireNonNull(lookUp.scope()),
+                                    Objects.requireNonNull(lookUp.paymentId()))
+                            : outflows.lookUp(provider, outflowId));
         } finally {
-            admissions.lookedUp(lookUp, ending == OutflowCalls.Ending.TURNED_AWAY);
+            admissions.lookedUp(lookUp, rest);
         }
     }
 }

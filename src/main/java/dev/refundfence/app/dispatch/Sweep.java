@@ -1,6 +1,5 @@
 package dev.refundfence.app.dispatch;
 
-import dev.refundfence.activity.OutflowCalls;
 import dev.refundfence.activity.Providers;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.provider.ProviderGateway;
@@ -32,7 +31,6 @@ final class Sweep {
     private final Holds holds;
     private final LowBalances lowBalances;
     private final OrphanMatcher orphans;
-    private final OutflowCalls outflows;
     private final RefundQueries refunds;
     private final WorkflowClient client;
     private final WebhookGaps gaps;
@@ -42,7 +40,6 @@ final class Sweep {
 
     Sweep(
             Transactions transactions,
-            OutflowCalls outflows,
             WorkflowClient client,
             WebhookGaps gaps,
             Providers providers,
@@ -54,11 +51,11 @@ final class Sweep {
         this.lowBalances = new LowBalances(transactions);
         this.orphans = new OrphanMatcher(transactions);
         this.refunds = new RefundQueries(transactions);
-        this.outflows = outflows;
+
         this.client = client;
     }
 
-    /** Closes covered webhook gaps, lifts left-over holds, releases refunds after a top-up, rechecks disputes and matches orphans. The dispatcher takes what becomes due. */
+    /** Closes covered webhook gaps, lifts left-over holds, releases refunds after a top-up and matches orphans. The dispatcher takes what becomes due. */
     @Scheduled(fixedDelayString = "${refunds.sweep-every:5s}", initialDelayString = "${refunds.sweep-every:5s}")
     void pass() {
         try {
@@ -72,7 +69,7 @@ final class Sweep {
                     || lowBalances.releaseToppedUp(PAGE).size() >= PAGE) {
                 LOG.debug("a whole page of refunds is no longer held, so the next page follows at once");
             }
-            outflows.recheckDisputes();
+
             int matched = orphans.matchNext(PAGE);
             if (matched > 0) {
                 LOG.info("matched {} pieces of evidence that came before their refund was known", matched);

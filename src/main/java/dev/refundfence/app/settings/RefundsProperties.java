@@ -26,8 +26,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param lease How long a claim holds a refund before another worker may take it over. It is longer for a provider
  *     whose time-outs need that: its longest look-up, or its read and its send, plus 5s.
- * @param sweepEvery The pause after each pass of the sweep, which lifts left-over holds, follows up top-ups and
- *     disputes, and matches early evidence.
+ * @param sweepEvery The pause after each pass of the sweep, which lifts left-over holds, follows up top-ups, and matches early evidence.
  * @param admissionTimeout How long a refund that the dispatcher has admitted waits for its claim. Then it is admitted
  *     again, and a stuck workflow run is replaced. Keep it above Temporal's workflow task time-out of 10s.
  *     Lost runs of reviews are looked for at this interval too.

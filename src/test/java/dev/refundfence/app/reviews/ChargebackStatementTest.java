@@ -182,12 +182,12 @@ class ChargebackStatementTest {
         long file = bring(chargeback(1));
 
         assertThat(fixture.sql
-                        .sql("SELECT kind FROM outflows WHERE payment_id = ? AND next_look_up_at IS NOT NULL")
+                        .sql("SELECT payment_id FROM payments WHERE payment_id = ? AND read_due_at IS NOT NULL")
                         .param(name)
                         .query(String.class)
                         .list())
                 .as("a read of the right payment is due")
-                .containsExactly("unexplained");
+                .containsExactly(name);
         report(Dispute.Status.LOST, WHOLE);
         assertThat(outflow()).startsWith("confirmed 4700");
         assertThat(differences(file)).isEmpty();

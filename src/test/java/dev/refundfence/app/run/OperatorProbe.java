@@ -15,8 +15,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 /** The stack's two operators at the operator API, and what their tests must wait for. The first proposes, the second approves. */
 record OperatorProbe(Stack stack) {
 
-    private static final String HINTS =
-            "SELECT COUNT(*) FROM outflows o WHERE o.hint IS NOT NULL AND o.next_look_up_at IS NOT NULL AND NOT o.overdue";
+    private static final String HINTS = """
+            SELECT COUNT(*) FROM (SELECT scope, payment_id, overdue FROM outflows WHERE hint IS NOT NULL AND next_look_up_at IS NOT NULL
+                UNION ALL SELECT scope, payment_id, overdue FROM read_requests JOIN payments USING (provider, provider_account, provider_payment_id)
+            ) o WHERE NOT o.overdue""";
 
     Response get(String path) {
         return OrdersCaller.send(request(stack.operators().first(), path));

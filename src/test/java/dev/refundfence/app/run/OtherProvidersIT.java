@@ -169,8 +169,8 @@ class OtherProvidersIT {
                 () -> shop.updates.sql(stopped).param(SCOPE).query(Long.class).single() > 0);
         scene.tell(success.replace("\"reason\":\"\"", "\"reason\":\"Transaction Auto-recaptured\""));
 
-        assertThat(scene.outflows())
-                .containsExactlyInAnyOrder("refund reversed", "unexplained reported", "refund confirmed");
+        assertThat(scene.outflows()).containsExactlyInAnyOrder("refund reversed", "refund confirmed");
+        awaitCaseOfTheRead(scene);
         shop.await("its cancellation", "fixed-2", () -> shop.refunds().cancel("fixed-2") == Cancellation.CANCELLED);
         assertThat(scene.standIn().moved(scene.id)).isEmpty();
     }
@@ -186,8 +186,7 @@ class OtherProvidersIT {
         partly.tell(aMinuteLater(
                 adyen.event("PARTLY", partly.id, "ShopECOM", "", "1000", "EUR", "CHARGEBACK_REVERSED", "true")));
 
-        assertThat(List.of(early, partly))
-                .allSatisfy(scene -> assertThat(scene.outflows()).contains("unexplained reported"));
+        List.of(early, partly).forEach(OtherProvidersIT::awaitCaseOfTheRead);
     }
 
     @Test
@@ -199,7 +198,21 @@ class OtherProvidersIT {
 
         scene.tell(aMinuteLater(adyen.event("AFTERALL", scene.id, "ShopECOM", "", "3000", "EUR", "REFUND", "true")));
 
-        assertThat(scene.outflows()).contains("unexplained reported");
+        awaitCaseOfTheRead(scene);
+    }
+
+    /** Adyen cannot be read, so a report that asks for a read stops the payment's sends until operators have looked. */
+    private static void awaitCaseOfTheRead(Scene scene) {
+        String cases = "SELECT COUNT(*) FROM cases WHERE scope = ? AND payment_id = ? AND reason = 'payment_unread'";
+        shop.await(
+                "its case",
+                scene.name,
+                () -> shop.updates
+                                .sql(cases)
+                                .params(SCOPE, scene.name)
+                                .query(Long.class)
+                                .single()
+                        == 1);
     }
 
     /** Adyen dates its events to the second, and does not sign the date. */
@@ -335,7 +348,7 @@ class OtherProvidersIT {
             // The worst case: no list shows the refund, and Mollie has forgotten both the key and the duplicate.
             mollie.hideRefunds(scene.id, Integer.MAX_VALUE);
             mollie.passTime(Duration.ofMinutes(61));
-            shop.backdateFirstSend(scene.name, "61 MINUTE");
+            shop.backdateSends(scene.name, "61 MINUTE");
         });
 
         scene.ask(scene.name);

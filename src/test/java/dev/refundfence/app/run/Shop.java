@@ -194,6 +194,16 @@ final class Shop implements AutoCloseable {
                 .update();
     }
 
+    /** The same for every send of the refund, so that none can still arrive. */
+    void backdateSends(String operationKey, String ago) {
+        backdateFirstSend(operationKey, ago);
+        updates.sql(
+                        "UPDATE refund_attempts a JOIN refund_jobs j ON j.id = a.job_id SET a.called_at = a.called_at - INTERVAL "
+                                + ago + " WHERE j.scope = ? AND j.operation_key = ? AND a.kind = 'send'")
+                .params(scope, operationKey)
+                .update();
+    }
+
     /** Moves the retry times of all undelivered events into the past; {@code time} is an SQL interval. */
     void backdateEvents(String time) {
         // By id: an UPDATE through the index of due times can deadlock with the relay.

@@ -169,7 +169,7 @@ class StripeIT {
         takes("old");
         stripe.injectFaults("pi_old", Fault.REQUEST_IS_LOST);
         stripe.beforeAnswering(
-                "pi_old", () -> stripe.beforeAnswering("pi_old", () -> shop.backdateFirstSend("old", "1 DAY")));
+                "pi_old", () -> stripe.beforeAnswering("pi_old", () -> shop.backdateSends("old", "1 DAY")));
         asks("old");
 
         shop.awaitState("old", "manual_review");
@@ -185,7 +185,7 @@ class StripeIT {
         stripe.beforeAnswering("pi_older", () -> shop.allowSendsTo("stripe", false));
         asks("older");
         shop.awaitAttempt("older", "reconcile not_found");
-        shop.backdateFirstSend("older", "1 DAY");
+        shop.backdateSends("older", "1 DAY");
         shop.allowSendsTo("stripe", true);
 
         shop.awaitState("older", "manual_review");

@@ -9,6 +9,7 @@ import dev.refundfence.store.payment.LockedOutflow;
 import dev.refundfence.store.payment.LockedPayment;
 import dev.refundfence.store.payment.Origin;
 import dev.refundfence.store.payment.Outflows;
+import dev.refundfence.store.payment.PaymentReads;
 import org.jooq.DSLContext;
 
 /** Applies a settlement file's line about a dispute, in the caller's transaction. */
@@ -37,7 +38,7 @@ final class Chargebacks {
             // id.
             if (chargeback.status() == ReportedRefund.Status.FAILED
                     && !outflow.outflow().counts()) {
-                Outflows.readAgain(payment);
+                PaymentReads.request(payment);
             }
         }
         return saved;

@@ -34,6 +34,8 @@ import dev.refundfence.store.payment.LockedOutflow;
 import dev.refundfence.store.payment.LockedPayment;
 import dev.refundfence.store.payment.Origin;
 import dev.refundfence.store.payment.Outflows;
+import dev.refundfence.store.payment.Payment;
+import dev.refundfence.store.payment.PaymentReads;
 import dev.refundfence.store.payment.UnmatchedLines;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -212,6 +214,32 @@ public final class EvidenceInbox {
         }
     }
 
+    /**
+     * Takes a read's list as the proof of the succeeded refunds that were made outside, so that 300 of them need no 300 look-ups. It
+     * overrules no earlier proof, no decision of operators and no hint of a failure. Idempotent.
+     */
+    public void confirmListed(PaymentQuery query, ProviderContract contract, List<ProviderEvent> listed) {
+        var origin = new Origin(
+                query.provider(),
+                query.account(),
+                Outflow.Source.LOOKUP,
+                Origin.Grade.PROOF,
+                contract.isFailureFinal());
+        List<ProviderEvent> outside = listed.stream()
+                .filter(event -> ListedRefunds.isPaidOutside(event, query))
+                .toList();
+        List<ProviderEvent> news =
+                outside.isEmpty() ? outside : transactions.read(sql -> ListedRefunds.news(sql, origin, outside));
+        for (int from = 0; from < news.size(); from += LINES_AT_ONCE) {
+            List<ProviderEvent> part = news.subList(from, Math.min(from + LINES_AT_ONCE, news.size()));
+            transactions.write(sql -> {
+                LockedPayment.lock(sql, query.provider(), query.account(), List.of(query.providerPaymentId()));
+                part.forEach(event -> ListedRefunds.confirm(sql, origin, event));
+                return true;
+            });
+        }
+    }
+
     /** The provider's ids of the payment's refunds that count, or that the provider has ever shown. Reads without a lock. */
     public List<String> knownRefundIds(PaymentQuery payment) {
         return transactions.read(sql -> sql.select(OUTFLOWS.REFERENCE)
@@ -242,7 +270,13 @@ public final class EvidenceInbox {
 
     /** Counts a provider's word about a payment's money, if the payment is ours, until the payment has been read. */
     public void store(EvidenceSource source, PaymentHint hint) {
-        transactions.write(sql -> count(sql, source.origin(Outflow.Source.EVENT), hint));
+        transactions.write(sql -> {
+            // A total that equals our records writes nothing, so there is nothing to witness.
+            if (!count(sql, source.origin(Outflow.Source.EVENT), hint)) {
+                Transactions.skipHeartbeat(sql);
+            }
+            return true;
+        });
     }
 
     /** Counts a payment that was never collected as unexplained money, now or once it is registered, until operators decide. */
@@ -261,17 +295,23 @@ public final class EvidenceInbox {
         });
     }
 
-    // The read before a first send finds what was said about a payment before it was registered.
-    private static int count(DSLContext sql, Origin origin, PaymentHint hint) {
+    /** Returns whether anything was stored. */
+    private static boolean count(DSLContext sql, Origin origin, PaymentHint hint) {
         List<LockedPayment> payments =
                 LockedPayment.lock(sql, origin.provider(), origin.account(), hint.providerPaymentIds());
-        payments.forEach(payment -> Outflows.hint(payment, origin, hint));
-        // A provider whose webhooks are proof may have no such read.
+        boolean stored = false;
+        for (LockedPayment payment : payments) {
+            stored |= Outflows.hint(payment, origin, hint);
+        }
+        // The read before a first send finds what was said about a payment before it was registered. But a provider
+        // whose webhooks are proof may have no such read.
         if (payments.isEmpty() && origin.grade() == Origin.Grade.PROOF) {
             hint.providerPaymentIds()
-                    .forEach(id -> Outflows.readOnceRegistered(sql, origin.provider(), origin.account(), id));
+                    .forEach(id -> PaymentReads.requestOnceRegistered(
+                            sql, new Payment.At(origin.provider(), origin.account(), id)));
+            return true;
         }
-        return payments.size();
+        return stored;
     }
 
     /**
@@ -324,7 +364,17 @@ public final class EvidenceInbox {
             if (told == null) {
                 EvidenceRule.count(refund, outcome, event.reply(), origin);
             } else {
-                EvidenceRule.count(sql, refund, told, origin, outcome);
+                boolean isKnown =
+                        EvidenceRule.count(sql, refund, told, origin, outcome).isAsBefore();
+                // Most webhooks repeat a booked success. A failover that loses one loses nothing.
+                if (isKnown
+                        && refund.state().isClosed()
+                        && !refund.payment.row.touched()
+                        && event.reply().hint() == null
+                        && told.status() == ReportedRefund.Status.SUCCEEDED
+                        && origin.grade() == Origin.Grade.HINT) {
+                    Transactions.skipHeartbeat(sql);
+                }
             }
         }
         if (event.reply().hint() != null) {

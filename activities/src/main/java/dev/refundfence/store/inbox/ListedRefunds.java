@@ -4,17 +4,22 @@ import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.provider.PaymentHint;
+import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Outflow;
+import dev.refundfence.rules.OutflowStatus;
 import dev.refundfence.store.payment.Cases;
+import dev.refundfence.store.payment.LockedOutflow;
 import dev.refundfence.store.payment.LockedPayment;
 import dev.refundfence.store.payment.Origin;
 import dev.refundfence.store.payment.Outflows;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jooq.DSLContext;
@@ -76,5 +81,29 @@ final class ListedRefunds {
                                 .word()
                                 .equals(proven.get(event.refund().providerRefundId())))
                 .toList();
+    }
+
+    /** Whether the entry is a succeeded refund of this payment that has no key of ours. */
+    static boolean isPaidOutside(ProviderEvent event, PaymentQuery payment) {
+        ReportedRefund told = event.refund();
+        return told != null
+                && event.about().providerKey() == null
+                && told.status() == ReportedRefund.Status.SUCCEEDED
+                && told.providerPaymentIds().contains(payment.providerPaymentId());
+    }
+
+    /** Leaves an outflow to its own look-up if a proof, a hint of a failure, an operator or one of our refunds already has a say in it. */
+    static void confirm(DSLContext sql, Origin origin, ProviderEvent event) {
+        ReportedRefund told = Objects.requireNonNull(event.refund());
+        LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.REFUND, told.providerRefundId());
+        Outflow known = outflow.outflow();
+        OutflowStatus.Doubt hint = known.status().doubt();
+        boolean mayHaveFailed = hint != null && hint.says() == ReportedRefund.Status.FAILED;
+        if (known.status().proven() == null && !known.watched() && known.pays() == null && !mayHaveFailed) {
+            outflow.learn(told, origin, null);
+            outflow.save();
+            EvidenceInbox.appendUnmatched(
+                    sql, EvidenceInbox.source(origin, "outflow/" + UUID.randomUUID(), false), event);
+        }
     }
 }

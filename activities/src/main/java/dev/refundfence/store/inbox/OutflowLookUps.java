@@ -1,6 +1,5 @@
 package dev.refundfence.store.inbox;
 
-import static dev.refundfence.schema.Tables.DISPUTE_REPORTS;
 import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
@@ -23,8 +22,6 @@ import dev.refundfence.schema.tables.records.OutflowsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.TransactionResult;
-import dev.refundfence.store.database.DatabaseClock;
-import dev.refundfence.store.database.RollingScan;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.EvidenceRule;
 import dev.refundfence.store.job.Jobs;
@@ -35,22 +32,17 @@ import dev.refundfence.store.payment.LockedPayment;
 import dev.refundfence.store.payment.Origin;
 import dev.refundfence.store.payment.Outflows;
 import dev.refundfence.store.payment.Payment;
+import dev.refundfence.store.payment.PaymentReads;
 import dev.refundfence.store.payment.Payments;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import org.jooq.Condition;
 import org.jooq.DSLContext;
-import org.jooq.Field;
-import org.jooq.Record;
-import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -65,12 +57,16 @@ public final class OutflowLookUps {
 
     private final Transactions transactions;
     private final Duration lease;
-    private final Map<String, RollingScan> disputedByProvider = new ConcurrentHashMap<>();
 
     /** {@code lease}: how long no other claim is given, by the database's clock. */
     public OutflowLookUps(Transactions transactions, Duration lease) {
         this.transactions = transactions;
         this.lease = lease;
+    }
+
+    /** The reads of payments, under the same lease. */
+    public PaymentReads reads() {
+        return new PaymentReads(transactions, lease);
     }
 
     /**
@@ -85,51 +81,6 @@ public final class OutflowLookUps {
             long attempt,
             @Nullable Payment payment,
             @Nullable CallOrder order) {}
-
-    /**
-     * Makes a read due of each payment that has been disputed for {@code interval} without a report or a read, because the event
-     * that ends the dispute may be lost. Only for a provider whose payments can be read.
-     * Each call examines the next window of disputed payments.
-     */
-    public void recheckDisputes(String provider, String account, Duration interval) {
-        Field<Instant> longAgo = DatabaseClock.in(interval.negated());
-        Condition isDue = PAYMENTS.PROVIDER_ACCOUNT
-                .eq(account)
-                .and(DSL.select(DSL.coalesce(DSL.max(DISPUTE_REPORTS.RECEIVED_AT), PAYMENTS.CREATED_AT))
-                        .from(DISPUTE_REPORTS)
-                        .where(DISPUTE_REPORTS.PROVIDER.eq(provider), DISPUTE_REPORTS.PROVIDER_ACCOUNT.eq(account))
-                        .and(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID.eq(PAYMENTS.PROVIDER_PAYMENT_ID))
-                        .<Instant>asField()
-                        .lt(longAgo))
-                .andNotExists(DSL.selectOne()
-                        .from(OUTFLOWS)
-                        .where(Outflows.ofAccount(provider, account, Outflow.Kind.UNEXPLAINED))
-                        .and(OUTFLOWS.REFERENCE.eq(PAYMENTS.PROVIDER_PAYMENT_ID))
-                        .and(OUTFLOWS.NEXT_LOOK_UP_AT.isNotNull().or(OUTFLOWS.NOT_BEFORE.ge(longAgo))));
-        RollingScan disputed = disputedByProvider.computeIfAbsent(provider, OutflowLookUps::disputedPayments);
-        for (Record payment : transactions.read(sql -> disputed.next(sql, isDue, RollingScan.WINDOW))) {
-            transactions.write(sql -> {
-                Outflows.readAgain(
-                        LockedPayment.lockExisting(sql, payment.get(PAYMENTS.SCOPE), payment.get(PAYMENTS.PAYMENT_ID)));
-                return true;
-            });
-        }
-    }
-
-    private static RollingScan disputedPayments(String provider) {
-        return new RollingScan(
-                PAYMENTS.forceIndex("ix_payments_disputed"),
-                PAYMENTS.PROVIDER
-                        .eq(provider)
-                        .and(PAYMENTS.DISPUTED
-                                .isTrue()
-                                .or(PAYMENTS.DISPUTED.isFalse().and(PAYMENTS.DISPUTE_OPEN.isTrue()))),
-                List.of(
-                        PAYMENTS.DISPUTED.asc(),
-                        PAYMENTS.DISPUTE_OPEN.asc(),
-                        PAYMENTS.SCOPE.asc(),
-                        PAYMENTS.PAYMENT_ID.asc()));
-    }
 
     /** Claims a look-up that the dispatcher has admitted. Empty if it is no longer due, or if an open refund's own claims poll it. */
     public Optional<Claim> claim(long id, ProviderContract contract) {
@@ -244,7 +195,7 @@ public final class OutflowLookUps {
         if (mayReplaceAnother
                 || (total != null
                         && (total.minor() < books.refundedAtProvider() || books.unexplained(total.minor()) > 0))) {
-            Outflows.readAgain(payment);
+            PaymentReads.request(payment);
         }
     }
 
@@ -343,7 +294,7 @@ public final class OutflowLookUps {
     /** {@code unshown}: how the look-up ended; null if it showed the outflow. */
     private static void conclude(
             LockedOutflow outflow, OutflowStatus status, @Nullable ProviderOutcome unshown, ProviderContract contract) {
-        Duration retryAfter = unshown instanceof ProviderOutcome.NotSent notSent ? notSent.retryAfter() : null;
+
         boolean unanswered = unshown instanceof ProviderOutcome.NotSent
                 || (unshown instanceof ProviderOutcome.Unknown && !unshown.equals(ProviderOutcome.Unknown.NO_WAY));
         outflow.set(status);
@@ -357,8 +308,9 @@ public final class OutflowLookUps {
                         || !outflow.outflow().counts())
                 && outflow.now().isAfter(countedAt.plus(contract.timeLimits().pendingFor()));
         outflow.lookUpAgainAfter(
-                pointless || staysOrphan || givenUp ? null : status.pause(countedAt, contract, outflow.now()),
-                retryAfter == null ? Duration.ZERO : Collections.min(List.of(retryAfter, Backoff.LONGEST_ASKED_FOR)));
+                pointless || staysOrphan || givenUp
+                        ? null
+                        : Backoff.atLeastAsAsked(status.pause(countedAt, contract, outflow.now()), unshown));
     }
 
     private static Origin origin(OutflowsRecord row, boolean current, ProviderContract contract) {

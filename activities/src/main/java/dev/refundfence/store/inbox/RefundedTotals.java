@@ -12,6 +12,7 @@ import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.evidence.NewObservation;
 import dev.refundfence.store.job.EvidenceRule;
 import dev.refundfence.store.job.LockOuts;
 import dev.refundfence.store.payment.LockedPayment;
@@ -61,9 +62,12 @@ public final class RefundedTotals {
             boolean namesAll =
                     named.values().stream().mapToLong(Long::longValue).sum() == rise
                             && named.keySet().stream().noneMatch(id -> isDismissed(books, id));
-            String nameless =
-                    Outflow.DIFFERENCE_PREFIX + UUID.randomUUID().toString().substring(0, NAME_LENGTH);
-            (namesAll ? named : Map.of(nameless, rise)).forEach((id, minor) -> add(sql, payment, id, minor, total));
+            if (namesAll) {
+                named.forEach((id, minor) -> add(sql, payment, Outflow.Source.LOOKUP, id, minor, total));
+            } else {
+                String name = "difference-" + UUID.randomUUID().toString().substring(0, NAME_LENGTH);
+                add(sql, payment, Outflow.Source.TOTAL, name, rise, total);
+            }
             return TransactionResult.commit(true);
         });
     }
@@ -73,16 +77,22 @@ public final class RefundedTotals {
         return books.outflows().stream().anyMatch(outflow -> outflow.reference().equals(id) && !outflow.counts());
     }
 
-    private static void add(DSLContext sql, PaymentsRecord payment, String id, long minor, RefundedTotal total) {
+    private static void add(
+            DSLContext sql, PaymentsRecord payment, Outflow.Source source, String id, long minor, RefundedTotal total) {
         var amount = new Money(minor, payment.getCurrency());
         var told = new ReportedRefund(
                 id, List.of(payment.getProviderPaymentId()), amount, ReportedRefund.Status.SUCCEEDED);
-        var origin = new Origin(
-                payment.getProvider(), payment.getProviderAccount(), Outflow.Source.LOOKUP, Origin.Grade.CURRENT, true);
+        var origin =
+                new Origin(payment.getProvider(), payment.getProviderAccount(), source, Origin.Grade.CURRENT, true);
         EvidenceRule.count(sql, null, told, origin, told.outcome());
         EvidenceInbox.appendUnmatched(
                 sql,
-                EvidenceInbox.source(origin, "outflow/" + UUID.randomUUID(), false),
+                new NewObservation.Source(
+                        origin.provider(),
+                        origin.account(),
+                        Outflow.Source.LOOKUP.word(),
+                        "outflow/" + UUID.randomUUID(),
+                        false),
                 new ProviderEvent(
                         id,
                         new ProviderEvent.About(null, id),

@@ -30,6 +30,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -40,6 +41,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jooq.DSLContext;
 import org.jooq.Field;
+import org.jooq.SortOrder;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -65,9 +67,6 @@ public final class Admissions {
 
     // While nothing waits, each instance holds the permits of this many seconds, so that admitAtOnce needs no SQL.
     private static final double RESERVE_SECONDS = 0.2;
-
-    // A provider that has refused the look-up of one outflow would refuse the next ones too.
-    private static final Duration REST_AFTER_REFUSAL = Duration.ofSeconds(5);
 
     private static final String LIMITS = """
             SELECT l.provider, UTC_TIMESTAMP(6) AS db_now, l.paid_until, c.calls_per_second, c.sends_paused, c.locked_until
@@ -103,8 +102,22 @@ public final class Admissions {
     public record Refund(long jobId, RefundRequest request, Permits permits, long attempt, boolean ranOut)
             implements Work {}
 
-    /** An outflow to look up. Report the end with {@link #lookedUp}. */
-    public record OutflowLookUp(long outflowId, Permits permits) implements Work {}
+    /**
+     * An outflow to look up, or a payment to read. Report the end with {@link #lookedUp}.
+     *
+     * @param outflowId null for a read of the payment
+     * @param scope null, like {@code paymentId}, for an outflow whose payment is not known
+     */
+    public record LookUp(
+            @Nullable Long outflowId,
+            @Nullable String scope,
+            @Nullable String paymentId,
+            Permits permits) implements Work {
+        /** Each subject has one look-up at a time, so that a payment with 300 due outflows takes one turn. */
+        String subject() {
+            return scope == null ? String.valueOf(outflowId) : scope + "/" + paymentId;
+        }
+    }
 
     /** {@code timeout}: how long an admission waits for its claim. {@code databaseAllowsSends} must not block. */
     public Admissions(
@@ -124,7 +137,7 @@ public final class Admissions {
     private static final class Provider {
         final Account account;
         final WorkQueue.RoundRobin turns = new WorkQueue.RoundRobin();
-        final Set<Long> outflowsInFlight = ConcurrentHashMap.newKeySet();
+        final Set<String> subjectsInFlight = ConcurrentHashMap.newKeySet();
         // How many new refunds may skip the queue until the next round; zero or less while others wait.
         final AtomicInteger placesAtOnce = new AtomicInteger();
         boolean takesNewestOutflows;
@@ -283,8 +296,8 @@ public final class Admissions {
                     takesSends && choice.waiting.isEmpty() && !limit.lockedOut() && choice.unclaimed.leaveRoom(shared);
             provider.placesAtOnce.set(isFree ? MOST_UNCLAIMED - choice.unclaimed.count() : 0);
             for (Work work : choice.admitted) {
-                if (work instanceof OutflowLookUp lookUp) {
-                    provider.outflowsInFlight.add(lookUp.outflowId());
+                if (work instanceof LookUp lookUp) {
+                    provider.subjectsInFlight.add(lookUp.subject());
                 }
             }
             return choice.admitted;
@@ -338,7 +351,7 @@ public final class Admissions {
             final List<WorkQueue> waiting = new ArrayList<>(due);
             TokenBucket bucket;
             Unclaimed unclaimed = unclaimedBefore;
-            int outflowLookUps = provider.outflowsInFlight.size();
+            int outflowLookUps = provider.subjectsInFlight.size();
 
             Choice(TokenBucket bucket) {
                 this.bucket = bucket;
@@ -378,7 +391,7 @@ public final class Admissions {
                 bucket = bucket.minus(work.permits().count());
                 switch (work) {
                     case Refund refund -> unclaimed = unclaimed.plus(refund.permits());
-                    case OutflowLookUp lookUp -> outflowLookUps++;
+                    case LookUp lookUp -> outflowLookUps++;
                 }
             }
 
@@ -386,7 +399,7 @@ public final class Admissions {
             private List<Work> page(DSLContext sql, WorkQueue queue) {
                 double room = queue.lane() == Lane.NO_CALL ? MOST_UNCLAIMED : bucket.permits() + 1;
                 int size = (int) Math.min(room, MOST_UNCLAIMED) + 1;
-                return queue.isOfOutflows() ? outflows(sql, queue, size) : refunds(sql, queue, size);
+                return queue.isOfOutflows() ? lookUps(sql, queue, size) : refunds(sql, queue, size);
             }
         }
 
@@ -439,19 +452,36 @@ public final class Admissions {
          * The newest first in one round and the oldest in the next. So the look-ups for a large settlement file do not delay
          * the one for a new webhook, and a stream of webhooks does not starve the file's.
          */
-        private List<Work> outflows(DSLContext sql, WorkQueue queue, int size) {
+        private List<Work> lookUps(DSLContext sql, WorkQueue queue, int size) {
             provider.takesNewestOutflows = !provider.takesNewestOutflows;
-            return sql.select(OUTFLOWS.ID)
+            SortOrder order = provider.takesNewestOutflows ? SortOrder.DESC : SortOrder.ASC;
+            List<String> busy = List.copyOf(provider.subjectsInFlight);
+            Field<String> slash = DSL.inline("/");
+            var outflows = DSL.select(OUTFLOWS.ID, OUTFLOWS.SCOPE, OUTFLOWS.PAYMENT_ID, OUTFLOWS.NEXT_LOOK_UP_AT)
                     .from(OUTFLOWS.forceIndex("ix_outflows_due"))
                     .where(OUTFLOWS.PROVIDER.eq(name), OUTFLOWS.PROVIDER_ACCOUNT.eq(queue.account()))
                     .and(OUTFLOWS.NEXT_LOOK_UP_AT.le(limit.now()))
-                    .and(OUTFLOWS.ID.notIn(List.copyOf(provider.outflowsInFlight)))
-                    .orderBy(
-                            provider.takesNewestOutflows
-                                    ? OUTFLOWS.NEXT_LOOK_UP_AT.desc()
-                                    : OUTFLOWS.NEXT_LOOK_UP_AT.asc())
-                    .limit(size)
-                    .fetch(row -> new OutflowLookUp(row.value1(), new Permits(name, 1)));
+                    .and(DSL.field(
+                                    "COALESCE({0}, {1})",
+                                    String.class, DSL.concat(OUTFLOWS.SCOPE, slash, OUTFLOWS.PAYMENT_ID), OUTFLOWS.ID)
+                            .notIn(busy))
+                    .orderBy(OUTFLOWS.NEXT_LOOK_UP_AT.sort(order))
+                    .limit(size);
+            var reads = DSL.select(
+                            DSL.inline(null, OUTFLOWS.ID), PAYMENTS.SCOPE, PAYMENTS.PAYMENT_ID, PAYMENTS.READ_DUE_AT)
+                    .from(PAYMENTS.forceIndex("ix_payments_read_due"))
+                    .where(PAYMENTS.PROVIDER.eq(name), PAYMENTS.PROVIDER_ACCOUNT.eq(queue.account()))
+                    .and(PAYMENTS.READ_DUE_AT.le(limit.now()))
+                    .and(DSL.concat(PAYMENTS.SCOPE, slash, PAYMENTS.PAYMENT_ID).notIn(busy))
+                    .orderBy(PAYMENTS.READ_DUE_AT.sort(order))
+                    .limit(size);
+            Map<String, Work> firstOfEach = new LinkedHashMap<>();
+            for (var row :
+                    sql.fetch(outflows.unionAll(reads).orderBy(DSL.inline(4).sort(order)))) {
+                var lookUp = new LookUp(row.value1(), row.value2(), row.value3(), new Permits(name, 1));
+                firstOfEach.putIfAbsent(lookUp.subject(), lookUp);
+            }
+            return List.copyOf(firstOfEach.values());
         }
     }
 
@@ -464,14 +494,14 @@ public final class Admissions {
                 REFUND_JOBS.ATTEMPT.eq(refund.attempt())));
     }
 
-    /** Reports that an admitted look-up has ended. {@code refused}: whether the provider has refused our credentials or asked us to wait. */
-    public void lookedUp(OutflowLookUp lookUp, boolean refused) {
+    /** Reports that an admitted look-up has ended. The provider's other look-ups wait for {@code rest}, which may be zero. */
+    public void lookedUp(LookUp lookUp, Duration rest) {
         Provider provider =
                 Objects.requireNonNull(providers.get(lookUp.permits().provider()));
-        if (refused) {
-            provider.outflowsRestUntil = System.nanoTime() + REST_AFTER_REFUSAL.toNanos();
+        if (rest.isPositive()) {
+            provider.outflowsRestUntil = System.nanoTime() + rest.toNanos();
         }
-        provider.outflowsInFlight.remove(lookUp.outflowId());
+        provider.subjectsInFlight.remove(lookUp.subject());
     }
 
     /**

@@ -16,7 +16,6 @@ import dev.refundfence.rules.SendFacts;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -28,9 +27,14 @@ final class CallFacts {
     /**
      * @param contract null if this process is not configured for the refund's account
      * @param beginWithin how long after its claim a call may begin
+     * @param readVersion the payment's before {@code read} began. The read counts only if that is unchanged
      */
     static SendFacts read(
-            LockedRefund refund, @Nullable ProviderContract contract, Duration beginWithin, PaymentRead read) {
+            LockedRefund refund,
+            @Nullable ProviderContract contract,
+            Duration beginWithin,
+            PaymentRead read,
+            long readVersion) {
         RefundJobsRecord row = refund.row;
         RefundHistory history = refund.history();
         RefundFacts facts = history.facts(row);
@@ -60,13 +64,9 @@ final class CallFacts {
                         isSend && contract != null
                                 ? UnplacedRefunds.ofSend(refund, contract, claim.claimedAt())
                                 : SendFacts.Unplaced.NONE,
-                        hasMissedADispute(refund, claim, read) ? PaymentRead.NONE : read));
-    }
-
-    /** Whether the caller has cleared the flag since the claim. That dispute may be newer than the read, and open or lost. */
-    private static boolean hasMissedADispute(LockedRefund refund, RefundFacts.Call claim, PaymentRead read) {
-        Instant clearedAt = refund.payment.row.getDisputeClearedAt();
-        return clearedAt != null && read instanceof PaymentRead.Shown && clearedAt.isAfter(claim.claimedAt());
+                        read instanceof PaymentRead.Shown && readVersion != refund.payment.row.getReadVersion()
+                                ? PaymentRead.NONE
+                                : read));
     }
 
     /** The causes of the reviews that operators answered with a send. Such a send overrules no cause that they were not shown. */

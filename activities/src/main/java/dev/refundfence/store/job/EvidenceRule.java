@@ -28,6 +28,7 @@ import dev.refundfence.store.payment.LockedOutflow;
 import dev.refundfence.store.payment.LockedPayment;
 import dev.refundfence.store.payment.Origin;
 import dev.refundfence.store.payment.Outflows;
+import dev.refundfence.store.payment.PaymentReads;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -90,10 +91,10 @@ public final class EvidenceRule {
         }
         if (origin.grade() == Origin.Grade.PROOF && origin.source() == Outflow.Source.EVENT) {
             if (refusedAndPaid) {
-                Outflows.readAgain(Objects.requireNonNull(refund).payment);
+                PaymentReads.request(Objects.requireNonNull(refund).payment);
             } else if (isPaidAfterItsFailure(outflow.row(), told)) {
                 LockedPayment.lock(sql, origin.provider(), origin.account(), told.providerPaymentIds())
-                        .forEach(Outflows::readAgain);
+                        .forEach(PaymentReads::request);
             }
         }
         return outflow;
@@ -231,8 +232,8 @@ public final class EvidenceRule {
     }
 
     /**
-     * Whether a repeated report is news: nobody doubts the refund, and the provider has proven nothing, or an end that may change and that
-     * the report denies. Or operators have given it another amount since. Reads without a lock.
+     * Whether a repeated entry of a list is news: nobody doubts the refund, and the provider has proven nothing, or an end that the entry
+     * denies. Or operators have given it another amount since. Reads without a lock.
      */
     public static boolean isNewsAgain(DSLContext sql, Origin origin, ReportedRefund told) {
         OutflowsRecord row = Outflows.findRefund(sql, origin.provider(), origin.account(), told.providerRefundId());
@@ -246,9 +247,7 @@ public final class EvidenceRule {
                     && !told.amount().equals(Outflows.of(row).amount());
         }
         ReportedRefund.Status proven = Outflows.of(row).status().proven();
-        boolean mayChange = proven == ReportedRefund.Status.SUCCEEDED
-                || (proven == ReportedRefund.Status.FAILED && !origin.failureIsFinal());
-        return proven == null || (mayChange && told.status() != proven);
+        return proven == null || (proven != ReportedRefund.Status.PENDING && told.status() != proven);
     }
 
     private static void makeDue(LockedRefund refund) {

@@ -32,7 +32,6 @@ import dev.refundfence.store.evidence.NewObservation;
 import dev.refundfence.store.evidence.ObservationLog;
 import dev.refundfence.store.evidence.OutcomeColumns;
 import dev.refundfence.store.payment.Origin;
-import dev.refundfence.store.payment.Outflows;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -78,7 +77,7 @@ public final class FencedCalls {
 
     /** Begin-call without a read of the payment. */
     public BeginAnswer begin(Fence fence, NextAction kind, Function<CallOrder, @Nullable String> request) {
-        return begin(fence, kind, PaymentRead.NONE, request);
+        return begin(fence, kind, PaymentRead.NONE, 0, request);
     }
 
     /**
@@ -87,12 +86,17 @@ public final class FencedCalls {
      *
      * <p>After {@code ReadFirst} nothing is stored. The caller reads the payment at the provider, and begins again with the answer.
      *
+     * @param readVersion as in the {@code ReadFirst} that asked for {@code read}
      * @param request renders the request text; must be pure. Returns null if the stored request does not match the
      *     order
      * @throws IllegalStateException if the claim was granted for the other kind of call
      */
     public BeginAnswer begin(
-            Fence fence, NextAction kind, PaymentRead read, Function<CallOrder, @Nullable String> request) {
+            Fence fence,
+            NextAction kind,
+            PaymentRead read,
+            long readVersion,
+            Function<CallOrder, @Nullable String> request) {
         BeginAnswer answer = transactions.run(sql -> {
             LockedRefund refund = LockedRefund.lock(sql, fence);
             if (refund == null) {
@@ -106,15 +110,13 @@ public final class FencedCalls {
             if (claim.calledAt() != null) {
                 return TransactionResult.rollBack(new BeginAnswer.AlreadyBegun());
             }
-            SendFacts facts = CallFacts.read(refund, contract(refund.row), beginWithin, read);
+            SendFacts facts = CallFacts.read(refund, contract(refund.row), beginWithin, read, readVersion);
             Refused refusal = SendRules.stop(facts);
             if (refusal != null && refusal.reason() == StopReason.PAYMENT_UNREAD && read.equals(PaymentRead.NONE)) {
                 return TransactionResult.rollBack(new BeginAnswer.ReadFirst(
-                        CallFacts.query(refund, facts.payment().unplaced())));
+                        CallFacts.query(refund, facts.payment().unplaced()), refund.payment.row.getReadVersion()));
             }
-            if (refusal != null && refusal.reason() == StopReason.OTHER_MONEY_UNCONFIRMED) {
-                Outflows.hurry(sql, refund.books().awaited());
-            }
+
             if (refusal == null && kind == NextAction.SEND) {
                 refusal = prepareSend(refund, read, request);
             }

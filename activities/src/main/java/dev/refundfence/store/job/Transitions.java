@@ -13,7 +13,7 @@ import dev.refundfence.store.database.Witnesses;
 import dev.refundfence.store.outbox.RefundEvent;
 import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.payment.LockedPayment;
-import dev.refundfence.store.payment.Outflows;
+import dev.refundfence.store.payment.PaymentReads;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -102,7 +102,7 @@ public final class Transitions {
             Holds.update(refund.payment);
             // No read could count a rise while this refund had the turn, and its request may still be carried out.
             if (transition.to() != RefundState.SUCCEEDED && history.maySendHavePaid()) {
-                Outflows.keepReading(refund.payment);
+                PaymentReads.request(refund.payment);
             }
         }
     }

@@ -13,7 +13,7 @@ import java.util.Objects;
 import org.jooq.DSLContext;
 
 /**
- * One caller's refunds in one lane of a merchant account, or that account's look-ups of outflows.
+ * One caller's refunds in one lane of a merchant account, or that account's look-ups of outflows and reads of payments.
  *
  * @param scope the caller; empty for outflows
  * @param firstDueAt when its first entry is due, by the database's clock
@@ -24,8 +24,12 @@ public record WorkQueue(String provider, String account, Lane lane, String scope
     private static final String HEADS = """
             SELECT provider, provider_account, lane, scope, MIN(due_at) AS due_at
             FROM refund_jobs FORCE INDEX (ix_refund_jobs_queue) GROUP BY provider, provider_account, lane, scope
-            UNION ALL SELECT provider, provider_account, 'look_up', '', MIN(next_look_up_at)
-            FROM outflows FORCE INDEX (ix_outflows_due) GROUP BY provider, provider_account""";
+            UNION ALL SELECT provider, provider_account, 'look_up', '', MIN(due_at) FROM (
+                SELECT provider, provider_account, MIN(next_look_up_at) AS due_at
+                FROM outflows FORCE INDEX (ix_outflows_due) GROUP BY provider, provider_account
+                UNION ALL SELECT provider, provider_account, MIN(read_due_at)
+                FROM payments FORCE INDEX (ix_payments_read_due) GROUP BY provider, provider_account
+            ) look_ups GROUP BY provider, provider_account""";
 
     /** All queues that are not empty. */
     public static List<WorkQueue> readAll(DSLContext sql) {

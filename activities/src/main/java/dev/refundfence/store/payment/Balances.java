@@ -216,10 +216,11 @@ public final class Balances {
                 .collect(Collectors.toMap(
                         PaymentsRecord::getPaymentId,
                         payment -> books(
-                                payment,
-                                refunds.getOrDefault(payment.getPaymentId(), List.of()),
-                                outflows.getOrDefault(payment.getPaymentId(), List.of()),
-                                answers.getOrDefault(payment.getPaymentId(), List.of()))));
+                                        payment,
+                                        refunds.getOrDefault(payment.getPaymentId(), List.of()),
+                                        outflows.getOrDefault(payment.getPaymentId(), List.of()),
+                                        answers.getOrDefault(payment.getPaymentId(), List.of()))
+                                .with(PaymentReads.needed(sql, payment))));
     }
 
     /** What the refund's caller last heard that the provider has paid, even if it came back; null if nothing. */

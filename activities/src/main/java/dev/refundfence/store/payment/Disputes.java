@@ -83,7 +83,7 @@ public final class Disputes {
         Long storedMinor = Objects.requireNonNull(find(reports, event.status())).getAmountMinor();
         if (event.amount() != null
                 && !Objects.equals(storedMinor, event.amount().minor())) {
-            Outflows.readAgain(payment);
+            PaymentReads.request(payment);
         }
         return booked;
     }
@@ -104,7 +104,7 @@ public final class Disputes {
         }
         outflow.learn(new ReportedRefund(line.providerRefundId(), ids, line.amount(), line.status()), origin, null);
         // The line's id may be the mistake, and its payment the truth.
-        Outflows.readIfPassedOver(sql, outflow.row(), line.providerPaymentIds());
+        PaymentReads.requestIfPassedOver(sql, outflow.row(), line.providerPaymentIds());
     }
 
     /** A payment has at most two ids, and a line may have one of them beside the id of another payment. */
@@ -150,7 +150,7 @@ public final class Disputes {
                         || (shown.status() == Status.WON && sql.fetchExists(OUTFLOWS, confirmedAgainstAWin)))) {
             return false;
         }
-        Outflows.readAgain(payment);
+        PaymentReads.request(payment);
         return true;
     }
 
@@ -243,7 +243,7 @@ public final class Disputes {
         // A late event or a slow read of a win may be older than a second chargeback that a file has shown.
         boolean freesMoney = moved && status == Status.WON;
         if (status != dispute.status() || overturns || freesMoney || (!shown && DisputeReports.isUnclear(reports))) {
-            Outflows.readAgain(payment);
+            PaymentReads.request(payment);
         }
     }
 
@@ -267,7 +267,7 @@ public final class Disputes {
             disputes.forEach(reports -> book(sql, payment, reports, false));
             // Only a read can tell whether such an old result is the last word.
             if (disputes.stream().anyMatch(reports -> !is(deciding(reports), Status.OPEN))) {
-                Outflows.readAgain(payment);
+                PaymentReads.request(payment);
             }
         }
         return !disputes.isEmpty();

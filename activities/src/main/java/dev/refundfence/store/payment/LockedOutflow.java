@@ -10,14 +10,12 @@ import dev.refundfence.rules.OutflowStatus;
 import dev.refundfence.schema.tables.records.OutflowsRecord;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.PlainSql;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import org.jooq.DSLContext;
@@ -152,8 +150,8 @@ public final class LockedOutflow {
             Money stored = outflow().amount();
             if (status.proven() == null) {
                 add(told, origin, job);
-                Outflows.readIfPassedOver(sql, row, namedBefore);
-                Outflows.readIfPassedOver(sql, row, refutable ? told.providerPaymentIds() : List.of());
+                PaymentReads.requestIfPassedOver(sql, row, namedBefore);
+                PaymentReads.requestIfPassedOver(sql, row, refutable ? told.providerPaymentIds() : List.of());
             }
             // What operators have confirmed was about another payment or amount, so the hint does not agree with it.
             boolean differs = !paymentOf(before).equals(paymentOf(row))
@@ -164,7 +162,7 @@ public final class LockedOutflow {
             return true;
         }
         place(told.providerPaymentIds(), job, true);
-        Outflows.readIfPassedOver(sql, row, namedBefore);
+        PaymentReads.requestIfPassedOver(sql, row, namedBefore);
         if (told.amount() != null) {
             setAmount(told.amount());
         }
@@ -287,10 +285,6 @@ public final class LockedOutflow {
             payNone();
             row.setScope(payment == null ? null : payment.getScope());
             row.setPaymentId(payment == null ? null : payment.getPaymentId());
-            // As an orphan it only asks for a read. Without an amount it would count as the whole payment.
-            if (payment != null && outflow().kind() == Outflow.Kind.UNEXPLAINED) {
-                setAmount(new Money(0, payment.getCurrency()));
-            }
         }
     }
 
@@ -344,11 +338,11 @@ public final class LockedOutflow {
         Outflows.store(row, status);
     }
 
-    /** Ends a look-up: the next one is due after {@code wait} if one is needed, and none before {@code retryAfter}. */
-    public void lookUpAgainAfter(@Nullable Duration wait, Duration retryAfter) {
+    /** Ends a look-up. The next one is due after {@code wait} if one is needed; null for none. */
+    public void lookUpAgainAfter(@Nullable Duration wait) {
         hinted = false;
-        row.setNotBefore(now.plus(retryAfter));
-        row.setNextLookUpAt(wait == null ? null : now.plus(Collections.max(List.of(wait, retryAfter))));
+
+        row.setNextLookUpAt(wait == null ? null : now.plus(wait));
     }
 
     /** Raises the fence, and keeps other look-ups away for {@code lease}. */
@@ -379,7 +373,7 @@ public final class LockedOutflow {
         boolean moved = !paymentOf(before).equals(paymentOf(row));
         boolean changed = moved
                 || !was.facts().equals(is.facts())
-                || was.isDismissedButInDoubt() != is.isDismissedButInDoubt()
+                || was.isReversedButInDoubt() != is.isReversedButInDoubt()
                 || was.status().isOverdue() != is.status().isOverdue()
                 || (isEarlier(was, is)
                         && (row.getBookedAt() == null
@@ -388,8 +382,8 @@ public final class LockedOutflow {
         // What operators said about it before does not cover another payment or amount.
         boolean isNew = moved
                 || (was.isConfirmed() && was.amount() != null && !was.amount().equals(is.amount()));
-        // Each new reason to watch a payment starts the time of its polling again.
-        if (is.counts() && (!was.counts() || isNew || (hinted && is.isPollOfPayment()))) {
+
+        if (is.counts() && (!was.counts() || isNew)) {
             row.setCountedAt(now);
             row.setReversedAt(null);
         }
@@ -403,7 +397,7 @@ public final class LockedOutflow {
         if (!is.needsLookUp() || !mayBeOurs()) {
             row.setNextLookUpAt(null);
         } else if (hinted || moved || (wasIdle && (changed || !was.needsLookUp()))) {
-            row.setNextLookUpAt(now.plus(DatabaseClock.between(now, row.getNotBefore())));
+            row.setNextLookUpAt(now);
         }
         // The new attempt fences a look-up that is under way, because its reply may be older than this change.
         if (changed || hinted) {
@@ -445,6 +439,11 @@ public final class LockedOutflow {
         if (time != null && time.isBefore(Objects.requireNonNullElse(row.getMadeBy(), now))) {
             row.setMadeBy(time);
         }
+    }
+
+    /** Whether nothing has changed but the time by which it was made. */
+    public boolean isAsBefore() {
+        return row.getAttempt().equals(before.getAttempt());
     }
 
     /** Whether {@link #save} has stopped it from counting as confirmed. */

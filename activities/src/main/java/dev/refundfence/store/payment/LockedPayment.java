@@ -237,6 +237,7 @@ public final class LockedPayment {
             needsRecount = false;
             books = row.getPlain() ? null : all;
         }
+        PaymentReads.pollWhileDisputed(this);
         if (row.touched()) {
             List<@Nullable Object> values = new ArrayList<>();
             String text = "UPDATE payments" + PlainSql.assignments(values, row) + " WHERE scope = ? AND payment_id = ?";

@@ -24,4 +24,9 @@ public record Origin(String provider, String account, Outflow.Source source, Gra
     public Origin asHint() {
         return new Origin(provider, account, source, Grade.HINT, failureIsFinal);
     }
+
+    /** The same origin with a more exact source. */
+    Origin as(Outflow.Source exact) {
+        return new Origin(provider, account, exact, grade, failureIsFinal);
+    }
 }

@@ -15,7 +15,6 @@ import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.schema.tables.records.OutflowsRecord;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.store.database.DatabaseClock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -84,7 +83,7 @@ public final class Outflows {
                         ofPayment(row.getScope(), row.getPaymentId())
                                 .and(OUTFLOWS.KIND.eq(Outflow.Kind.UNEXPLAINED.word()))
                                 .and(OUTFLOWS.STATE.ne(Outflow.State.REVERSED.word()))
-                                .and(OUTFLOWS.AMOUNT_MINOR.gt(0L)));
+                                .and(OUTFLOWS.AMOUNT_MINOR.isNotNull()));
     }
 
     /** Whether a file names the payment by one id only. It may be registered under another, which a look-up shows. */
@@ -106,7 +105,6 @@ public final class Outflows {
                         row.getHintRefutable(),
                         row.getHintedAt(),
                         row.getDenials(),
-                        row.getFirstDeniedAt(),
                         row.getOverdue());
         return new Outflow(
                 row.getId(),
@@ -137,7 +135,7 @@ public final class Outflows {
         row.setHintRefutable(doubt != null && doubt.refutable());
         row.setHintedAt(doubt == null ? null : doubt.since());
         row.setDenials(doubt == null ? 0 : doubt.denials());
-        row.setFirstDeniedAt(doubt == null ? null : doubt.firstDeniedAt());
+
         row.setOverdue(doubt != null && doubt.overdue());
     }
 
@@ -147,15 +145,6 @@ public final class Outflows {
                 .setNull(OUTFLOWS.BOOKED_AT)
                 .where(ofPayment(job.getScope(), job.getPaymentId()), OUTFLOWS.JOB_ID.eq(job.getId()))
                 .and(OUTFLOWS.BOOKED_AT.isNotNull())
-                .execute();
-    }
-
-    /** Puts the due look-ups of these outflows first, because a send waits for them. */
-    public static void hurry(DSLContext sql, List<Outflow> awaited) {
-        sql.update(OUTFLOWS)
-                .set(OUTFLOWS.NEXT_LOOK_UP_AT, DatabaseClock.NOW)
-                .where(OUTFLOWS.ID.in(awaited.stream().map(Outflow::id).toList()))
-                .and(OUTFLOWS.NEXT_LOOK_UP_AT.lt(DatabaseClock.NOW))
                 .execute();
     }
 
@@ -171,68 +160,56 @@ public final class Outflows {
         }
     }
 
-    /** Makes a read of the payment due, without counting any money. */
-    public static void readAgain(LockedPayment payment) {
-        read(payment.sql, payment.row, payment.row.getProviderPaymentId());
-    }
-
-    /** As {@link #readAgain}, and further reads follow until the contract's {@code pending-for} has passed. */
-    public static void keepReading(LockedPayment payment) {
-        read(payment.sql, payment.row, Outflow.pollReference(payment.row.getProviderPaymentId()));
-    }
-
-    private static void read(DSLContext sql, PaymentsRecord payment, String reference) {
-        var origin = new Origin(
-                payment.getProvider(), payment.getProviderAccount(), Outflow.Source.LOOKUP, Origin.Grade.HINT, true);
-        count(sql, origin, payment, reference, new Money(0, payment.getCurrency()));
-    }
-
-    /**
-     * An unproven outflow counts on one payment, although reports may name two. If these ids are of a payment that does not have
-     * it, a read of that payment is due: now, or when it is registered.
+    /** Counts the part of a provider's word about a payment that our records lack. If they lack nothing, the payment is only read.
+     * Returns false if nothing was stored but the time of a read.
      */
-    static void readIfPassedOver(DSLContext sql, OutflowsRecord row, List<String> providerPaymentIds) {
-        if (providerPaymentIds.isEmpty()) {
-            return;
-        }
-        List<LockedPayment> named =
-                LockedPayment.lock(sql, row.getProvider(), row.getProviderAccount(), providerPaymentIds);
-        named.stream()
-                .filter(payment -> !(payment.row.getScope().equals(row.getScope())
-                        && payment.row.getPaymentId().equals(row.getPaymentId())))
-                .forEach(Outflows::readAgain);
-        if (named.isEmpty()) {
-            providerPaymentIds.stream()
-                    .filter(id -> !paymentIds(row).contains(id))
-                    .forEach(id -> readOnceRegistered(sql, row.getProvider(), row.getProviderAccount(), id));
-        }
-    }
-
-    /** Stores unexplained money of no amount as an orphan, which a registration of that payment adopts. */
-    public static void readOnceRegistered(DSLContext sql, String provider, String account, String providerPaymentId) {
-        var origin = new Origin(provider, account, Outflow.Source.LOOKUP, Origin.Grade.HINT, true);
-        LockedOutflow unexplained = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.UNEXPLAINED, providerPaymentId);
-        unexplained.learn(
-                new ReportedRefund(providerPaymentId, List.of(providerPaymentId), null, Status.UNKNOWN), origin, null);
-        unexplained.save();
-    }
-
-    /** Counts a provider's word about a payment, and makes the read of that payment due. */
-    public static void hint(LockedPayment locked, Origin origin, PaymentHint hint) {
+    public static boolean hint(LockedPayment locked, Origin origin, PaymentHint hint) {
         PaymentsRecord payment = locked.row;
         Money total = hint.refunded();
         Money unexplained = total;
         if (total != null && total.currency().equals(payment.getCurrency())) {
-            PaymentBooks books = locked.books();
-            // A lower total may hide a return, and so may an equal one beside a new refund, and zero may be a refund
-            // that was taken for a released rest.
-            if (total.minor() > 0 && total.minor() == books.refundedAtProvider() && !books.expectsAChange()) {
-                return;
+            if (isEcho(locked, total.minor())) {
+                return false;
             }
-            unexplained = new Money(Math.min(books.unexplained(total.minor()), Money.MAX_MINOR), total.currency());
+            unexplained =
+                    new Money(Math.min(locked.books().unexplained(total.minor()), Money.MAX_MINOR), total.currency());
+        }
+        // A lower total may hide a return, and so may an equal one beside a new refund.
+        if (unexplained != null && unexplained.minor() == 0) {
+            PaymentReads.request(locked);
+            return true;
         }
         String reference = Outflow.unexplainedReference(payment.getProviderPaymentId(), hint.disputeId());
-        count(locked.sql, origin, payment, reference, unexplained);
+        count(
+                locked.sql,
+                hint.disputeId() == null ? origin : origin.as(Outflow.Source.BANK),
+                payment,
+                reference,
+                unexplained);
+        return true;
+    }
+
+    /**
+     * Whether a total only repeats refunds that the provider has proven. For example, 500 refunds of one payment cause 500 webhooks, most
+     * of them with an outdated total. Those make a read due, but must not stop the payment's other sends.
+     */
+    private static boolean isEcho(LockedPayment locked, long totalMinor) {
+        PaymentsRecord payment = locked.row;
+        if (totalMinor == 0) {
+            return false;
+        }
+        if (payment.getPlain() && payment.getReservedMinor() == 0 && totalMinor == payment.getRefundedMinor()) {
+            return true;
+        }
+        PaymentBooks books = locked.books();
+        if (totalMinor == books.refundedAtProvider() && !books.expectsAChange()) {
+            return true;
+        }
+        boolean isOutdated = books.isPlain() && totalMinor <= books.refundedAtProvider();
+        if (isOutdated) {
+            PaymentReads.schedule(locked);
+        }
+        return isOutdated;
     }
 
     /**
@@ -252,9 +229,10 @@ public final class Outflows {
     }
 
     /** Counts the whole payment as gone. One that is not registered yet gets an orphan, which its registration adopts. */
-    public static void uncollected(DSLContext sql, Origin origin, WebhookMessage.Uncollected event) {
+    public static void uncollected(DSLContext sql, Origin from, WebhookMessage.Uncollected event) {
+        Origin origin = from.as(Outflow.Source.UNCOLLECTED);
         String id = event.providerPaymentId();
-        String reference = Outflow.uncollectedReference(id, event.eventType());
+        String reference = Outflow.unexplainedReference(id, event.eventType());
         LockedPayment payment = LockedPayment.lock(sql, new Payment.At(origin.provider(), origin.account(), id));
         if (payment != null && !isOnlyTheRest(event.amount(), payment.row)) {
             count(sql, origin, payment.row, reference, null);
@@ -267,7 +245,7 @@ public final class Outflows {
 
     /** Reverses the outflow that {@link #uncollected} has counted, even if operators have confirmed it meanwhile. */
     public static void collected(DSLContext sql, String provider, String account, WebhookMessage.Collected event) {
-        String reference = Outflow.uncollectedReference(event.providerPaymentId(), event.eventType());
+        String reference = Outflow.unexplainedReference(event.providerPaymentId(), event.eventType());
         Long id = sql.fetchValue(OUTFLOWS.ID, is(provider, account, Outflow.Kind.UNEXPLAINED, reference));
         if (id != null) {
             LockedOutflow outflow = LockedOutflow.lock(sql, id);
@@ -321,7 +299,7 @@ public final class Outflows {
             LockedOutflow outflow = LockedOutflow.lock(sql, id);
             LockedPayment locked = Objects.requireNonNull(LockedPayment.lock(sql, at));
             PaymentsRecord payment = locked.row;
-            boolean isUncollected = Outflow.uncollectedBy(outflow.row().getReference()) != null;
+            boolean isUncollected = outflow.outflow().source() == Outflow.Source.UNCOLLECTED;
             if (isUncollected && isOnlyTheRest(outflow.outflow().amount(), payment)) {
                 continue;
             }
@@ -334,7 +312,7 @@ public final class Outflows {
             // A file's reversal may be for a part only of a loss that we never heard of.
             if (outflow.outflow().kind() == Outflow.Kind.DISPUTE
                     && outflow.row().getCountedAt() == null) {
-                readAgain(locked);
+                PaymentReads.request(locked);
             }
         }
         return !ids.isEmpty();

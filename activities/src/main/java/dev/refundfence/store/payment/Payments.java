@@ -141,7 +141,6 @@ public final class Payments {
             return books.outflows().reversed().stream()
                     .filter(outflow -> !books.isAccountedFor(outflow))
                     .filter(outflow -> outflow.counts() || outflow.kind() != Outflow.Kind.UNEXPLAINED)
-                    .filter(outflow -> !outflow.isPollOfPayment())
                     .limit(limit)
                     .map(books::entry)
                     .toList();
@@ -158,7 +157,8 @@ public final class Payments {
             if (payment != null && payment.row.getDisputed() != disputed) {
                 payment.row.setDisputed(disputed);
                 if (!disputed) {
-                    payment.row.setDisputeClearedAt(DatabaseClock.read(sql));
+                    // That dispute may be newer than a read that is under way, and open or lost.
+                    PaymentReads.outdate(payment);
                 }
             }
             return Optional.ofNullable(payment).map(locked -> StoredPayment.of(locked.row));
@@ -197,6 +197,7 @@ public final class Payments {
                 .execute();
         Payment.At at = payment.at();
         boolean changed = Outflows.adopt(sql, at);
+        changed |= PaymentReads.adopt(sql, at);
         changed |= Disputes.applyEarlier(sql, at);
         if (!changed) {
             return new RegisterAnswer.Registered(new StoredPayment(payment, 0, 0, 0, 0, false));

@@ -26,6 +26,7 @@ import dev.refundfence.store.payment.LockedOutflow;
 import dev.refundfence.store.payment.LockedPayment;
 import dev.refundfence.store.payment.Origin;
 import dev.refundfence.store.payment.Outflows;
+import dev.refundfence.store.payment.PaymentReads;
 import dev.refundfence.store.review.ResolutionAnswer.Applied;
 import java.util.Objects;
 import java.util.Optional;
@@ -71,6 +72,10 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
     private void accept(long caseId) {
         sql().update(CASES).set(CASES.ACCEPTED, true).where(CASES.ID.eq(caseId)).execute();
         Situation situation = rules.situation();
+        if (CaseReason.of(Objects.requireNonNull(situation.storedCase(caseId)).getReason())
+                == CaseReason.PAYMENT_UNREAD) {
+            PaymentReads.endRequest(payment());
+        }
         if (situation.isShort(situation.storedCase(caseId))) {
             // Any of them may stand in for the missing money.
             Cases.watchOutflows(payment(), any -> true);
@@ -88,7 +93,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
     // No webhook would tell of a refund in the dashboard, which may still be pending or may not show yet.
     private void watchBesideTransfer() {
         if (rules.contract().goesByDifference()) {
-            Outflows.keepReading(payment());
+            PaymentReads.request(payment());
         }
     }
 
@@ -156,7 +161,10 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
         if (outflow.outflow().status().proven() == null) {
             outflow.setAmount(moved);
         }
-        outflow.hint(outflow.outflow().status().booked(outflow.now()));
+        OutflowStatus booked = outflow.outflow().status().booked(outflow.now());
+        // Example: Adyen's webhook of the success is lost. The refund would else stay pending for ever, and be a case
+        // and a suspect.
+        outflow.hint(rules.contract().lookup().ways().isEmpty() ? booked.noLongerPending() : booked);
         outflow.save();
         row.setProviderRefundId(id);
         row.setMovedMinor(moved.minor());

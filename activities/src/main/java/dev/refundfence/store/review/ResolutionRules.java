@@ -24,6 +24,10 @@ import org.jspecify.annotations.Nullable;
 /** Says which resolutions apply to a refund or a payment, what stops them, and which need two operators. Choices and decisions both come from here. */
 record ResolutionRules(Situation situation, ProviderContract contract, Staff staff) {
 
+    private static final Refused AWAITS_READ = new Refused(
+            Obstacle.MAY_BE_PAID,
+            "a report has put this payment's records in doubt: try again when it has been read, or decide its case");
+
     static final Refused DISPUTED = new Refused(
             Obstacle.PAYMENT_DISPUTED,
             "the payment is disputed, so the customer's bank may give the money back; wait until the dispute is decided");
@@ -172,6 +176,9 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
         if (!books.awaited().isEmpty()) {
             return awaited(books.awaited().getLast());
         }
+        if (books.read() != PaymentBooks.Read.NOT_NEEDED) {
+            return AWAITS_READ;
+        }
         long missing = books.shortfall(refund, books.outflows());
         return missing == 0
                 ? null
@@ -225,6 +232,9 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
     private @Nullable Refused otherMoney() {
         if (situation.disputed()) {
             return DISPUTED;
+        }
+        if (situation.books().read() != PaymentBooks.Read.NOT_NEEDED) {
+            return AWAITS_READ;
         }
         List<Outflow> awaited = situation.books().awaited().stream()
                 .filter(outflow -> !situation.own(Kind.TRANSFER).contains(outflow))

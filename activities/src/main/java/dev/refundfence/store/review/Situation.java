@@ -232,7 +232,7 @@ record Situation(
                 payment.getScope(),
                 payment.getPaymentId(),
                 disputed,
-                payment.getDisputeClearedAt(),
+                payment.getReadVersion(),
                 DisputeReports.eventDates(sql, payment),
                 newest == null ? null : newest.getId(),
                 Stream.concat(outflows().stream(), shownSuspects().stream())

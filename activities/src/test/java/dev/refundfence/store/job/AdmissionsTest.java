@@ -180,12 +180,31 @@ class AdmissionsTest {
     void look_ups_of_outflows_rest_after_the_provider_has_refused_one(boolean refused, int admittedNext) {
         store.closedAsSucceeded();
         store.rows.execute("UPDATE outflows SET next_look_up_at = UTC_TIMESTAMP(6)");
-        var lookUp = (Admissions.OutflowLookUp) admissions.admitDueWork().getFirst();
+        var lookUp = (Admissions.LookUp) admissions.admitDueWork().getFirst();
         timePasses();
 
-        admissions.lookedUp(lookUp, refused);
+        admissions.lookedUp(lookUp, refused ? Duration.ofHours(1) : Duration.ZERO);
 
         assertThat(admissions.admitDueWork()).hasSize(admittedNext);
+    }
+
+    @Test
+    void a_payment_has_one_look_up_or_read_at_a_time() {
+        store.closedAsSucceeded();
+        store.rows.execute("UPDATE outflows SET next_look_up_at = UTC_TIMESTAMP(6)");
+        store.rows.execute("UPDATE payments SET read_due_at = UTC_TIMESTAMP(6) WHERE refunded_minor > 0");
+
+        List<Admissions.Work> first = admissions.admitDueWork();
+        timePasses();
+        assertThat(first).hasSize(1);
+        assertThat(admissions.admitDueWork()).isEmpty();
+
+        admissions.lookedUp((Admissions.LookUp) first.getFirst(), Duration.ZERO);
+        store.rows.execute("UPDATE outflows SET next_look_up_at = NULL");
+        timePasses();
+        assertThat(admissions.admitDueWork())
+                .singleElement()
+                .matches(read -> ((Admissions.LookUp) read).outflowId() == null);
     }
 
     @Test

@@ -212,7 +212,7 @@ class FencedCallsTest {
             Money plenty =
                     new Money(Money.MAX_MINOR, store.rows.job(fence.jobId()).getCurrency());
             var shown = new PaymentRead.Shown(plenty, null, false, PaymentRead.Refunds.EXPLAINED);
-            answer = calls.begin(fence, NextAction.SEND, shown, order -> "request");
+            answer = calls.begin(fence, NextAction.SEND, shown, 0, order -> "request");
         }
 
         assertThat(answer instanceof Refused refused ? refused.reason() : null).isEqualTo(reason);

@@ -58,7 +58,7 @@ class SendAgainTest {
 
         Fence unheard = store.claimed(review.jobId());
         var read = new PaymentRead.Shown(new Money(Money.MAX_MINOR, "EUR"), null, false, PaymentRead.Refunds.EXPLAINED);
-        assertThat(calls.begin(unheard, NextAction.SEND, read, order -> "request"))
+        assertThat(calls.begin(unheard, NextAction.SEND, read, 0, order -> "request"))
                 .isInstanceOf(BeginAnswer.Begun.class);
         ExpectedVersion again = store.toReview(unheard);
         store.rows.goesBy(review.jobId(), "3 DAY");
