@@ -191,8 +191,8 @@ CREATE TABLE payments (
     outside_minor       BIGINT       NOT NULL DEFAULT 0,
     -- By how much these three exceed what was captured. Money that is gone already is booked even then.
     excess_minor        BIGINT       NOT NULL DEFAULT 0,
-    -- The flag that stops refunds, which the caller can set and clear, and the provider's word that a dispute is open.
-    disputed            BOOLEAN      NOT NULL DEFAULT FALSE,
+    -- The payment is disputed while either is true: the caller's own mark, and whether the provider reports a dispute as open.
+    marked_disputed     BOOLEAN      NOT NULL DEFAULT FALSE,
     dispute_open        BOOLEAN      NOT NULL DEFAULT FALSE,
     -- When it is next read at its provider; null if never. A read counts only if the version has not risen since it began.
     read_due_at         DATETIME(6)  NULL,
@@ -211,6 +211,7 @@ CREATE TABLE payments (
     CONSTRAINT ck_payments_not_over_refunded CHECK
         (outside_minor >= 0 AND reserved_minor + refunded_minor + outside_minor - excess_minor <= captured_minor)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+CREATE INDEX ix_payments_disputed ON payments (provider, dispute_open);
 CREATE INDEX ix_payments_read_due ON payments (provider, provider_account, read_due_at);
 
 -- The payments whose records a report has put in doubt, registered or not yet (PaymentReads). No money leaves such a payment.
@@ -283,6 +284,8 @@ CREATE INDEX ix_outflows_booked ON outflows (booked_at, job_id);
 CREATE INDEX ix_outflows_due ON outflows (provider, provider_account, next_look_up_at);
 -- What was reported before its payment was registered, and by amount what was reported without a payment.
 CREATE INDEX ix_outflows_provider_payment ON outflows (provider_payment_id, scope, amount_minor);
+-- Finds an account's newest refund from outside, which ends its only-refunder declaration.
+CREATE INDEX ix_outflows_outside ON outflows (state, kind, job_id, provider, provider_account, confirmed_at);
 CREATE INDEX ix_outflows_other_payment ON outflows (other_payment_id);
 
 -- What a person must decide about a payment's outflows. Each recount of the payment keeps exactly the rows that hold.
@@ -336,6 +339,8 @@ CREATE TABLE dispute_reports (
     event_at            DATETIME(6)  NULL,
     -- When the newest report of this status came, by our clock.
     received_at         DATETIME(6)  NOT NULL,
+    -- Whether two operators have closed this report of an open dispute. A newer report resets it.
+    closed              BOOLEAN      NOT NULL DEFAULT FALSE,
     CONSTRAINT pk_dispute_reports PRIMARY KEY (provider, provider_account, provider_payment_id, dispute_id, status),
     CONSTRAINT ck_dispute_reports_status CHECK (status IN ('open', 'won', 'lost'))
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
@@ -497,6 +502,7 @@ CREATE TABLE review_resolutions (
     effect             VARCHAR(500)  NOT NULL,
     outflow_id         BIGINT        NULL,
     case_id            BIGINT        NULL,
+    dispute_id         VARCHAR(255)  NULL,
     evidence           VARCHAR(1000) NOT NULL,
     reason             VARCHAR(1000) NOT NULL,
     -- What is said to have moved. Amount and currency are null where they are as ordered.

@@ -82,7 +82,7 @@ public final class DifferenceRules {
      * The payment as it was read after the send.
      *
      * @param unknown as {@link DifferenceRules#unknown}
-     * @param isOursAlone whether the merchant is the only refunder, and the payment {@link DifferenceRules#hasOnlyOurRefunds}
+     * @param isOursAlone whether the merchant has declared itself the only refunder, and none of our records contradicts that
      */
     public record Read(RefundedTotal total, long capturedMinor, Map<String, Long> unknown, boolean isOursAlone) {
 

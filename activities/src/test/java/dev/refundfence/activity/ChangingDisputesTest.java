@@ -116,7 +116,7 @@ class ChangingDisputesTest extends ReadablePayment {
     @Test
     void an_open_dispute_is_still_read_after_the_caller_has_cleared_the_flag() {
         report(Dispute.Status.OPEN, 0);
-        store.payments.dispute(StoreFixture.SHOP, provider.name, false);
+        store.disputes.mark(StoreFixture.SHOP, provider.name, false);
 
         disputes = List.of(dispute(Dispute.Status.LOST));
         readsAfter(7);
@@ -126,7 +126,7 @@ class ChangingDisputesTest extends ReadablePayment {
 
     @Test
     void a_loss_that_the_caller_has_reported_is_a_case_once_the_provider_reports_a_win() {
-        store.payments.loseDispute(StoreFixture.SHOP, provider.name, "cb-1", 3_000L, true);
+        store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", 3_000L, false);
         report(Dispute.Status.WON, 0);
 
         books.aDayPasses();
@@ -163,12 +163,12 @@ class ChangingDisputesTest extends ReadablePayment {
 
     @Test
     void a_loss_that_the_caller_repeats_counts_again_after_a_dismissal_and_with_its_highest_amount() {
-        store.payments.loseDispute(StoreFixture.SHOP, provider.name, "cb-1", 1_000L, true);
-        store.payments.loseDispute(StoreFixture.SHOP, provider.name, "cb-1", 1_000L, true);
+        store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", 1_000L, false);
+        store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", 1_000L, false);
         assertThat(books.entries()).containsExactly("confirmed 1000");
         overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.DISPUTE);
 
-        store.payments.loseDispute(StoreFixture.SHOP, provider.name, "cb-1", 3_000L, true);
+        store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", 3_000L, false);
 
         assertThat(books.entries()).containsExactly("reported 3000");
     }
@@ -338,12 +338,12 @@ class ChangingDisputesTest extends ReadablePayment {
 
     @Test
     void a_repeat_of_an_old_loss_leaves_the_flag_of_a_newer_dispute() {
-        store.payments.dispute(StoreFixture.SHOP, provider.name, true);
-        store.payments.loseDispute(StoreFixture.SHOP, provider.name, "cb-1", 1_000L, true);
+        store.disputes.mark(StoreFixture.SHOP, provider.name, true);
+        store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", 1_000L, false);
         assertThat(books.balance().disputed()).isFalse();
-        store.payments.dispute(StoreFixture.SHOP, provider.name, true);
+        store.disputes.mark(StoreFixture.SHOP, provider.name, true);
 
-        store.payments.loseDispute(StoreFixture.SHOP, provider.name, "cb-1", 1_000L, true);
+        store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", 1_000L, false);
 
         assertThat(books.balance().disputed()).isTrue();
     }
@@ -381,7 +381,7 @@ class ChangingDisputesTest extends ReadablePayment {
     @ValueSource(booleans = {true, false})
     void a_loss_that_both_the_caller_and_the_provider_report_is_a_case(boolean callerFirst) {
         List<Runnable> reports = List.of(
-                () -> store.payments.loseDispute(StoreFixture.SHOP, provider.name, "cb-1", 3_000L, true),
+                () -> store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", 3_000L, false),
                 () -> report(Dispute.Status.LOST, 0));
         (callerFirst ? reports : reports.reversed()).forEach(Runnable::run);
 

@@ -217,10 +217,10 @@ class HiddenChangesTest extends ReadablePayment {
     @Test
     void and_one_whose_other_money_grows() {
         turn(books.accept(3_000));
-        store.payments.loseDispute(StoreFixture.SHOP, provider.name, "cb-1", 100L, true);
+        store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", 100L, false);
         acceptCases();
 
-        store.payments.loseDispute(StoreFixture.SHOP, provider.name, "cb-1", 3_100L, true);
+        store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", 3_100L, false);
 
         assertThat(books.cases()).containsExactly("paid_twice");
     }

@@ -10,8 +10,6 @@ import dev.refundfence.rules.Outflow;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.inbox.EvidenceInbox;
-import dev.refundfence.store.payment.Disputes;
-import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.Resolution;
@@ -100,15 +98,12 @@ class LateMoneyTest extends ReadablePayment {
 
     @Test
     void a_dismissed_dispute_counts_again_when_a_newer_event_reports_its_loss() {
-        var at = new Payment.At(StoreFixture.LEDGER, provider.name, provider.name);
         Instant now = Instant.now();
-        Disputes.store(
-                books.transactions, at, new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, THIRTY, now));
+        books.inbox.store(books.source(), new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, THIRTY, now));
         overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.DISPUTE);
 
-        Disputes.store(
-                books.transactions,
-                at,
+        books.inbox.store(
+                books.source(),
                 new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, THIRTY, now.plusSeconds(60)));
 
         assertThat(books.entries()).contains("confirmed 3000");
@@ -242,10 +237,10 @@ class LateMoneyTest extends ReadablePayment {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void a_refusal_under_a_key_that_an_operator_used_first_makes_later_money_a_suspect(boolean callerAsksToo) {
-        store.payments.dispute(StoreFixture.SHOP, provider.name, true);
+        store.disputes.mark(StoreFixture.SHOP, provider.name, true);
         RefundRequest shared = StoreFixture.request(provider.name, 2_500);
         store.acceptances.accept(shared, "ann");
-        store.payments.dispute(StoreFixture.SHOP, provider.name, false);
+        store.disputes.mark(StoreFixture.SHOP, provider.name, false);
         if (callerAsksToo) {
             store.acceptances.accept(shared);
             turn(books.askAsOperator(3_000));
@@ -263,7 +258,7 @@ class LateMoneyTest extends ReadablePayment {
                 ? () -> books.inbox.store(books.source(), dispute(Dispute.Status.WON))
                 : () -> books.inbox.storeChargeback(
                         books.source(), new ReportedRefund("dp", List.of(provider.name), THIRTY, Status.FAILED));
-        Runnable loss = () -> store.payments.loseDispute(StoreFixture.SHOP, provider.name, "cb-1", 3_000L, true);
+        Runnable loss = () -> store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", 3_000L, false);
         (winFirst ? List.of(win, loss) : List.of(loss, win)).forEach(Runnable::run);
 
         books.aDayPasses();

@@ -33,11 +33,11 @@ class OvertakenTest extends ReadablePayment {
         long job = books.accept(3_000);
         duringRead = () -> {
             if (toldBy.equals("the caller")) {
-                store.payments.dispute(SHOP, provider.name, true);
+                store.disputes.mark(SHOP, provider.name, true);
             } else {
                 tell(Dispute.Status.OPEN, 0);
             }
-            store.payments.dispute(SHOP, provider.name, false);
+            store.disputes.mark(SHOP, provider.name, false);
         };
 
         turn(job);

@@ -138,7 +138,7 @@ class PaidByHandTest extends ReadablePayment {
         store.rows.sendsWereBegun(second, "2 HOUR");
         refundInDashboard();
         closeWithNewestSuspect(first);
-        store.payments.loseDispute(StoreFixture.SHOP, provider.name, "cb-1", 5_000L, true);
+        store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", 5_000L, false);
 
         closeWithNewestSuspect(second);
 
@@ -223,7 +223,7 @@ class PaidByHandTest extends ReadablePayment {
         turn(books.accept(2_000));
         pends = true;
         turn(slow);
-        store.payments.loseDispute(StoreFixture.SHOP, provider.name, "cb-1", 3_000L, true);
+        store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", 3_000L, false);
         acceptCases();
 
         provider.refunds.getLast().status = Status.SUCCEEDED;
@@ -272,7 +272,7 @@ class PaidByHandTest extends ReadablePayment {
         refundInDashboard();
         assertThat(books.cases()).isEmpty();
 
-        store.payments.loseDispute(StoreFixture.SHOP, provider.name, "cb-1", 3_000L, true);
+        store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", 3_000L, false);
 
         assertThat(books.cases()).containsExactly("paid_twice");
     }

@@ -26,6 +26,6 @@ class TiedDisputeTest extends ReadablePayment {
         disputes = List.of(new Dispute(id, payment, Dispute.Status.OPEN, THIRTY, null));
         books.lookUp();
 
-        assertThat(store.rows.paymentOf(job).getDisputed()).isTrue();
+        assertThat(store.rows.paymentOf(job).getDisputeOpen()).isTrue();
     }
 }

@@ -284,7 +284,7 @@ class TwoPayoutsTest extends ReadablePayment {
     }
 
     private void lose(long minor) {
-        store.payments.loseDispute(StoreFixture.SHOP, provider.name, "cb-1", minor, true);
+        store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", minor, false);
     }
 
     private void apply(long job, Resolution resolution, Details details) {

@@ -72,6 +72,11 @@ final class Line implements ProviderGateway {
         contract = contract.with(new AccountTerms(true, contract.account().noSends()));
     }
 
+    void declareOnlyRefunderAnew(Instant since) {
+        contract =
+                contract.with(new AccountTerms(true, since, contract.account().noSends()));
+    }
+
     void deliverDelayed() {
         delayed.forEach(Runnable::run);
         delayed.clear();

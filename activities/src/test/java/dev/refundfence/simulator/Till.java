@@ -25,7 +25,6 @@ import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
-import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.LockOuts;
 import dev.refundfence.store.job.Waits;
@@ -143,10 +142,6 @@ final class Till {
             List<RefundJobsRecord> open = open();
             Optional<RefundJobsRecord> next =
                     open.stream().filter(row -> Jobs.dueAt(row) != null).min(Comparator.comparing(this::dueAt));
-            if (open.stream().anyMatch(row -> Waits.hold(row) != null)
-                    && !new Holds(transactions).liftLeftOver(10).isEmpty()) {
-                continue;
-            }
             if (next.isEmpty() || dueAt(next.get()).isAfter(end)) {
                 break;
             }

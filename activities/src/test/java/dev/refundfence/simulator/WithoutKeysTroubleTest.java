@@ -6,8 +6,10 @@ import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.rules.Outflow;
 import dev.refundfence.simulator.Line.Fault;
 import dev.refundfence.standin.StandInEcPay;
 import dev.refundfence.store.StoreFixture;
@@ -15,6 +17,8 @@ import dev.refundfence.store.database.Witnesses;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.job.LockOuts;
+import dev.refundfence.store.payment.LockedOutflow;
+import dev.refundfence.store.payment.Origin;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
 import java.time.Duration;
@@ -23,6 +27,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Batches, lock-outs, failovers and late reports at providers without keys. The payment is NT$1,000. */
@@ -280,6 +285,31 @@ class WithoutKeysTroubleTest extends OnePaymentWithoutKeys {
         till.pass(ofHours(3));
 
         assertThat(till.state("a")).isEqualTo("difference_unclear");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"never, difference_unclear", "before the send, succeeded", "after the send, difference_unclear"})
+    void a_dashboard_refund_on_another_payment_ends_the_declaration_until_it_is_renewed(String renewed, String end) {
+        at("tappay", true, Fault.REPLY_IS_LOST);
+        String other = account.capture(1_000);
+        till.register("other", other, new Money(100_000, "TWD"));
+        var outside =
+                new ReportedRefund("by-hand", List.of(other), new Money(5_000, "TWD"), ReportedRefund.Status.SUCCEEDED);
+        till.transactions.write(sql -> {
+            var origin =
+                    new Origin(account.name, till.line.account(), Outflow.Source.LOOKUP, Origin.Grade.CURRENT, true);
+            LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.REFUND, "by-hand");
+            outflow.learn(outside, origin, null);
+            return outflow.save();
+        });
+        till.pass(ofHours(1));
+        if (!renewed.equals("never")) {
+            till.line.declareOnlyRefunderAnew(account.now.plus(ofMinutes(renewed.equals("before the send") ? -1 : 1)));
+        }
+
+        refund("a", 300, ofHours(3));
+
+        assertThat(till.state("a")).isEqualTo(end);
     }
 
     @Test

@@ -41,7 +41,7 @@ record ManyRows(StoreFixture store) {
     // "@jobs" stands for the new refunds.
     private static final List<String> OTHER_TABLES = List.of("""
             INSERT INTO payments (scope, payment_id, provider, provider_account, provider_payment_id, currency, captured_minor,
-                disputed, created_at)
+                marked_disputed, created_at)
             SELECT scope, payment_id, provider, provider_account, payment_id, currency, 10000,
                 waits_for <=> 'held_disputed', UTC_TIMESTAMP(6) @jobs""", """
             INSERT INTO refund_attempts (job_id, attempt, claim_id, kind, worker, claimed_at, called_at, outcome, ended_at, ended_as)

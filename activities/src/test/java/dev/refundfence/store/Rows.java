@@ -240,7 +240,7 @@ public final class Rows {
     }
 
     public void dispute(String paymentId) {
-        execute("UPDATE payments SET disputed = TRUE WHERE payment_id = '" + paymentId + "'");
+        execute("UPDATE payments SET marked_disputed = TRUE WHERE payment_id = '" + paymentId + "'");
     }
 
     public void pauseSends(String reason) {

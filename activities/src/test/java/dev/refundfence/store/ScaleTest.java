@@ -246,17 +246,11 @@ class ScaleTest {
 
     @Test
     void periodic_tasks_reach_the_far_end_of_a_backlog() {
-        store.asOwner("UPDATE payments SET disputed = FALSE WHERE payment_id = 'disputed-b-998'");
-
         store.asOwner(
                 "UPDATE refund_jobs SET provider_refund_id = (SELECT provider_refund_id FROM provider_observations"
                         + " WHERE dedup_key = 'succeeded-a-0') WHERE operation_key = 'pending-a-0'");
-        var holds = new Holds(store.transactions);
         var orphans = new OrphanMatcher(store.transactions);
 
-        assertThat(findsInOneRound(() -> holds.liftLeftOver(PAGE).size()))
-                .as("hold")
-                .isTrue();
         assertThat(findsInOneRound(() -> orphans.matchNext(PAGE))).as("orphan").isTrue();
     }
 

@@ -39,6 +39,7 @@ import dev.refundfence.store.database.DatabaseLogin;
 import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Schema;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.inbox.DisputeInbox;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.intake.Cancellations;
 import dev.refundfence.store.intake.RefundIntake;
@@ -103,6 +104,7 @@ public final class StoreFixture implements AutoCloseable {
     public final Transactions transactions;
     public final Rows rows;
     public final Payments payments;
+    public final DisputeInbox disputes;
     public final RefundIntake acceptances;
     public final Claims claims;
     public final FencedCalls calls;
@@ -119,6 +121,7 @@ public final class StoreFixture implements AutoCloseable {
         transactions.failOnDeadlock();
         rows = new Rows(transactions);
         payments = new Payments(transactions);
+        disputes = new DisputeInbox(transactions);
         acceptances = new RefundIntake(transactions, StoreFixture::contract);
         claims = claims(Duration.ofSeconds(30));
         calls = new FencedCalls(transactions, StoreFixture::contract, StoreFixture::account, BEGIN_WITHIN);

@@ -99,7 +99,7 @@ final class Review extends PrintingCommand {
                 names = "--moved",
                 paramLabel = "MINOR",
                 description =
-                        "The minor units that moved: for record_transfer, and for confirm_succeeded if not as ordered.")
+                        "The minor units that moved: for record_transfer, for confirm_succeeded if not as ordered, and for close_dispute if it was lost.")
         @Nullable
         Long moved;
 
@@ -117,6 +117,10 @@ final class Review extends PrintingCommand {
         @Option(names = "--case", paramLabel = "ID", description = "For accept_difference.")
         @Nullable
         Long caseId;
+
+        @Option(names = "--dispute", paramLabel = "ID", description = "For close_dispute.")
+        @Nullable
+        String disputeId;
 
         @Option(
                 names = "--version",
@@ -141,6 +145,7 @@ final class Review extends PrintingCommand {
             optional.accept("moved_currency", movedCurrency);
             optional.accept("outflow", outflow);
             optional.accept("case_id", caseId);
+            optional.accept("dispute_id", disputeId);
             return body;
         }
     }
@@ -163,6 +168,7 @@ final class Review extends PrintingCommand {
                 "  confirm_outflow        the customer has the money of --outflow",
                 "  dismiss_outflow        --outflow never left, came back or is counted twice",
                 "  accept_difference      the difference of --case is true",
+                "  close_dispute          --dispute is over: won, or lost with --moved",
                 "  record_transfer        a transfer of --moved was made to the customer"
             })
     int resolve(@Mixin ReviewSubject subject, @Mixin ResolutionOptions options) {

@@ -59,6 +59,7 @@ record ReviewText(PrintWriter out, JsonNode details) {
         if (details.path("cancel_requested").asBoolean()) {
             out.printf("%nIts caller has cancelled it.%n");
         }
+        section("Open disputes", "open_disputes", "id amount_minor currency since");
         if (details.path("disputed").asBoolean()) {
             out.printf("%nThe payment is disputed.%n");
         }

@@ -22,7 +22,8 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
  *
  * @param version the {@link Standing#version} that the page was read with
  * @param amount in major units
- * @param named the id of the outflow or case that was chosen, from the field that has the resolution's name
+ * @param lost what a dispute took, in major units; empty if it was won
+ * @param named the id of the outflow, case or dispute that was chosen, from the field that has the resolution's name
  */
 record DecisionForm(
         String resolution,
@@ -30,6 +31,7 @@ record DecisionForm(
         String evidence,
         String reason,
         String amount,
+        String lost,
         String currency,
         String providerRefundId,
         String named) {
@@ -44,6 +46,7 @@ record DecisionForm(
                 field.apply("evidence"),
                 field.apply("reason"),
                 field.apply("amount"),
+                field.apply("lost"),
                 field.apply("currency").toUpperCase(Locale.ROOT),
                 field.apply("providerRefundId"),
                 field.apply(field.apply("resolution")));
@@ -72,18 +75,35 @@ record DecisionForm(
                 .orElseThrow(() -> DeskProblem.DESK_FORM.because("form.choose"));
         return switch (chosen) {
             case CONFIRM_SUCCEEDED -> {
-                long minor = minor(currency.isEmpty() ? paymentCurrency : currency);
+                long minor = minor(amount, currency.isEmpty() ? paymentCurrency : currency);
                 String other = currency.isEmpty() ? null : currency;
                 yield new ResolutionBody(
-                        resolution, version, evidence, reason, providerRefundId, minor, other, null, null);
+                        resolution, version, evidence, reason, providerRefundId, minor, other, null, null, null);
             }
             case RECORD_TRANSFER ->
                 new ResolutionBody(
-                        resolution, version, evidence, reason, null, minor(paymentCurrency), null, null, null);
+                        resolution,
+                        version,
+                        evidence,
+                        reason,
+                        null,
+                        minor(amount, paymentCurrency),
+                        null,
+                        null,
+                        null,
+                        null);
             case ALREADY_PAID, CONFIRM_OUTFLOW, DISMISS_OUTFLOW ->
-                new ResolutionBody(resolution, version, evidence, reason, null, null, null, id(), null);
+                new ResolutionBody(resolution, version, evidence, reason, null, null, null, id(), null, null);
             case ACCEPT_DIFFERENCE ->
-                new ResolutionBody(resolution, version, evidence, reason, null, null, null, null, id());
+                new ResolutionBody(resolution, version, evidence, reason, null, null, null, null, id(), null);
+            case CLOSE_DISPUTE -> {
+                if (named.isEmpty()) {
+                    throw DeskProblem.DESK_FORM.because("form.choose_which");
+                }
+                Long lostMinor = lost.isEmpty() ? null : minor(lost, paymentCurrency);
+                yield new ResolutionBody(
+                        resolution, version, evidence, reason, null, lostMinor, null, null, null, named);
+            }
             case SEND, LOOK_UP_AGAIN, SEND_AGAIN, BOTH_OWED, CONFIRM_NOTHING_MOVED, PAID_ANOTHER_WAY ->
                 ResolutionBody.plain(resolution, version, evidence, reason);
         };
@@ -93,7 +113,7 @@ record DecisionForm(
     DecisionForm again(Standing now) {
         return version.equals(now.version())
                 ? this
-                : new DecisionForm("", now.version(), evidence, reason, amount, currency, providerRefundId, "");
+                : new DecisionForm("", now.version(), evidence, reason, amount, lost, currency, providerRefundId, "");
     }
 
     static void saved(RedirectAttributes redirect, ReviewService.Outcome outcome) {
@@ -113,9 +133,9 @@ record DecisionForm(
         return Long.parseLong(named);
     }
 
-    private long minor(String paidIn) {
+    private static long minor(String typed, String paidIn) {
         try {
-            return TypedAmount.read(amount, paidIn).minor();
+            return TypedAmount.read(typed, paidIn).minor();
         } catch (IllegalArgumentException wrong) {
             throw new ProblemException(DeskProblem.DESK_FORM, String.valueOf(wrong.getMessage()));
         }

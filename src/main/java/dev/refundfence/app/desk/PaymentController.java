@@ -3,12 +3,12 @@ package dev.refundfence.app.desk;
 import static dev.refundfence.app.desk.Words.say;
 
 import dev.refundfence.app.operator.ReviewService;
+import dev.refundfence.core.Money;
 import dev.refundfence.core.Scope;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.rules.PaymentBooks.Entry;
 import dev.refundfence.store.payment.Payments.StoredPayment;
 import dev.refundfence.store.query.PaymentQueries;
-import dev.refundfence.store.query.PaymentQueries.DisputeReport;
 import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.store.review.Resolutions;
 import dev.refundfence.store.review.Standing;
@@ -101,7 +101,9 @@ class PaymentController {
                 .addObject("details", details)
                 .addObject("stored", details.stored())
                 .addObject("parts", parts(details))
-                .addObject("disputedMinor", disputedMinor(details))
+                .addObject(
+                        "disputedMinor",
+                        disputedMinor(standing, details.stored().payment().captured()))
                 .addObject("standing", standing)
                 .addObject("outflows", outflows(standing))
                 .addObject("cases", cases)
@@ -181,21 +183,14 @@ class PaymentController {
     }
 
     /** The whole payment, unless the provider named the amount of each open dispute in the payment's currency. */
-    private static long disputedMinor(PaymentQueries.Details details) {
-        var captured = details.stored().payment().captured();
-        List<DisputeReport> reports = details.disputes();
-        long named = reports.stream()
-                .filter(report -> reports.stream()
-                        .allMatch(other -> !other.disputeId().equals(report.disputeId())
-                                || other.status().equals("open")))
+    private static long disputedMinor(Standing standing, Money captured) {
+        long named = standing.openDisputes().stream()
                 .mapToLong(open ->
                         open.amount() != null && open.amount().currency().equals(captured.currency())
                                 ? Math.min(open.amount().minor(), captured.minor())
                                 : captured.minor())
                 .sum();
-        if (!details.stored().disputed()) {
-            return 0;
-        }
+
         return named == 0 ? captured.minor() : Math.min(named, captured.minor());
     }
 }

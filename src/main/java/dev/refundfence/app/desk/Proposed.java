@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /**
  * A waiting proposal about a refund or a payment, as its approver sees it.
  *
- * @param outflow the outflow that it names, in plain words; empty if it names none
+ * @param outflow the outflow that it names, in plain words, or the dispute's id; empty if it names none
  * @param contradictsProof whether it confirms or dismisses an outflow against the provider's last proof
  * @param mayBeCountedTwice whether it confirms a loss that the shop has reported, and that another report has put in doubt
  * @param outdated whether its facts have changed, so that its approval would be refused
@@ -40,7 +40,8 @@ record Proposed(
                 proposal,
                 Choice.of(resolution, amount, true),
                 Words.effect(proposal.effect(), reader),
-                named.map(outflow -> Words.outflow(outflow, reader)).orElse(""),
+                named.map(outflow -> Words.outflow(outflow, reader))
+                        .orElse(Objects.requireNonNullElse(proposal.disputeId(), "")),
                 !isShopsLossInDoubt
                         && named.map(PaymentBooks.Entry::proven)
                                 .filter(proven -> resolution

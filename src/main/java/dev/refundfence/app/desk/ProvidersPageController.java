@@ -5,6 +5,7 @@ import static dev.refundfence.app.desk.Words.say;
 import dev.refundfence.activity.Providers;
 import dev.refundfence.app.operator.ProviderService;
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.store.job.LowBalances;
 import dev.refundfence.store.job.LowBalances.LowBalance;
@@ -13,6 +14,7 @@ import dev.refundfence.store.operations.BacklogCounts.Backlog;
 import dev.refundfence.store.operations.BacklogCounts.Calls;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl;
+import dev.refundfence.store.query.PaymentQueries;
 import dev.refundfence.store.review.WebhookGaps;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -35,12 +37,16 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 @Controller
 class ProvidersPageController {
 
+    /** Card schemes usually decide a dispute within about two months of its last step. */
+    private static final Duration LONG_SILENCE = Duration.ofDays(60);
+
     private final Providers providers;
     private final ProviderControls controls;
     private final ProviderService service;
     private final BacklogCounts backlog;
     private final LowBalances balances;
     private final WebhookGaps gaps;
+    private final PaymentQueries payments;
 
     ProvidersPageController(
             Providers providers,
@@ -48,13 +54,15 @@ class ProvidersPageController {
             ProviderService service,
             BacklogCounts backlog,
             LowBalances balances,
-            WebhookGaps gaps) {
+            WebhookGaps gaps,
+            PaymentQueries payments) {
         this.gaps = gaps;
         this.providers = providers;
         this.controls = controls;
         this.service = service;
         this.backlog = backlog;
         this.balances = balances;
+        this.payments = payments;
     }
 
     /**
@@ -64,6 +72,8 @@ class ProvidersPageController {
      * @param onTheirWay its open refunds that need no person
      * @param oldest how long ago the first of these was accepted
      * @param lowBalances what waits for a top-up, by currency
+     * @param silentDisputes the payments whose dispute has been open for long without a report
+     * @param refundedOutside the payment that has ended {@code only-refunder}; null if none has
      */
     record Card(
             ProviderControl control,
@@ -72,7 +82,9 @@ class ProvidersPageController {
             long onTheirWay,
             Duration oldest,
             long inReview,
-            List<LowBalance> lowBalances) {
+            List<LowBalance> lowBalances,
+            List<PaymentQueries.Noted> silentDisputes,
+            PaymentQueries.@Nullable Noted refundedOutside) {
 
         public String errorRate() {
             return calls.lastHour() == 0
@@ -106,6 +118,7 @@ class ProvidersPageController {
                                 BacklogCounts.Sends::provider,
                                 Collectors.collectingAndThen(Collectors.toList(), Plot::new))));
         model.addAttribute("sample", BacklogCounts.SAMPLED_CALLS);
+        model.addAttribute("silentDays", LONG_SILENCE.toDays());
         model.addAttribute("most", BacklogCounts.MOST_JOBS);
         model.addAttribute("question", service.restoreQuestion());
         model.addAttribute("gaps", gaps.open());
@@ -114,6 +127,7 @@ class ProvidersPageController {
 
     private Card card(String name, Backlog now, List<Calls> calls, List<LowBalance> missing) {
         ProviderControl control = controls.of(name);
+        ProviderGateway gateway = providers.find(name);
         Map<Boolean, List<Backlog.Jobs>> byReview = now.jobs().stream()
                 .filter(jobs -> jobs.provider().equals(name))
                 .collect(Collectors.groupingBy(jobs -> jobs.state() == RefundState.MANUAL_REVIEW));
@@ -130,7 +144,12 @@ class ProvidersPageController {
                 byReview.getOrDefault(true, List.of()).stream()
                         .mapToLong(Backlog.Jobs::count)
                         .sum(),
-                missing.stream().filter(low -> low.provider().equals(name)).toList());
+                missing.stream().filter(low -> low.provider().equals(name)).toList(),
+                payments.silentDisputes(name, LONG_SILENCE),
+                gateway == null
+                        ? null
+                        : payments.againstOnlyRefunder(
+                                name, gateway.account(), gateway.contract().account()));
     }
 
     @PostMapping("/desk/providers/pause")

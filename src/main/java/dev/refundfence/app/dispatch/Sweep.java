@@ -55,7 +55,7 @@ final class Sweep {
         this.client = client;
     }
 
-    /** Closes covered webhook gaps, lifts left-over holds, releases refunds after a top-up and matches orphans. The dispatcher takes what becomes due. */
+    /** Closes covered webhook gaps, lifts holds after a failover, releases refunds after a top-up and matches orphans. The dispatcher takes what becomes due. */
     @Scheduled(fixedDelayString = "${refunds.sweep-every:5s}", initialDelayString = "${refunds.sweep-every:5s}")
     void pass() {
         try {

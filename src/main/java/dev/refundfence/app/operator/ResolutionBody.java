@@ -18,11 +18,12 @@ import org.jspecify.annotations.Nullable;
  * @param evidence What you checked, in at most 500 characters.
  * @param reason Why, in at most 500 characters.
  * @param providerRefundId Only for {@code confirm_succeeded}: the provider's refund that moved the money.
- * @param movedMinor Only for {@code record_transfer}, and for {@code confirm_succeeded} if it is not as ordered: the
- *     amount that moved.
+ * @param movedMinor The amount that moved. Only for {@code record_transfer}, for {@code confirm_succeeded} if it is not as
+ *     ordered, and for {@code close_dispute} if the dispute was lost.
  * @param movedCurrency Only for {@code confirm_succeeded}: the currency of that amount, if it is not as ordered.
  * @param outflow Only for {@code already_paid}, {@code confirm_outflow} and {@code dismiss_outflow}: the outflow's id.
  * @param caseId Only for {@code accept_difference}: the case's id.
+ * @param disputeId Only for {@code close_dispute}: the id of one of the {@code open_disputes}.
  */
 public record ResolutionBody(
         @Nullable String resolution,
@@ -33,17 +34,18 @@ public record ResolutionBody(
         @Nullable Long movedMinor,
         @Nullable String movedCurrency,
         @Nullable Long outflow,
-        @Nullable Long caseId) {
+        @Nullable Long caseId,
+        @Nullable String disputeId) {
 
     /** In characters: enough for a reference and a sentence, and short enough to discourage pasting secrets. */
     static final int MAX_TEXT_LENGTH = 500;
 
     private static final int MAX_ID_LENGTH = 255;
 
-    /** For a resolution that names no refund id, amount, outflow or case. */
+    /** For a resolution that names no refund id, amount, outflow, case or dispute. */
     public static ResolutionBody plain(
             @Nullable String resolution, String version, @Nullable String evidence, @Nullable String reason) {
-        return new ResolutionBody(resolution, version, evidence, reason, null, null, null, null, null);
+        return new ResolutionBody(resolution, version, evidence, reason, null, null, null, null, null, null);
     }
 
     /** Throws a {@link ProblemException} that names the first field which is missing or malformed. */
@@ -82,7 +84,7 @@ public record ResolutionBody(
         if (movedCurrency != null && (movedMinor == null || !Money.isCurrency(movedCurrency))) {
             throw StrictJson.invalid("moved_currency must be an upper-case ISO 4217 code, and needs moved_minor");
         }
-        return new Proposal.Details(providerRefundId, movedMinor, movedCurrency, outflow, caseId);
+        return new Proposal.Details(providerRefundId, movedMinor, movedCurrency, outflow, caseId, disputeId);
     }
 
     private void requireProviderRefundId() {

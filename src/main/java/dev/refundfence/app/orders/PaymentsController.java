@@ -11,7 +11,7 @@ import dev.refundfence.http.StrictJson;
 import dev.refundfence.refund.PaymentRefusal;
 import dev.refundfence.refund.PaymentRequest;
 import dev.refundfence.rules.PaymentBooks;
-import dev.refundfence.store.job.Holds;
+import dev.refundfence.store.inbox.DisputeInbox;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.payment.Payments.RegisterAnswer;
 import dev.refundfence.store.payment.Payments.StoredPayment;
@@ -36,7 +36,7 @@ import org.springframework.web.bind.annotation.RequestAttribute;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Registers and shows captured payments. A payment is immutable except for its dispute flag. */
+/** Registers and shows captured payments. A payment is immutable except for its disputes. */
 @RestController
 @RequestMapping("/v1/payments/{paymentId}")
 class PaymentsController {
@@ -47,13 +47,13 @@ class PaymentsController {
     private final Registrations registrations;
     private final Payments payments;
     private final RefundQueries refunds;
-    private final Holds holds;
+    private final DisputeInbox disputes;
 
-    PaymentsController(Registrations registrations, Payments payments, RefundQueries refunds, Holds holds) {
+    PaymentsController(Registrations registrations, Payments payments, RefundQueries refunds, DisputeInbox disputes) {
         this.registrations = registrations;
         this.payments = payments;
         this.refunds = refunds;
-        this.holds = holds;
+        this.disputes = disputes;
     }
 
     /**
@@ -78,7 +78,7 @@ class PaymentsController {
     /**
      * The body that sets or clears a dispute, and may report one as lost.
      *
-     * @param disputed Whether the payment is disputed from now on.
+     * @param disputed Your own mark from now on. It does not end a dispute that the provider reports as open.
      * @param lostDisputeId The id of a dispute that was lost. Its amount is no longer refundable.
      * @param lostMinor The amount that this dispute took. Without it, the whole payment is lost.
      */
@@ -116,8 +116,8 @@ class PaymentsController {
     }
 
     /**
-     * Sets or clears a payment's dispute, or reports one as lost (see docs/explanation/disputes.md). A disputed payment
-     * cannot be refunded.
+     * Sets or clears your mark that a payment is disputed, or reports a dispute as lost (see docs/explanation/disputes.md).
+     * A disputed payment cannot be refunded.
      */
     @PostMapping("/dispute")
     @Operation(operationId = "reportDispute", summary = "Set or clear a payment's dispute, or report one as lost")
@@ -126,28 +126,18 @@ class PaymentsController {
             @RequestBody(required = true) DisputeBody body,
             @PathVariable String paymentId) {
         Scope scope = new Scope(client);
-        bookLoss(scope, named(paymentId), body);
-        // A loss clears the flag in the transaction that books it, so that the lost amount is never refundable.
-        StoredPayment stored = (body.lostDisputeId() == null || body.disputed()
-                        ? payments.dispute(scope, named(paymentId), body.disputed())
-                        : payments.find(scope, named(paymentId)))
-                .orElseThrow(() -> notFound(paymentId));
-        holds.recheck(scope, paymentId);
-        return PaymentAnswer.of(stored);
-    }
-
-    private void bookLoss(Scope scope, String paymentId, DisputeBody body) {
         String id = body.lostDisputeId();
         Long minor = body.lostMinor();
         if (minor != null && (id == null || minor < 1 || minor > Money.MAX_MINOR)) {
             throw StrictJson.invalid("lost_minor must be from 1 to " + Money.MAX_MINOR + ", and needs lost_dispute_id");
         }
-        if (id != null) {
-            if (!OperationKey.isValid(id)) {
-                throw StrictJson.invalid("lost_dispute_id must be " + OperationKey.RULE);
-            }
-            payments.loseDispute(scope, paymentId, id, minor, !body.disputed());
+        if (id != null && !OperationKey.isValid(id)) {
+            throw StrictJson.invalid("lost_dispute_id must be " + OperationKey.RULE);
         }
+        return PaymentAnswer.of((id == null
+                        ? disputes.mark(scope, named(paymentId), body.disputed())
+                        : disputes.reportLoss(scope, named(paymentId), id, minor, body.disputed()))
+                .orElseThrow(() -> notFound(paymentId)));
     }
 
     /** Shows a payment with its balance and its newest refunds. */
@@ -210,7 +200,7 @@ class PaymentsController {
      * @param outsideMinor What left other than by this service's refunds (see docs/explanation/outflows.md).
      * @param excessMinor By how much the reserved, refunded and outside amounts together exceed what was captured.
      * @param refundableMinor What can still be refunded.
-     * @param disputed Whether it is disputed.
+     * @param disputed Whether you have marked it as disputed, or its provider reports an open dispute.
      * @param refunds Its newest 100 refunds. Only the reply to GET has them.
      * @param outside The newest 100 entries of the outside amount. Only the reply to GET has them.
      */

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  *     {@link Entry}.
  * @param suspects Other outflows that may be for the same debt.
  * @param laterRefunds The keys of other refunds that may be for the same debt.
- * @param disputed Whether the payment is disputed.
+ * @param disputed Whether the caller has marked the payment as disputed, or it has an open dispute.
+ * @param openDisputes The disputes that the provider reports as open, each as {@link OpenDispute}.
  * @param cases The cases of the refund, or all of the payment, each as {@link Case}.
  * @param proposal The id of the proposal that can be approved now.
  * @param effect What its approval must repeat. For {@code send} it also names the payment's other money, and changes with that.
@@ -32,6 +33,7 @@ record StandingAnswer(
         List<Entry> suspects,
         List<String> laterRefunds,
         boolean disputed,
+        List<OpenDispute> openDisputes,
         List<Case> cases,
         @Nullable Long proposal,
         @Nullable String effect) {
@@ -44,6 +46,7 @@ record StandingAnswer(
                 standing.suspects().stream().map(Entry::of).toList(),
                 standing.laterRefunds(),
                 standing.disputed(),
+                standing.openDisputes().stream().map(OpenDispute::of).toList(),
                 standing.cases().stream().map(Case::of).toList(),
                 standing.proposal(),
                 standing.effect());
@@ -96,6 +99,19 @@ record StandingAnswer(
                     entry.source().word(),
                     entry.inDoubt(),
                     entry.since());
+        }
+    }
+
+    /** {@code amountMinor} and {@code currency} are null if the provider named none. {@code since}: when its newest report came. */
+    record OpenDispute(
+            String id, @Nullable Long amountMinor, @Nullable String currency, Instant since) {
+        static OpenDispute of(Standing.OpenDispute open) {
+            Money amount = open.amount();
+            return new OpenDispute(
+                    open.id(),
+                    amount == null ? null : amount.minor(),
+                    amount == null ? null : amount.currency(),
+                    open.since());
         }
     }
 

@@ -8,6 +8,7 @@ import dev.refundfence.provider.ProviderContract.Terms;
 import dev.refundfence.provider.ProviderContract.TimeLimits;
 import java.time.DateTimeException;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.List;
@@ -33,6 +34,8 @@ import org.jspecify.annotations.Nullable;
  * @param webhookIsProof whether an authentic webhook is proof without a look-up
  * @param onlyRefunder Whether nobody else refunds on this account, not even in the dashboard. It is off by default, and
  *     only for a provider without keys (see docs/explanation/providers-without-keys.md).
+ * @param onlyRefunderSince Declares {@code only-refunder} anew, after a refund from outside has ended it: the time from
+ *     which nobody else refunds, such as {@code 2027-01-15T09:00:00Z}.
  * @param noSends The time of the provider's daily batch, in which nothing is sent, such as {@code 20:05-20:35
  *     Asia/Taipei}, or {@code none}.
  */
@@ -49,6 +52,7 @@ record ContractSettings(
         @Nullable Duration maxInFlight,
         @Nullable Boolean webhookIsProof,
         @Nullable Boolean onlyRefunder,
+        @Nullable Instant onlyRefunderSince,
         @Nullable String noSends) {
 
     private static final Pattern WINDOW = Pattern.compile("(\\d\\d:\\d\\d)-(\\d\\d:\\d\\d) (\\S+)");
@@ -79,6 +83,7 @@ record ContractSettings(
                         terms.readsPayment()))
                 .with(new AccountTerms(
                         or(onlyRefunder, contract.account().onlyRefunder()),
+                        or(onlyRefunderSince, contract.account().onlyRefunderSince()),
                         noSends == null ? contract.account().noSends() : window(noSends)));
     }
 

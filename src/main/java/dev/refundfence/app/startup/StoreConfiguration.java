@@ -14,6 +14,7 @@ import dev.refundfence.sql.SeenNonces;
 import dev.refundfence.store.database.MetricListener;
 import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.inbox.DisputeInbox;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.intake.Cancellations;
 import dev.refundfence.store.intake.DailyLimits;
@@ -22,7 +23,6 @@ import dev.refundfence.store.job.Admissions;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
-import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.LowBalances;
 import dev.refundfence.store.operations.DatabaseWatch;
 import dev.refundfence.store.operations.DeskSessions;
@@ -71,7 +71,7 @@ import org.springframework.context.annotation.Import;
     OperatorActions.class,
     Payments.class,
     Cancellations.class,
-    Holds.class,
+    DisputeInbox.class,
     LowBalances.class,
     EvidenceInbox.class,
     Reviews.class,

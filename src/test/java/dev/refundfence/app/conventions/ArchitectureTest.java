@@ -53,7 +53,6 @@ class ArchitectureTest {
             "payment.Origin",
             "payment.Outflows",
             "payment.UnmatchedLines",
-            "payment.UnplacedDisputes",
             "outbox.RefundEvent",
             "job.CancelRule",
             "job.EvidenceRule",

@@ -149,9 +149,22 @@ class DecisionPagesTest {
     }
 
     @Test
+    void two_people_close_a_dispute_as_lost() {
+        long refund = desk.failed();
+        desk.dispute(refund, Dispute.Status.OPEN);
+        String page = desk.paymentPage(refund);
+
+        String id = "dp-" + refund;
+        ann.open(page).decide(CORRECT, "close_dispute", "close_dispute", id, "lost", "15");
+
+        assertThat(bob.open(page).text()).contains("Close the dispute with a loss of €15.00", "It names " + id);
+        assertThat(bob.open(page).send(APPROVE).text()).contains(APPLIED, "Lost in disputes €15.00", "closed by us");
+    }
+
+    @Test
     void the_approver_is_warned_that_the_shops_loss_may_be_the_providers() {
         long refund = desk.failed();
-        desk.store.payments.loseDispute(StoreFixture.SHOP, desk.payment(refund), "cb", 1_500L, true);
+        desk.store.disputes.reportLoss(StoreFixture.SHOP, desk.payment(refund), "cb", 1_500L, false);
         desk.dispute(refund, Dispute.Status.LOST);
         String page = desk.paymentPage(refund);
 

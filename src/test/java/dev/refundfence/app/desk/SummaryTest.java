@@ -203,7 +203,7 @@ class SummaryTest {
     private static Story story(RefundDetails details, boolean mayHaveLostSend, List<Entry> suspects) {
         return new Story(
                 details,
-                new Standing("v", List.of(), List.of(), suspects, List.of(), false, List.of(), null, null),
+                new Standing("v", List.of(), List.of(), suspects, List.of(), false, List.of(), List.of(), null, null),
                 new Background(null, null, null, null, null),
                 null,
                 false,

@@ -15,9 +15,9 @@ import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.database.Schema;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.inbox.DisputeInbox;
 import dev.refundfence.store.intake.Cancellations;
 import dev.refundfence.store.intake.RefundIntake;
-import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.payment.Registrations;
 import dev.refundfence.store.query.QueuePlaces;
@@ -105,7 +105,7 @@ final class IntakeFixture implements AutoCloseable {
         put(beans, RefundIntake.class, () -> new RefundIntake(transactions, name -> LedgerContract.USUAL));
         put(beans, Cancellations.class, () -> new Cancellations(transactions));
         put(beans, Bulkhead.class, () -> new Bulkhead(Duration.ofSeconds(2)));
-        put(beans, Holds.class, () -> new Holds(transactions));
+        put(beans, DisputeInbox.class, () -> new DisputeInbox(transactions));
         put(beans, SeenNonces.class, () -> new SeenNonces(transactions));
     }
 

@@ -111,7 +111,7 @@ class ApprovalsApiTest {
                 query -> PaymentRead.NONE,
                 new Staff(Map.of(author, Set.of(Staff.Role.REVIEWER)), Map.of()));
         var body = new ResolutionBody(
-                "confirm_nothing_moved", fixture.as("bob").version(key), "e", "r", null, null, null, null, null);
+                "confirm_nothing_moved", fixture.as("bob").version(key), "e", "r", null, null, null, null, null, null);
         var stuck = new Subject.OfRefund(ReviewController.key("desk-shop", key));
         long proposal = ((ResolutionAnswer.AwaitingApproval)
                         before.propose(body.proposal(stuck, author), Resolutions.Manner.SINGLY))

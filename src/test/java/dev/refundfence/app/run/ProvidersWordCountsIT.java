@@ -66,7 +66,9 @@ class ProvidersWordCountsIT {
     void two_operators_close_a_dispute_whose_last_event_never_came() throws InterruptedException {
         Purchase purchase = chargedBack();
         purchase.fake().dispute(purchase.id(), "CHARGEBACK_REVERSED");
+        assertThat(providersPage()).doesNotContain(purchase.id());
         purchase.rows().age(Duration.ofDays(90));
+        assertThat(providersPage()).contains("no report of it has come for 60 days", purchase.id());
 
         Response proposal = proposeToCloseDispute(purchase);
         assertThat(proposal.status())
@@ -76,6 +78,7 @@ class ProvidersWordCountsIT {
                 .isEqualTo(201);
         assertThat(purchase.payment().text("disputed")).as("after one operator").isEqualTo("true");
         Purchase.approve(proposal);
+        assertThat(providersPage()).doesNotContain(purchase.id());
 
         purchase.ask("after", 3_000);
         purchase.await("the send", () -> purchase.paid() > 0);
@@ -103,6 +106,11 @@ class ProvidersWordCountsIT {
         assertThat(purchase.awaitDecision("ours"))
                 .withFailMessage("the customer got %s of 60.00; %s", amount(purchase.paid()), purchase.summary())
                 .isEqualTo("manual_review");
+        assertThat(providersPage()).contains("only-refunder no longer applies");
+    }
+
+    private static String providersPage() {
+        return RefusalScene.desk().open("/desk/providers").text();
     }
 
     private static Purchase chargedBack() throws InterruptedException {

@@ -38,6 +38,8 @@ class ContractSettingsTest {
     @Test
     void only_refunder_leaves_the_batch_as_it_is() {
         assertThat(with("only-refunder", "true")).isEqualTo(new AccountTerms(true, EVENING));
+        assertThat(with("only-refunder-since", "2027-01-15T09:00:00Z").onlyRefunderSince())
+                .isEqualTo("2027-01-15T09:00:00Z");
     }
 
     @Test

@@ -1,53 +1,163 @@
 package dev.refundfence.store.inbox;
 
+import dev.refundfence.core.Money;
+import dev.refundfence.core.Scope;
 import dev.refundfence.provider.Dispute;
-import dev.refundfence.provider.Json;
-import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.rules.Outflow;
+import dev.refundfence.rules.OutflowStatus;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.job.EvidenceRule;
 import dev.refundfence.store.job.Holds;
+import dev.refundfence.store.payment.DisputeReports;
 import dev.refundfence.store.payment.Disputes;
+import dev.refundfence.store.payment.LockedOutflow;
+import dev.refundfence.store.payment.LockedPayment;
+import dev.refundfence.store.payment.Origin;
+import dev.refundfence.store.payment.Outflows;
 import dev.refundfence.store.payment.Payment;
-import dev.refundfence.store.payment.UnplacedDisputes;
+import dev.refundfence.store.payment.PaymentReads;
+import dev.refundfence.store.payment.Payments.StoredPayment;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
 
-/** Applies one account's reports of disputes to their payments, and to those payments' waiting refunds. */
-record DisputeInbox(Transactions transactions, String provider, String account) {
+/**
+ * Takes what providers, their files and callers report of disputes. Each report is one transaction, which locks the payment, stores the
+ * report and updates the holds of the payment's refunds. Every method is idempotent. Thread-safe.
+ */
+public final class DisputeInbox {
+    private final Transactions transactions;
 
-    /** {@code orphans} gets a report whose payment is not known yet, so that people see it. */
-    boolean store(Dispute dispute, Consumer<ProviderEvent> orphans) {
-        boolean isUnplaced = dispute.providerPaymentIds().isEmpty();
-        if (isUnplaced) {
-            UnplacedDisputes.keep(transactions, provider, account, dispute);
-        }
-        boolean applied = apply(dispute, payment -> Disputes.store(transactions, payment, dispute));
-        // Each report is committed before this read, so of two that race at least one sees the other.
-        List<Dispute> placed = transactions.read(sql -> UnplacedDisputes.placed(sql, provider, account, dispute.id()));
-        for (Dispute kept : placed) {
-            applied |= apply(kept, payment -> Disputes.store(transactions, payment, kept));
-        }
-        if (isUnplaced && placed.isEmpty()) {
-            String status = dispute.status().word();
-            orphans.accept(ProviderEvent.unreadable(
-                    "dispute/" + dispute.id() + "/" + status,
-                    "{\"dispute_without_payment\":%s,\"status\":\"%s\"}".formatted(Json.quoted(dispute.id()), status)));
-        }
-        return applied;
+    public DisputeInbox(Transactions transactions) {
+        this.transactions = transactions;
     }
 
-    boolean storeShown(Dispute dispute, Duration took) {
-        return apply(dispute, payment -> Disputes.storeShown(transactions, payment, dispute, took));
+    /**
+     * Sets or clears the caller's own mark. A dispute that the provider reports as open stays open. Returns the updated payment; empty if
+     * this caller has no such payment.
+     */
+    public Optional<StoredPayment> mark(Scope scope, String paymentId, boolean disputed) {
+        return change(scope, paymentId, payment -> Disputes.mark(payment, disputed));
     }
 
-    private boolean apply(Dispute dispute, Predicate<Payment.At> store) {
+    /**
+     * Books a dispute that the caller reports as lost. Only two operators can undo that. The highest amount of each {@code disputeId}
+     * stays. Returns the updated payment; empty if this caller has no such payment.
+     *
+     * @param disputeId of the same form as an operation key
+     * @param lostMinor above zero, in the payment's currency; null for the whole payment
+     * @param disputed the caller's mark from now on. A mere repeat does not clear the mark, which may by now stand for a newer dispute
+     */
+    public Optional<StoredPayment> reportLoss(
+            Scope scope, String paymentId, String disputeId, @Nullable Long lostMinor, boolean disputed) {
+        return change(scope, paymentId, payment -> {
+            var lost = new Money(
+                    Objects.requireNonNullElse(lostMinor, payment.row.getCapturedMinor()), payment.row.getCurrency());
+            if (Disputes.storeCallersLoss(payment, disputeId, lost) || disputed) {
+                payment.row.setMarkedDisputed(disputed);
+            }
+        });
+    }
+
+    private Optional<StoredPayment> change(Scope scope, String paymentId, Consumer<LockedPayment> change) {
+        return transactions.write(sql -> Optional.ofNullable(LockedPayment.lock(sql, scope.value(), paymentId))
+                .map(payment -> {
+                    change.accept(payment);
+                    Holds.update(payment);
+                    payment.write();
+                    return StoredPayment.of(payment.row);
+                }));
+    }
+
+    /** What became of a provider's event. */
+    enum Stored {
+        /** It is news about a registered payment. */
+        APPLIED,
+        /** It is old, or its payment is not registered. */
+        KEPT,
+        /** No report of its dispute has named a payment yet. */
+        UNPLACED
+    }
+
+    /** An event that names no payment belongs to the payment that another event of its dispute names, whichever comes first. */
+    Stored storeEvent(String provider, String account, Dispute event) {
+        return transactions.write(sql -> {
+            boolean namesPayment = !event.providerPaymentIds().isEmpty();
+            List<String> ids = namesPayment
+                    ? event.providerPaymentIds()
+                    : DisputeReports.paymentIds(sql, provider, account, event.id());
+            LockedPayment.lock(sql, provider, account, ids);
+            // Even without a payment to lock, the report's row is now this transaction's first lock.
+            LockedPayment.takeFirstLock(sql);
+            if (!namesPayment) {
+                ids = DisputeReports.keep(sql, provider, account, event).stream()
+                        .distinct()
+                        .toList();
+            }
+            var placed = new Dispute(event.id(), ids, event.status(), event.amount(), event.reportedAt());
+            boolean applied = store(sql, provider, account, placed);
+            for (Dispute kept :
+                    namesPayment ? DisputeReports.kept(sql, provider, account, event) : List.<Dispute>of()) {
+                applied |= store(sql, provider, account, kept);
+            }
+            if (!applied) {
+                return ids.isEmpty() ? Stored.UNPLACED : Stored.KEPT;
+            }
+            LockedPayment.lock(sql, provider, account, ids).forEach(Holds::update);
+            return Stored.APPLIED;
+        });
+    }
+
+    private static boolean store(DSLContext sql, String provider, String account, Dispute event) {
         boolean applied = false;
-        for (String id : dispute.providerPaymentIds()) {
-            Payment.At payment = new Payment.At(provider, account, id);
-            applied |= store.test(payment);
-            new Holds(transactions).recheck(payment);
+        for (String id : new TreeSet<>(event.providerPaymentIds())) {
+            applied |= Disputes.store(sql, new Payment.At(provider, account, id), event, false);
         }
         return applied;
+    }
+
+    /** Stores what a read of the payment has shown after {@code took}. Returns whether that was applied to a registered payment. */
+    boolean storeShown(String provider, String account, Dispute shown, Duration took) {
+        return transactions.write(sql -> {
+            LockedPayment.lock(sql, provider, account, shown.providerPaymentIds());
+            boolean applied = false;
+            for (String id : new TreeSet<>(shown.providerPaymentIds())) {
+                var at = new Payment.At(provider, account, id);
+                applied |= !Disputes.readAgainIfOvertaken(sql, at, shown, took) && Disputes.store(sql, at, shown, true);
+            }
+            LockedPayment.lock(sql, provider, account, shown.providerPaymentIds())
+                    .forEach(Holds::update);
+            return applied;
+        });
+    }
+
+    /** Applies a settlement file's line about a dispute, in the caller's transaction. Returns whether our records have changed. */
+    static boolean storeLine(DSLContext sql, Origin origin, ReportedRefund chargeback) {
+        LockedPayment.lock(sql, origin.provider(), origin.account(), chargeback.providerPaymentIds());
+        LockedOutflow outflow =
+                LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.DISPUTE, chargeback.providerRefundId());
+        boolean isReversal = chargeback.status() == ReportedRefund.Status.FAILED;
+        // The comparison hands over no line that a dismissal has answered, so this is a further chargeback.
+        if (outflow.row().getOverruled() && !outflow.outflow().counts() && !isReversal) {
+            outflow.set(OutflowStatus.NONE);
+        }
+        Disputes.learnLine(sql, outflow, origin, chargeback);
+        outflow.hint(outflow.outflow().status().chargedBackAgain(outflow.now()));
+        boolean saved = EvidenceRule.save(sql, null, outflow, "failed");
+        LockedPayment payment = outflow.payment();
+        if ((saved || isReversal) && payment != null) {
+            Outflows.doubtCallersLosses(payment);
+            // The reversal may be for a part of a loss that we missed, or have a wrong id.
+            if (isReversal && !outflow.outflow().counts()) {
+                PaymentReads.request(payment);
+            }
+        }
+        return saved;
     }
 }

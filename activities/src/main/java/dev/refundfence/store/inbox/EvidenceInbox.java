@@ -7,6 +7,7 @@ import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import dev.refundfence.core.Bounded;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.Json;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.ProviderContract;
@@ -320,7 +321,7 @@ public final class EvidenceInbox {
      */
     public void storeChargeback(EvidenceSource source, ReportedRefund chargeback) {
         Origin origin = source.origin(Outflow.Source.SETTLEMENT).asHint();
-        transactions.write(sql -> Chargebacks.store(sql, origin, chargeback));
+        transactions.write(sql -> DisputeInbox.storeLine(sql, origin, chargeback));
     }
 
     /**
@@ -329,13 +330,24 @@ public final class EvidenceInbox {
      * @return whether the report is new and about a registered payment
      */
     public boolean store(EvidenceSource source, Dispute dispute) {
-        return new DisputeInbox(transactions, source.provider(), source.account())
-                .store(dispute, unplaced -> store(source, unplaced));
+        DisputeInbox.Stored stored =
+                new DisputeInbox(transactions).storeEvent(source.provider(), source.account(), dispute);
+        if (stored == DisputeInbox.Stored.UNPLACED) {
+            // Listed among the orphans, so that people see it.
+            String status = dispute.status().word();
+            store(
+                    source,
+                    ProviderEvent.unreadable(
+                            "dispute/" + dispute.id() + "/" + status,
+                            "{\"dispute_without_payment\":%s,\"status\":\"%s\"}"
+                                    .formatted(Json.quoted(dispute.id()), status)));
+        }
+        return stored == DisputeInbox.Stored.APPLIED;
     }
 
     /** The same for a dispute that a read of its payment has just shown after {@code took}. It is newer than all reports from before that read. */
     public boolean storeShown(String provider, String account, Dispute dispute, Duration took) {
-        return new DisputeInbox(transactions, provider, account).storeShown(dispute, took);
+        return new DisputeInbox(transactions).storeShown(provider, account, dispute, took);
     }
 
     private InboxAnswer store(Origin origin, String dedupKey, ProviderEvent event) {

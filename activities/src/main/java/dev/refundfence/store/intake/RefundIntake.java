@@ -32,6 +32,7 @@ import dev.refundfence.store.job.Lane;
 import dev.refundfence.store.job.LostCommits;
 import dev.refundfence.store.job.Transitions;
 import dev.refundfence.store.payment.Balances;
+import dev.refundfence.store.payment.Disputes;
 import dev.refundfence.store.payment.LockedPayment;
 import dev.refundfence.store.payment.Payments.StoredPayment;
 import java.time.Instant;
@@ -233,7 +234,7 @@ public final class RefundIntake {
     /** Why the payment cannot take the amount; null if it can. */
     private static @Nullable RefusalCode refusal(LockedPayment payment, long amountMinor) {
         PaymentsRecord row = payment.row;
-        if (row.getDisputed()) {
+        if (Disputes.isDisputed(row)) {
             return RefusalCode.PAYMENT_DISPUTED;
         }
         if (amountMinor <= StoredPayment.of(row).refundableMinor()) {

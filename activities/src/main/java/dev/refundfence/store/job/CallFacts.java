@@ -15,6 +15,7 @@ import dev.refundfence.rules.RefundFacts;
 import dev.refundfence.rules.SendFacts;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.payment.Disputes;
 import java.time.Duration;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +61,7 @@ final class CallFacts {
                         facts.isRefusalUnexplained() && history.lastRefusal() == ReviewReason.REFUSAL_UNCLEAR),
                 new SendFacts.Payment(
                         isSend && facts.trust().repeatsSince() != null ? refund.payment.allBooks() : refund.books(),
-                        refund.payment.row.getDisputed(),
+                        Disputes.isDisputed(refund.payment.row),
                         isSend && contract != null
                                 ? UnplacedRefunds.ofSend(refund, contract, claim.claimedAt())
                                 : SendFacts.Unplaced.NONE,

@@ -182,6 +182,11 @@ public final class EvidenceRule {
             returnIfUnpaid(
                     locked != null && pays.equals(locked.row.getId()) ? locked : LockedRefund.lock(sql, pays), code);
         }
+        // A held refund must wake up to fail once its payment has lost a dispute.
+        LockedPayment disputed = changed && outflow.outflow().kind() == Outflow.Kind.DISPUTE ? outflow.payment() : null;
+        if (disputed != null) {
+            Holds.update(disputed);
+        }
         return changed;
     }
 

@@ -1,11 +1,9 @@
 package dev.refundfence.store.job;
 
-import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
 import dev.refundfence.core.NextAction;
-import dev.refundfence.core.Scope;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Hold;
@@ -15,15 +13,13 @@ import dev.refundfence.schema.tables.records.ReviewResolutionsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.payment.Balances;
+import dev.refundfence.store.payment.Disputes;
 import dev.refundfence.store.payment.LockedPayment;
-import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.Resolutions;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.function.Function;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
@@ -34,8 +30,6 @@ import org.jspecify.annotations.Nullable;
  * {@code ready} without a due time. Thread-safe.
  */
 public final class Holds {
-    private static final Condition IS_PAYMENT_OF_REFUND =
-            PAYMENTS.SCOPE.eq(REFUND_JOBS.SCOPE).and(PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID));
 
     private final Transactions transactions;
     private final WaitingRefunds.Scan held =
@@ -157,59 +151,36 @@ public final class Holds {
             return null;
         }
         boolean lacksApproval = lacksApproval(refund);
-        boolean disputed = refund.payment.row.getDisputed();
+        boolean disputed = Disputes.isDisputed(refund.payment.row);
         // Every claim asks, and most are spared the books.
         return lacksApproval || disputed || refund.history().hasOtherRefunds()
                 ? SendRules.hold(refund.books(), row.getId(), refund.history().facts(row), lacksApproval, disputed)
                 : null;
     }
 
-    /** Sets or lifts the holds of the payment's refunds, after its dispute or its turn has changed. Returns the ids of those that changed. */
-    public static List<Long> update(LockedPayment payment) {
+    /** Sets or lifts the holds of the payment's refunds. Call it in the transaction that has changed the payment's disputes or its turn. */
+    public static void update(LockedPayment payment) {
         DSLContext sql = payment.sql;
-        return sql
-                .select(REFUND_JOBS.ID)
+        sql.select(REFUND_JOBS.ID)
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
                 .where(
                         REFUND_JOBS.SCOPE.eq(payment.row.getScope()),
                         REFUND_JOBS.PAYMENT_ID.eq(payment.row.getPaymentId()))
                 .and(REFUND_JOBS.STATE.eq(RefundState.READY.word()))
-                .and(payment.row.getDisputed() ? DSL.noCondition() : REFUND_JOBS.NEXT_RUN_AT.isNull())
+                .and(Disputes.isDisputed(payment.row) ? DSL.noCondition() : REFUND_JOBS.NEXT_RUN_AT.isNull())
                 .orderBy(REFUND_JOBS.ID)
                 .fetch(REFUND_JOBS.ID)
-                .stream()
-                .filter(id -> update(LockedRefund.lock(sql, id)))
-                .toList();
-    }
-
-    /** As {@link #update(LockedPayment)}, in a transaction of its own. Idempotent. */
-    public List<Long> recheck(Scope scope, String paymentId) {
-        return recheck(sql -> LockedPayment.lock(sql, scope.value(), paymentId));
-    }
-
-    /** The same, by the provider's id of the payment. */
-    public List<Long> recheck(Payment.At payment) {
-        return recheck(sql -> LockedPayment.lock(sql, payment));
-    }
-
-    private List<Long> recheck(Function<DSLContext, @Nullable LockedPayment> lock) {
-        return transactions.write(
-                sql -> Optional.ofNullable(lock.apply(sql)).map(Holds::update).orElse(List.of()));
+                .forEach(id -> update(LockedRefund.lock(sql, id)));
     }
 
     /**
-     * Lifts the holds whose webhook gap is closed, those that outlived their dispute because a process died between the two commits, and
-     * those whose end and send may be among lost commits. Each call goes on where this object's last call ended, and lifts at most
+     * Lifts the holds whose webhook gap is closed, and those whose end and send may be among lost
+     * commits. Each call goes on where this object's last call ended, and lifts at most
      * {@code limit} holds of each kind and provider. Returns the refunds' ids.
      */
     public List<Long> liftLeftOver(int limit) {
-        Condition outlived = REFUND_JOBS
-                .WAITS_FOR
-                .eq(Waits.cause(Hold.DISPUTED))
-                .andExists(DSL.selectOne().from(PAYMENTS).where(IS_PAYMENT_OF_REFUND, PAYMENTS.DISPUTED.isFalse()));
         Condition isForGap = REFUND_JOBS.WAITS_FOR.eq(Waits.cause(Hold.WEBHOOK_GAP));
         Condition isLeftOver = DSL.or(
-                outlived,
                 isForGap.andNot(LostCommits.hasWebhookGap(REFUND_JOBS.PROVIDER)),
                 LostCommits.IS_IN_DOUBT.andNot(isForGap));
         return transactions.read(sql -> held.next(sql, isLeftOver, limit)).stream()

@@ -3,6 +3,7 @@ package dev.refundfence.store.job;
 import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 
 import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.AccountTerms;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.RefundedTotal;
@@ -15,6 +16,7 @@ import dev.refundfence.rules.RefundFacts;
 import dev.refundfence.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.evidence.Observation;
+import dev.refundfence.store.payment.Outflows;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -54,12 +56,12 @@ final class TotalLookUps {
                         REFUND_ATTEMPTS,
                         REFUND_ATTEMPTS.JOB_ID.eq(row.getId()),
                         REFUND_ATTEMPTS.ATTEMPT.eq(send.attempt().number()));
-        boolean isDeclared = contract.account().onlyRefunder() && stored != null && stored.getOnlyRefunder();
+
         var read = new DifferenceRules.Read(
                 total,
                 capturedMinor,
                 DifferenceRules.unknown(total, books),
-                isDeclared && facts.doubt() == null && DifferenceRules.hasOnlyOurRefunds(books));
+                stored != null && isOnlyRefunder(refund, stored, contract.account(), books));
         String localId = ShownRefund.localId(refund.order().providerKey());
         ProviderOutcome outcome = stored == null
                 ? withoutSend(refund, total, books)
@@ -77,6 +79,23 @@ final class TotalLookUps {
                 NextAction.RECONCILE,
                 outcome,
                 new Reply("total", null, total.evidence(), likely, null));
+    }
+
+    /**
+     * Whether {@code only-refunder} is believed for this send. The declaration must cover the send, and our own records must not
+     * contradict it. For example, a dashboard refund of 5.00 on any payment shows that somebody else does refund on this account.
+     */
+    private static boolean isOnlyRefunder(
+            LockedRefund refund, RefundAttemptsRecord send, AccountTerms terms, PaymentBooks books) {
+        RefundJobsRecord row = refund.row;
+        return terms.onlyRefunder()
+                && send.getOnlyRefunder()
+                && send.getCalledAt().isAfter(terms.onlyRefunderSince())
+                && refund.history().facts(row).doubt() == null
+                && DifferenceRules.hasOnlyOurRefunds(books)
+                && Outflows.newestFromOutside(
+                                refund.sql, row.getProvider(), row.getProviderAccount(), terms.onlyRefunderSince())
+                        == null;
     }
 
     private static DifferenceRules.Send send(

@@ -7,21 +7,28 @@ import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.Dispute.Status;
 import dev.refundfence.schema.tables.records.DisputeReportsRecord;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
+import dev.refundfence.store.database.DatabaseClock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.BinaryOperator;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Result;
+import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the reports of disputes, and says which of them counts. Each dispute has one row for each status that was reported. */
+/**
+ * Stores and reads the reports of disputes, and says which of them counts. Each dispute has one row for each status that was reported,
+ * because a dispute can be lost, won and lost again.
+ */
 public final class DisputeReports {
+    /** The payment id of the reports that name no payment, such as Adyen's later events of a dispute. */
+    private static final String NO_PAYMENT = "";
 
     private DisputeReports() {}
 
@@ -34,20 +41,86 @@ public final class DisputeReports {
                 .fetch(DISPUTE_REPORTS.EVENT_AT);
     }
 
-    /** The columns that a later report of the same status renews. */
-    static DisputeReportsRecord renewable(Dispute dispute, @Nullable Instant reportedAt) {
+    /**
+     * Stores the report, unless one of that status is stored that is not older. Returns whether it was stored.
+     *
+     * @param shown whether a read of the payment has shown it, which makes it the newest report
+     * @param earlier the dispute's stored reports
+     */
+    static boolean save(
+            DSLContext sql, Payment.At at, Dispute dispute, boolean shown, List<DisputeReportsRecord> earlier) {
         Money amount = dispute.amount();
+        Instant reportedAt = shown ? after(earlier, DatabaseClock.read(sql)) : dispute.reportedAt();
         var report = new DisputeReportsRecord();
         report.setAmountMinor(amount == null ? null : amount.minor());
         report.setCurrency(amount == null ? null : amount.currency());
         report.setReportedAt(reportedAt);
-        return report;
+        report.setClosed(false);
+        if (!shown) {
+            report.setEventAt(reportedAt);
+        }
+        boolean isFirst = find(earlier, dispute.status()) == null;
+        if (isFirst) {
+            // A payment that is not registered has no row to lock, so another report may have been faster.
+            sql.execute(
+                    "{0} ON DUPLICATE KEY UPDATE closed = closed",
+                    sql.insertInto(DISPUTE_REPORTS)
+                            .set(report)
+                            .set(DISPUTE_REPORTS.PROVIDER, at.provider())
+                            .set(DISPUTE_REPORTS.PROVIDER_ACCOUNT, at.account())
+                            .set(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID, at.providerPaymentId())
+                            .set(DISPUTE_REPORTS.DISPUTE_ID, dispute.id())
+                            .set(DISPUTE_REPORTS.STATUS, dispute.status().word())
+                            .set(DISPUTE_REPORTS.RECEIVED_AT, DatabaseClock.NOW));
+        }
+        int renewed = sql.update(DISPUTE_REPORTS)
+                .set(report)
+                .set(DISPUTE_REPORTS.RECEIVED_AT, DatabaseClock.NOW)
+                .where(ofStatus(at, dispute.id(), dispute.status()))
+                .and(shown ? DSL.noCondition() : DISPUTE_REPORTS.REPORTED_AT.lt(reportedAt))
+                .execute();
+        return isFirst || renewed == 1;
     }
 
-    static Condition sameStatus(Payment.At payment, Dispute dispute) {
-        return ofPayment(payment)
-                .and(DISPUTE_REPORTS.DISPUTE_ID.eq(dispute.id()))
-                .and(DISPUTE_REPORTS.STATUS.eq(dispute.status().word()));
+    /** Keeps a report that names no payment. Returns the payment's ids as the dispute's other reports name them; empty if none does yet. */
+    public static List<String> keep(DSLContext sql, String provider, String account, Dispute dispute) {
+        var nowhere = new Payment.At(provider, account, NO_PAYMENT);
+        save(sql, nowhere, dispute, false, of(sql, nowhere, dispute.id()));
+        List<String> known = paymentIds(sql, provider, account, dispute.id());
+        return known.isEmpty()
+                ? awaited(sql, placed(provider, account, dispute.id())).getValues(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID)
+                : known;
+    }
+
+    /** The kept reports of this report's dispute, for the payment that this report names. */
+    public static List<Dispute> kept(DSLContext sql, String provider, String account, Dispute named) {
+        return awaited(sql, ofDispute(new Payment.At(provider, account, NO_PAYMENT), named.id()))
+                .map(kept -> new Dispute(
+                        named.id(), named.providerPaymentIds(), status(kept), amount(kept), kept.getReportedAt()));
+    }
+
+    /** The ids by which the provider has named the payment of this dispute. */
+    public static List<String> paymentIds(DSLContext sql, String provider, String account, String disputeId) {
+        return sql.selectDistinct(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID)
+                .from(DISPUTE_REPORTS)
+                .where(placed(provider, account, disputeId))
+                .fetch(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID);
+    }
+
+    private static Condition placed(String provider, String account, String disputeId) {
+        return DSL.and(
+                DISPUTE_REPORTS.PROVIDER.eq(provider),
+                DISPUTE_REPORTS.PROVIDER_ACCOUNT.eq(account),
+                DISPUTE_REPORTS.DISPUTE_ID.eq(disputeId),
+                DISPUTE_REPORTS.PROVIDER_PAYMENT_ID.ne(NO_PAYMENT));
+    }
+
+    static Condition ofStatus(Payment.At payment, String disputeId, Status status) {
+        return ofDispute(payment, disputeId).and(DISPUTE_REPORTS.STATUS.eq(status.word()));
+    }
+
+    static Condition ofDispute(Payment.At payment, String disputeId) {
+        return ofPayment(payment).and(DISPUTE_REPORTS.DISPUTE_ID.eq(disputeId));
     }
 
     static Condition ofPayment(Payment.At payment) {
@@ -58,13 +131,42 @@ public final class DisputeReports {
                 .and(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID.eq(payment.providerPaymentId()));
     }
 
-    /** The reports of each of the payment's disputes, by its id. */
-    static Map<String, Result<DisputeReportsRecord>> reports(DSLContext sql, Payment.At payment) {
-        var reports = sql.selectFrom(DISPUTE_REPORTS).where(ofPayment(payment));
-        // The lock waits for a report that is being stored. MariaDB does not support jOOQ's FOR SHARE.
-        return sql.resultQuery("{0} LOCK IN SHARE MODE", reports)
+    static List<DisputeReportsRecord> of(DSLContext sql, Payment.At payment, String disputeId) {
+        return sql.fetch(DISPUTE_REPORTS, ofDispute(payment, disputeId));
+    }
+
+    /** The reports of each of the payment's disputes. */
+    static Collection<Result<DisputeReportsRecord>> byDispute(DSLContext sql, PaymentsRecord payment) {
+        return sql.fetch(DISPUTE_REPORTS, ofPayment(Balances.at(payment)))
+                .intoGroups(DISPUTE_REPORTS.DISPUTE_ID)
+                .values();
+    }
+
+    /**
+     * Also waits for the reports that other transactions are storing, for the cases in which there is no payment to lock. If two
+     * transactions wait for each other's report, the database rolls one back, and its retry sees the other's.
+     */
+    static Result<DisputeReportsRecord> awaited(DSLContext sql, Condition which) {
+        // MariaDB does not support jOOQ's FOR SHARE.
+        return sql.resultQuery(
+                        "{0} LOCK IN SHARE MODE",
+                        sql.selectFrom(DISPUTE_REPORTS).where(which))
                 .coerce(DISPUTE_REPORTS)
-                .fetchGroups(DISPUTE_REPORTS.DISPUTE_ID);
+                .fetch();
+    }
+
+    /** The newest report of each dispute of the payment that is open, and that operators have not closed. */
+    public static List<DisputeReportsRecord> open(DSLContext sql, PaymentsRecord payment) {
+        return byDispute(sql, payment).stream()
+                .filter(reports -> standing(reports) == Status.OPEN)
+                .flatMap(List::stream)
+                .filter(report -> is(report, Status.OPEN) && !report.getClosed())
+                .toList();
+    }
+
+    /** Null if the report names none. */
+    public static @Nullable Money amount(DisputeReportsRecord report) {
+        return report.getAmountMinor() == null ? null : new Money(report.getAmountMinor(), report.getCurrency());
     }
 
     /** A dispute is open again if that is newer than all its results. Until the next result, the last one decides about the money. */
@@ -121,7 +223,7 @@ public final class DisputeReports {
     }
 
     /** Events are dated by the provider's clock, which may be ahead of ours. */
-    static Instant after(List<DisputeReportsRecord> reports, Instant now) {
+    private static Instant after(List<DisputeReportsRecord> reports, Instant now) {
         return reports.stream()
                 .map(report -> latestTime(report).plus(1, ChronoUnit.MICROS))
                 .reduce(now, BinaryOperator.maxBy(Comparator.naturalOrder()));

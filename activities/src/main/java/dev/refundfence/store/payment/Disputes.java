@@ -2,14 +2,10 @@ package dev.refundfence.store.payment;
 
 import static dev.refundfence.schema.Tables.DISPUTE_REPORTS;
 import static dev.refundfence.schema.Tables.OUTFLOWS;
-import static dev.refundfence.store.payment.DisputeReports.after;
 import static dev.refundfence.store.payment.DisputeReports.deciding;
 import static dev.refundfence.store.payment.DisputeReports.find;
 import static dev.refundfence.store.payment.DisputeReports.is;
 import static dev.refundfence.store.payment.DisputeReports.latestTime;
-import static dev.refundfence.store.payment.DisputeReports.ofPayment;
-import static dev.refundfence.store.payment.DisputeReports.reports;
-import static dev.refundfence.store.payment.DisputeReports.sameStatus;
 import static dev.refundfence.store.payment.DisputeReports.standing;
 import static dev.refundfence.store.payment.DisputeReports.status;
 
@@ -22,15 +18,12 @@ import dev.refundfence.rules.OutflowStatus;
 import dev.refundfence.schema.tables.records.DisputeReportsRecord;
 import dev.refundfence.schema.tables.records.OutflowsRecord;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
-import dev.refundfence.sql.DuplicateKeyException;
 import dev.refundfence.store.database.DatabaseClock;
-import dev.refundfence.store.database.Transactions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jooq.Condition;
@@ -40,64 +33,117 @@ import org.jooq.Result;
 import org.jooq.impl.DSL;
 
 /**
- * Keeps a payment in line with its provider's reports of disputes, in whatever order they and the payment arrive. An open
- * dispute sets {@code payments.disputed}; a lost one is an outflow.
+ * Keeps a payment in line with the reports of its disputes, in whatever order the reports and the payment arrive
+ * (docs/explanation/disputes.md). An open dispute sets {@code payments.dispute_open}, and a lost one is an outflow. Works in the
+ * transaction of its caller, which then updates the payment's holds.
  */
 public final class Disputes {
     // Keeps a caller from taking the place of a provider's report, whose ids have no colon.
-    static final String OF_CALLER = "caller:";
+    private static final String OF_CALLER = "caller:";
 
     private Disputes() {}
 
-    /** Stores the report of an event or a caller. Idempotent. Returns whether it is news about a registered payment. */
-    public static boolean store(Transactions transactions, Payment.At payment, Dispute dispute) {
-        try {
-            return transactions.write(sql -> insert(sql, payment, dispute, false));
-        } catch (DuplicateKeyException duplicate) {
-            return dispute.status() == Status.LOST && transactions.write(sql -> storeOvertaken(sql, payment, dispute));
+    /** The one definition of "disputed": the caller has marked the payment, or the provider reports a dispute as open. */
+    public static boolean isDisputed(PaymentsRecord payment) {
+        return payment.getMarkedDisputed() || payment.getDisputeOpen();
+    }
+
+    /**
+     * Stores a report for one id of a payment. Idempotent. Returns whether it is news about a registered payment.
+     *
+     * @param shown whether a read of the payment has just shown it; otherwise it is an event
+     */
+    public static boolean store(DSLContext sql, Payment.At at, Dispute dispute, boolean shown) {
+        List<DisputeReportsRecord> earlier = DisputeReports.of(sql, at, dispute.id());
+        boolean isSaved = DisputeReports.save(sql, at, dispute, shown, earlier);
+        // Locked again, because a registration that began meanwhile may have missed this report.
+        LockedPayment payment = LockedPayment.lock(sql, at);
+        if (!isSaved) {
+            return payment != null && dispute.status() == Status.LOST && applyOldLoss(payment, dispute, earlier);
         }
+        if (payment == null) {
+            takeOffWrongPayment(sql, at, dispute);
+        } else {
+            apply(payment, dispute, earlier, shown);
+        }
+        return payment != null;
     }
 
     /**
      * A read may have shown this loss before its event came. The event may still be the newer of the two, so another amount
      * causes a read. It may also be a second loss, which operators did not see when they dismissed the first.
      */
-    private static boolean storeOvertaken(DSLContext sql, Payment.At at, Dispute event) {
-        LockedPayment payment = LockedPayment.lock(sql, at);
-        if (payment == null) {
-            return false;
-        }
-        List<DisputeReportsRecord> reports =
-                Objects.requireNonNull(reports(sql, at).get(event.id()));
-        boolean isNews = event.reportedAt() != null
+    private static boolean applyOldLoss(LockedPayment payment, Dispute event, List<DisputeReportsRecord> reports) {
+        boolean isNewEvent = event.reportedAt() != null
                 && 1
-                        == sql.update(DISPUTE_REPORTS)
+                        == payment.sql
+                                .update(DISPUTE_REPORTS)
                                 .set(DISPUTE_REPORTS.EVENT_AT, event.reportedAt())
-                                .where(sameStatus(at, event))
+                                .where(DisputeReports.ofStatus(Balances.at(payment.row), event.id(), Status.LOST))
                                 .and(DISPUTE_REPORTS
                                         .EVENT_AT
                                         .isNull()
                                         .or(DISPUTE_REPORTS.EVENT_AT.lt(event.reportedAt())))
                                 .execute();
-        boolean booked = is(deciding(reports), Status.LOST) && book(sql, payment, reports, isNews);
-        Long storedMinor = Objects.requireNonNull(find(reports, event.status())).getAmountMinor();
-        if (event.amount() != null
-                && !Objects.equals(storedMinor, event.amount().minor())) {
+        boolean booked = is(deciding(reports), Status.LOST) && book(payment, reports, isNewEvent);
+        Money stored = DisputeReports.amount(Objects.requireNonNull(find(reports, Status.LOST)));
+        if (event.amount() != null && !event.amount().equals(stored)) {
             PaymentReads.request(payment);
         }
         return booked;
     }
 
+    /**
+     * Books a loss that the payment's caller reports. Returns whether the id is new or the amount is higher than before.
+     * A repeat may be a second loss of the same dispute, so it puts a dismissed loss in doubt.
+     */
+    public static boolean storeCallersLoss(LockedPayment payment, String disputeId, Money lost) {
+        Payment.At at = Balances.at(payment.row);
+        var loss = new Dispute(OF_CALLER + disputeId, List.of(at.providerPaymentId()), Status.LOST, lost, null);
+        if (DisputeReports.save(payment.sql, at, loss, false, DisputeReports.of(payment.sql, at, loss.id()))) {
+            apply(payment, loss, List.of(), false);
+            return true;
+        }
+        var origin = new Origin(at.provider(), at.account(), Outflow.Source.CALLER, Origin.Grade.HINT, false);
+        LockedOutflow outflow =
+                LockedOutflow.lockOrAdd(payment.sql, origin, Outflow.Kind.DISPUTE, reference(loss.id(), payment.row));
+        Money booked = outflow.outflow().amount();
+        boolean isHigher = booked != null && booked.minor() < lost.minor();
+        if (isHigher) {
+            outflow.setAmount(lost);
+        }
+        if (!outflow.outflow().counts()) {
+            outflow.hint(OutflowStatus.NONE.hinted(ReportedRefund.Status.SUCCEEDED, false, false, outflow.now()));
+        }
+        outflow.save();
+        return isHigher;
+    }
+
+    /** Sets or clears the caller's mark. */
+    public static void mark(LockedPayment payment, boolean disputed) {
+        if (payment.row.getMarkedDisputed() && !disputed) {
+            // The caller's dispute may be newer than a read that is under way, and open or lost.
+            PaymentReads.outdate(payment);
+        }
+        payment.row.setMarkedDisputed(disputed);
+    }
+
+    /** Ends an open dispute on the word of two operators, until the provider reports it anew. Changes no outflow. */
+    public static void close(LockedPayment payment, String disputeId) {
+        payment.sql
+                .update(DISPUTE_REPORTS)
+                .set(DISPUTE_REPORTS.CLOSED, true)
+                .where(DisputeReports.ofStatus(Balances.at(payment.row), disputeId, Status.OPEN))
+                .execute();
+        updateOpen(payment);
+    }
+
     /** Applies a file's chargeback, with the payment that the provider has named for that dispute if the file names none or another. */
     public static void learnLine(DSLContext sql, LockedOutflow outflow, Origin origin, ReportedRefund line) {
-        List<String> ids = sql.selectDistinct(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID)
-                .from(DISPUTE_REPORTS)
-                .where(DISPUTE_REPORTS.PROVIDER.eq(origin.provider()))
-                .and(DISPUTE_REPORTS.PROVIDER_ACCOUNT.eq(origin.account()))
-                .and(DISPUTE_REPORTS.DISPUTE_ID.eq(line.providerRefundId()))
-                .and(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID.ne(UnplacedDisputes.NO_PAYMENT))
-                .limit(2)
-                .fetch(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID);
+        List<String> ids =
+                DisputeReports.paymentIds(sql, origin.provider(), origin.account(), line.providerRefundId()).stream()
+                        .limit(2)
+                        .toList();
         if (ids.isEmpty() || !differ(ids, line.providerPaymentIds())) {
             outflow.learn(line, origin, null);
             return;
@@ -113,30 +159,20 @@ public final class Disputes {
     }
 
     /** A caller's ids are unique only within a payment. */
-    static String reference(String disputeId, String scope, String paymentId) {
-        return disputeId.startsWith(OF_CALLER) ? disputeId + "@" + scope + "/" + paymentId : disputeId;
-    }
-
-    /** Stores what a read of the payment has just shown, as the newest report. Returns whether that was applied to a registered payment. */
-    public static boolean storeShown(Transactions transactions, Payment.At payment, Dispute dispute, Duration took) {
-        try {
-            return transactions.write(
-                    sql -> !readAgainIfOvertaken(sql, payment, dispute, took) && insert(sql, payment, dispute, true));
-        } catch (DuplicateKeyException raced) {
-            // An id that is not registered has no row to lock. The second try renews the report that won.
-            return transactions.write(sql -> insert(sql, payment, dispute, true));
-        }
+    private static String reference(String disputeId, PaymentsRecord payment) {
+        return disputeId.startsWith(OF_CALLER)
+                ? disputeId + "@" + payment.getScope() + "/" + payment.getPaymentId()
+                : disputeId;
     }
 
     /** If something else was reported or decided while the read was under way, only a new read can tell which is newer. */
-    private static boolean readAgainIfOvertaken(DSLContext sql, Payment.At at, Dispute shown, Duration took) {
+    public static boolean readAgainIfOvertaken(DSLContext sql, Payment.At at, Dispute shown, Duration took) {
         LockedPayment payment = LockedPayment.lock(sql, at);
         Instant now = DatabaseClock.read(sql);
         Function<Field<Instant>, Condition> meanwhile =
                 time -> time.gt(now.minus(took)).and(time.lt(now));
         Money amount = shown.amount();
-        Condition otherReport = ofPayment(at)
-                .and(DISPUTE_REPORTS.DISPUTE_ID.eq(shown.id()))
+        Condition otherReport = DisputeReports.ofDispute(at, shown.id())
                 .and(DISPUTE_REPORTS
                         .STATUS
                         .ne(shown.status().word())
@@ -152,43 +188,6 @@ public final class Disputes {
         }
         PaymentReads.request(payment);
         return true;
-    }
-
-    static boolean insert(DSLContext sql, Payment.At at, Dispute dispute, boolean shown) {
-        LockedPayment.lock(sql, at);
-        List<DisputeReportsRecord> earlier =
-                sql.fetch(DISPUTE_REPORTS, ofPayment(at), DISPUTE_REPORTS.DISPUTE_ID.eq(dispute.id()));
-        Instant reportedAt = shown ? after(earlier, DatabaseClock.read(sql)) : dispute.reportedAt();
-        DisputeReportsRecord report = DisputeReports.renewable(dispute, reportedAt);
-        if (!shown) {
-            report.setEventAt(reportedAt);
-        }
-        // A dispute can be lost, won and lost again, so each status keeps its newest report.
-        int renewed = sql.update(DISPUTE_REPORTS)
-                .set(report)
-                .set(DISPUTE_REPORTS.RECEIVED_AT, DatabaseClock.NOW)
-                .where(sameStatus(at, dispute))
-                .and(shown ? DSL.noCondition() : DISPUTE_REPORTS.REPORTED_AT.lt(reportedAt))
-                .execute();
-        if (renewed == 0) {
-            sql.insertInto(DISPUTE_REPORTS)
-                    .set(report)
-                    .set(DISPUTE_REPORTS.PROVIDER, at.provider())
-                    .set(DISPUTE_REPORTS.PROVIDER_ACCOUNT, at.account())
-                    .set(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID, at.providerPaymentId())
-                    .set(DISPUTE_REPORTS.DISPUTE_ID, dispute.id())
-                    .set(DISPUTE_REPORTS.STATUS, dispute.status().word())
-                    .set(DISPUTE_REPORTS.RECEIVED_AT, DatabaseClock.NOW)
-                    .execute();
-        }
-        // Again, because a registration that began meanwhile may have missed this report.
-        LockedPayment payment = LockedPayment.lock(sql, at);
-        if (payment != null) {
-            apply(sql, payment, dispute, earlier, shown);
-        } else {
-            takeOffWrongPayment(sql, at, dispute);
-        }
-        return payment != null;
     }
 
     /** A file may have named another payment for this dispute. */
@@ -215,27 +214,24 @@ public final class Disputes {
 
     /** {@code earlier}: the dispute's reports before this one. */
     private static void apply(
-            DSLContext sql, LockedPayment payment, Dispute dispute, List<DisputeReportsRecord> earlier, boolean shown) {
-        Map<String, Result<DisputeReportsRecord>> disputes = reports(sql, Balances.at(payment.row));
-        List<DisputeReportsRecord> reports = Objects.requireNonNull(disputes.get(dispute.id()));
+            LockedPayment payment, Dispute dispute, List<DisputeReportsRecord> earlier, boolean shown) {
+        List<DisputeReportsRecord> reports = DisputeReports.of(payment.sql, Balances.at(payment.row), dispute.id());
         Status status = standing(reports);
         boolean changed = earlier.isEmpty() || standing(earlier) != status;
         boolean isResult = dispute.status() != Status.OPEN && !dispute.id().startsWith(OF_CALLER);
-        if (changed || status == Status.OPEN) {
-            flag(payment.row, disputes.values(), isResult);
-        }
-        // The others are booked already, and booking them again would hold the lock longer with each dispute.
+        updateOpen(payment);
+
         boolean moved = false;
         if (is(deciding(reports), dispute.status())) {
             // Operators who confirm a won dispute say that it was lost again, so any later read of a win is news.
             boolean isNews = isResult && (changed || !shown || status == Status.WON);
-            moved = book(sql, payment, reports, isNews);
+            moved = book(payment, reports, isNews);
         }
         boolean isWin = status == Status.WON && (changed || (dispute.status() == Status.WON && !shown));
         if (isWin) {
             Cases.reopen(payment);
         }
-        if (isWin || (dispute.id().startsWith(OF_CALLER) && hasProvidersResult(sql, payment.row, disputes.values()))) {
+        if (isWin || (dispute.id().startsWith(OF_CALLER) && hasProvidersResult(payment.sql, payment.row))) {
             Outflows.doubtCallersLosses(payment);
         }
         // Events and reads are dated by two clocks, and a slow read can be older than an event that came meanwhile.
@@ -248,9 +244,8 @@ public final class Disputes {
     }
 
     /** Whether the provider or one of its files has reported a win or a loss for this payment. */
-    private static boolean hasProvidersResult(
-            DSLContext sql, PaymentsRecord payment, Collection<Result<DisputeReportsRecord>> disputes) {
-        return disputes.stream().anyMatch(reports -> standing(reports) == Status.WON)
+    private static boolean hasProvidersResult(DSLContext sql, PaymentsRecord payment) {
+        return DisputeReports.byDispute(sql, payment).stream().anyMatch(reports -> standing(reports) == Status.WON)
                 || sql.fetchExists(
                         OUTFLOWS,
                         Outflows.ofPayment(payment.getScope(), payment.getPaymentId()),
@@ -260,11 +255,13 @@ public final class Disputes {
 
     /** Applies earlier reports to a payment that this transaction has inserted. Returns whether there were any. */
     static boolean applyEarlier(DSLContext sql, Payment.At at) {
-        Collection<Result<DisputeReportsRecord>> disputes = reports(sql, at).values();
+        Collection<Result<DisputeReportsRecord>> disputes = DisputeReports.awaited(sql, DisputeReports.ofPayment(at))
+                .intoGroups(DISPUTE_REPORTS.DISPUTE_ID)
+                .values();
         if (!disputes.isEmpty()) {
             LockedPayment payment = Objects.requireNonNull(LockedPayment.lock(sql, at));
-            flag(payment.row, disputes, false);
-            disputes.forEach(reports -> book(sql, payment, reports, false));
+            updateOpen(payment);
+            disputes.forEach(reports -> book(payment, reports, false));
             // Only a read can tell whether such an old result is the last word.
             if (disputes.stream().anyMatch(reports -> !is(deciding(reports), Status.OPEN))) {
                 PaymentReads.request(payment);
@@ -273,11 +270,9 @@ public final class Disputes {
         return !disputes.isEmpty();
     }
 
-    private static void flag(
-            PaymentsRecord payment, Collection<Result<DisputeReportsRecord>> reports, boolean mayClear) {
-        boolean open = reports.stream().anyMatch(dispute -> standing(dispute) == Status.OPEN);
-        payment.setDisputeOpen(open);
-        payment.setDisputed(open || (payment.getDisputed() && !mayClear));
+    private static void updateOpen(LockedPayment payment) {
+        payment.row.setDisputeOpen(
+                !DisputeReports.open(payment.sql, payment.row).isEmpty());
     }
 
     /**
@@ -286,12 +281,12 @@ public final class Disputes {
      *
      * @param isNews whether a result has just been reported. A loss then beats any decision of operators, and a win an earlier one
      */
-    private static boolean book(
-            DSLContext sql, LockedPayment locked, List<DisputeReportsRecord> reports, boolean isNews) {
+    private static boolean book(LockedPayment locked, List<DisputeReportsRecord> reports, boolean isNews) {
+        DSLContext sql = locked.sql;
         PaymentsRecord payment = locked.row;
         DisputeReportsRecord deciding = deciding(reports);
         boolean ofCaller = deciding.getDisputeId().startsWith(OF_CALLER);
-        String reference = reference(deciding.getDisputeId(), payment.getScope(), payment.getPaymentId());
+        String reference = reference(deciding.getDisputeId(), payment);
         Condition itsOutflow =
                 Outflows.is(payment.getProvider(), payment.getProviderAccount(), Outflow.Kind.DISPUTE, reference);
         if (!is(deciding, Status.LOST) && !sql.fetchExists(OUTFLOWS, itsOutflow)) {
@@ -303,8 +298,7 @@ public final class Disputes {
                 ofCaller ? Outflow.Source.CALLER : Outflow.Source.EVENT,
                 Origin.Grade.CURRENT,
                 false);
-        Money amount =
-                deciding.getAmountMinor() == null ? null : new Money(deciding.getAmountMinor(), deciding.getCurrency());
+        Money amount = DisputeReports.amount(deciding);
         LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.DISPUTE, reference);
         Outflow was = outflow.outflow();
         Instant decidedAt = was.counts() ? was.confirmedAt() : outflow.row().getReversedAt();

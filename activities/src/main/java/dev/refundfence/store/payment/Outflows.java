@@ -55,6 +55,22 @@ public final class Outflows {
         return sql.fetchOne(OUTFLOWS, is(provider, account, Outflow.Kind.REFUND, id));
     }
 
+    /** The account's newest confirmed refund that pays none of ours, if we confirmed it at or after {@code since}; else null. One index look-up. */
+    public static @Nullable OutflowsRecord newestFromOutside(
+            DSLContext sql, String provider, String account, Instant since) {
+        return sql.select(OUTFLOWS.fields())
+                .from(OUTFLOWS.forceIndex("ix_outflows_outside"))
+                .where(
+                        ofAccount(provider, account, Outflow.Kind.REFUND),
+                        OUTFLOWS.STATE.eq(Outflow.State.CONFIRMED.word()))
+                .and(OUTFLOWS.JOB_ID.isNull())
+                .and(OUTFLOWS.CONFIRMED_AT.ge(since))
+                .and(OUTFLOWS.SCOPE.isNotNull())
+                .orderBy(OUTFLOWS.CONFIRMED_AT.desc())
+                .limit(1)
+                .fetchOneInto(OUTFLOWS);
+    }
+
     /** Whether more than a file says which refund it pays. */
     public static boolean isLinkTrusted(OutflowsRecord row) {
         return row.getProven() != null

@@ -102,7 +102,7 @@ public final class PaymentReads {
     /** The event that ends a dispute may be lost, so a disputed payment always has a read scheduled. */
     static void pollWhileDisputed(LockedPayment payment) {
         PaymentsRecord row = payment.row;
-        if (row.getReadDueAt() == null && (row.getDisputed() || row.getDisputeOpen())) {
+        if (row.getReadDueAt() == null && Disputes.isDisputed(row)) {
             row.setReadDueAt(payment.lockedAt.plus(WHILE_DISPUTED));
         }
     }

@@ -35,7 +35,7 @@ public final class Payments {
      * @param refundedMinor refunded and not returned
      * @param outsideMinor all other outflows that count; see {@link PaymentBooks#sums}
      * @param excessMinor by how much the sum of these three exceeds the captured amount
-     * @param disputed if true, the payment accepts no refund
+     * @param disputed as {@link Disputes#isDisputed}; if true, the payment accepts no refund
      */
     public record StoredPayment(
             Payment payment,
@@ -62,7 +62,7 @@ public final class Payments {
                     row.getRefundedMinor(),
                     row.getOutsideMinor(),
                     row.getExcessMinor(),
-                    row.getDisputed());
+                    Disputes.isDisputed(row));
         }
     }
 
@@ -144,42 +144,6 @@ public final class Payments {
                     .limit(limit)
                     .map(books::entry)
                     .toList();
-        });
-    }
-
-    /**
-     * Sets or clears the dispute flag. A disputed payment accepts no new refund, and none of its refunds is sent. A
-     * dispute that the provider reported as lost stays booked. Returns the updated payment; empty if this caller has no such payment.
-     */
-    public Optional<StoredPayment> dispute(Scope scope, String paymentId, boolean disputed) {
-        return transactions.write(sql -> {
-            LockedPayment payment = LockedPayment.lock(sql, scope.value(), paymentId);
-            if (payment != null && payment.row.getDisputed() != disputed) {
-                payment.row.setDisputed(disputed);
-                if (!disputed) {
-                    // That dispute may be newer than a read that is under way, and open or lost.
-                    PaymentReads.outdate(payment);
-                }
-            }
-            return Optional.ofNullable(payment).map(locked -> StoredPayment.of(locked.row));
-        });
-    }
-
-    /**
-     * Books a dispute that the caller reports as lost. Only two operators can undo that. It leaves the provider's reports alone.
-     * Idempotent by {@code disputeId}, whose highest amount stays; one that operators have dismissed is in doubt again. Does nothing if this caller has no such payment.
-     *
-     * @param disputeId of the same form as an operation key
-     * @param lostMinor above zero, in the payment's currency; null for the whole payment
-     * @param clearsFlag whether no other dispute is open; ignored if this id was reported before, with at least this amount
-     */
-    public void loseDispute(
-            Scope scope, String paymentId, String disputeId, @Nullable Long lostMinor, boolean clearsFlag) {
-        find(scope, paymentId).map(StoredPayment::payment).ifPresent(payment -> {
-            Money lost = lostMinor == null
-                    ? payment.captured()
-                    : new Money(lostMinor, payment.captured().currency());
-            CallersLosses.store(transactions, payment, disputeId, lost, clearsFlag);
         });
     }
 

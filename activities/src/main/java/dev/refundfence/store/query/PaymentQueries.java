@@ -5,16 +5,24 @@ import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.provider.AccountTerms;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
+import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.payment.Balances;
+import dev.refundfence.store.payment.DisputeReports;
+import dev.refundfence.store.payment.Outflows;
 import dev.refundfence.store.payment.Payments.StoredPayment;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.Records;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +51,7 @@ public final class PaymentQueries {
             List<RefundDetails.Resolved> resolutions,
             List<DisputeReport> disputes) {}
 
-    /** {@code status}: open, won or lost. {@code amount} is null if the provider did not name it. */
+    /** {@code status}: open, won, lost, or closed by operators. {@code amount} is null if the provider did not name it. */
     public record DisputeReport(
             String disputeId, String status, @Nullable Money amount, Instant receivedAt) {}
 
@@ -68,6 +76,41 @@ public final class PaymentQueries {
         });
     }
 
+    /** A payment, and the time of what makes it worth a look. */
+    public record Noted(String scope, String paymentId, Instant at) {}
+
+    /**
+     * The provider's payments with an open dispute and no report for {@code silence}, each with the time of its last report. At most
+     * {@link #MOST_ROWS}, the longest silent first. Reads only the payments with an open dispute.
+     */
+    public List<Noted> silentDisputes(String provider, Duration silence) {
+        Field<Instant> lastReport = DSL.max(DISPUTE_REPORTS.RECEIVED_AT);
+        return transactions.read(sql -> sql.select(PAYMENTS.SCOPE, PAYMENTS.PAYMENT_ID, lastReport)
+                .from(PAYMENTS.forceIndex("ix_payments_disputed"))
+                .straightJoin(DISPUTE_REPORTS)
+                .on(
+                        DISPUTE_REPORTS.PROVIDER.eq(PAYMENTS.PROVIDER),
+                        DISPUTE_REPORTS.PROVIDER_ACCOUNT.eq(PAYMENTS.PROVIDER_ACCOUNT),
+                        DISPUTE_REPORTS.PROVIDER_PAYMENT_ID.eq(PAYMENTS.PROVIDER_PAYMENT_ID))
+                .where(PAYMENTS.PROVIDER.eq(provider), PAYMENTS.DISPUTE_OPEN.eq(true))
+                .groupBy(PAYMENTS.SCOPE, PAYMENTS.PAYMENT_ID)
+                .having(lastReport.lt(DatabaseClock.in(silence.negated())))
+                .orderBy(lastReport)
+                .limit(MOST_ROWS)
+                .fetch(Records.mapping(Noted::new)));
+    }
+
+    /** The payment whose refund from outside has ended the account's {@code only-refunder}; null if that holds or is not declared. */
+    public @Nullable Noted againstOnlyRefunder(String provider, String account, AccountTerms terms) {
+        return transactions
+                .read(sql -> Optional.ofNullable(
+                        terms.onlyRefunder()
+                                ? Outflows.newestFromOutside(sql, provider, account, terms.onlyRefunderSince())
+                                : null))
+                .map(refund -> new Noted(refund.getScope(), refund.getPaymentId(), refund.getConfirmedAt()))
+                .orElse(null);
+    }
+
     private static Map<String, Long> outside(PaymentBooks books) {
         return books.outflows().stream()
                 .filter(outflow -> outflow.counts() && !books.isAccountedFor(outflow))
@@ -84,8 +127,8 @@ public final class PaymentQueries {
                 .limit(MOST_ROWS)
                 .fetch(row -> new DisputeReport(
                         row.getDisputeId(),
-                        row.getStatus(),
-                        row.getAmountMinor() == null ? null : new Money(row.getAmountMinor(), row.getCurrency()),
+                        row.getClosed() ? "closed" : row.getStatus(),
+                        DisputeReports.amount(row),
                         row.getReceivedAt()));
     }
 }

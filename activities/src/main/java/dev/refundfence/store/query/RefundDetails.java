@@ -115,6 +115,7 @@ public record RefundDetails(
             @Nullable String providerRefundId,
             @Nullable Long movedMinor,
             @Nullable Long outflow,
+            @Nullable String disputeId,
             String proposedBy,
             Instant proposedAt,
             @Nullable String approvedBy,

@@ -381,6 +381,7 @@ public final class RefundQueries {
                         REVIEW_RESOLUTIONS.PROVIDER_REFUND_ID,
                         REVIEW_RESOLUTIONS.MOVED_MINOR,
                         REVIEW_RESOLUTIONS.OUTFLOW_ID,
+                        REVIEW_RESOLUTIONS.DISPUTE_ID,
                         REVIEW_RESOLUTIONS.PROPOSED_BY,
                         REVIEW_RESOLUTIONS.PROPOSED_AT,
                         REVIEW_RESOLUTIONS.APPROVED_BY,

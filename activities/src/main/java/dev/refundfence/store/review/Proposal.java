@@ -26,8 +26,11 @@ public record Proposal(
         require(word, "provider_refund_id", books, details.providerRefundId());
         require(word, "outflow", namesOutflow, details.outflow());
         require(word, "case_id", resolution == Resolution.ACCEPT_DIFFERENCE, details.caseId());
-        if (!books) {
+        require(word, "dispute_id", resolution == Resolution.CLOSE_DISPUTE, details.disputeId());
+        if (!books && resolution != Resolution.CLOSE_DISPUTE) {
             require(word, "moved_minor", resolution == Resolution.RECORD_TRANSFER, details.movedMinor());
+        }
+        if (!books) {
             require(word, "moved_currency", false, details.movedCurrency());
         }
     }
@@ -54,15 +57,32 @@ public record Proposal(
      * @param movedCurrency ISO 4217 code; null if as ordered
      * @param outflow the id of an outflow of the payment
      * @param caseId the id of a case of the payment
+     * @param disputeId the provider's id of an open dispute of the payment
      */
     public record Details(
             @Nullable String providerRefundId,
             @Nullable Long movedMinor,
             @Nullable String movedCurrency,
             @Nullable Long outflow,
-            @Nullable Long caseId) {
+            @Nullable Long caseId,
+            @Nullable String disputeId) {
 
         public static final Details NONE = new Details(null, null, null, null, null);
+
+        /** For a resolution that names no dispute. */
+        public Details(
+                @Nullable String providerRefundId,
+                @Nullable Long movedMinor,
+                @Nullable String movedCurrency,
+                @Nullable Long outflow,
+                @Nullable Long caseId) {
+            this(providerRefundId, movedMinor, movedCurrency, outflow, caseId, null);
+        }
+
+        /** {@code lostMinor}: what the dispute took, in the payment's currency; null if it was won. */
+        public static Details ofDispute(String id, @Nullable Long lostMinor) {
+            return new Details(null, lostMinor, null, null, null, id);
+        }
 
         /** For {@code confirm_succeeded} in the ordered currency. */
         public static Details booking(String providerRefundId, @Nullable Long movedMinor) {

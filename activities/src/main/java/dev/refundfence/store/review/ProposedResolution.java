@@ -37,6 +37,7 @@ record ProposedResolution(ReviewResolutionsRecord row) {
         row.setMovedCurrency(details.movedCurrency());
         row.setOutflowId(details.outflow());
         row.setCaseId(details.caseId());
+        row.setDisputeId(details.disputeId());
         row.setEvidence(proposal.grounds().evidence());
         row.setReason(proposal.grounds().reason());
         row.setProposedBy(proposal.proposedBy());
@@ -96,7 +97,8 @@ record ProposedResolution(ReviewResolutionsRecord row) {
                 row.getMovedMinor(),
                 row.getMovedCurrency(),
                 row.getOutflowId(),
-                row.getCaseId());
+                row.getCaseId(),
+                row.getDisputeId());
     }
 
     /** Writes to the audit log what the operator has done with this proposal. */

@@ -26,6 +26,9 @@ public enum Resolution {
     DISMISS_OUTFLOW,
     /** The difference of this case is true, and needs nothing more. */
     ACCEPT_DIFFERENCE,
+    /** This dispute has ended, although the provider's last event never came. With an amount it was lost, and otherwise won. */
+    CLOSE_DISPUTE,
+
     /** A transfer to the customer was made, whatever the rules would have said. It counts from this proposal on. */
     RECORD_TRANSFER;
 
@@ -39,7 +42,7 @@ public enum Resolution {
     /** Whether it is about a payment and not about one refund. */
     public boolean isAboutPayment() {
         return switch (this) {
-            case CONFIRM_OUTFLOW, DISMISS_OUTFLOW, ACCEPT_DIFFERENCE, RECORD_TRANSFER -> true;
+            case CONFIRM_OUTFLOW, DISMISS_OUTFLOW, ACCEPT_DIFFERENCE, CLOSE_DISPUTE, RECORD_TRANSFER -> true;
             default -> false;
         };
     }

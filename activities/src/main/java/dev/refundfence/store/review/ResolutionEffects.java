@@ -18,10 +18,12 @@ import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.schema.tables.records.ReviewResolutionsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.job.EvidenceRule;
+import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.LockedRefund;
 import dev.refundfence.store.job.Transitions;
 import dev.refundfence.store.payment.Cases;
+import dev.refundfence.store.payment.Disputes;
 import dev.refundfence.store.payment.LockedOutflow;
 import dev.refundfence.store.payment.LockedPayment;
 import dev.refundfence.store.payment.Origin;
@@ -61,6 +63,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
             case DISMISS_OUTFLOW -> overrule(LockedOutflow.lock(sql(), row.getOutflowId()), Outflow.State.REVERSED);
             case RECORD_TRANSFER -> overrule(transfer(), Outflow.State.CONFIRMED);
             case ACCEPT_DIFFERENCE -> accept(row.getCaseId());
+            case CLOSE_DISPUTE -> closeDispute(row.getDisputeId(), row.getMovedMinor());
             default ->
                 decide(
                         Objects.requireNonNull(locked),
@@ -80,6 +83,19 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
             // Any of them may stand in for the missing money.
             Cases.watchOutflows(payment(), any -> true);
         }
+    }
+
+    /** A loss is booked under the dispute's own id, so that the provider's late report of it does not count a second time. */
+    private void closeDispute(String disputeId, @Nullable Long lostMinor) {
+        LockedPayment payment = payment();
+        if (lostMinor != null) {
+            LockedOutflow loss = LockedOutflow.lockOrAdd(sql(), origin(), Outflow.Kind.DISPUTE, disputeId);
+            loss.belongTo(payment.row);
+            loss.setAmount(new Money(lostMinor, payment.row.getCurrency()));
+            overrule(loss, Outflow.State.CONFIRMED);
+        }
+        Disputes.close(payment, disputeId);
+        Holds.update(payment);
     }
 
     private void overrule(LockedOutflow outflow, Outflow.State state) {

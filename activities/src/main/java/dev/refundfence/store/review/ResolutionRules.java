@@ -90,6 +90,7 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
             case CONFIRM_OUTFLOW, DISMISS_OUTFLOW ->
                 situation.books().outflows().stream().anyMatch(outflow -> changes(resolution, outflow));
             case ACCEPT_DIFFERENCE -> situation.cases().stream().anyMatch(ResolutionRules::isAcceptable);
+            case CLOSE_DISPUTE -> situation.payment().getDisputeOpen();
             case RECORD_TRANSFER -> true;
         };
     }
@@ -117,6 +118,12 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
                                 Obstacle.NOT_APPLICABLE,
                                 "case_id must be the id of an open difference of this payment; a hint or a transfer is confirmed or"
                                         + " dismissed instead");
+            case CLOSE_DISPUTE ->
+                situation.openDispute(details.disputeId()) != null
+                        ? null
+                        : new Refused(
+                                Obstacle.NOT_APPLICABLE,
+                                "dispute_id must be the id of an open dispute of this payment");
             default -> null;
         };
     }
@@ -159,7 +166,7 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
                 yield paid == null ? null : new OpenSends(paid, contract).beforeDismissal();
             }
             case ACCEPT_DIFFERENCE -> obstacleToAccepting(situation.storedCase(details.caseId()));
-            case SEND, LOOK_UP_AGAIN, CONFIRM_OUTFLOW, RECORD_TRANSFER -> null;
+            case SEND, LOOK_UP_AGAIN, CONFIRM_OUTFLOW, CLOSE_DISPUTE, RECORD_TRANSFER -> null;
         };
     }
 
@@ -338,6 +345,7 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
             case CONFIRM_OUTFLOW -> "confirm " + amount;
             case DISMISS_OUTFLOW -> "dismiss " + amount;
             case ACCEPT_DIFFERENCE -> "accept " + amount;
+            case CLOSE_DISPUTE -> (details.movedMinor() == null ? "win " : "lose ") + amount;
             case RECORD_TRANSFER -> "record " + amount;
         };
     }

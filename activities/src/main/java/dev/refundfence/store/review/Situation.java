@@ -24,6 +24,7 @@ import dev.refundfence.store.job.Waits;
 import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.payment.Cases;
 import dev.refundfence.store.payment.DisputeReports;
+import dev.refundfence.store.payment.Disputes;
 import dev.refundfence.store.payment.LockedPayment;
 import dev.refundfence.store.payment.Outflows;
 import java.util.ArrayList;
@@ -39,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The facts that a decision rests on. They are consistent if the payment was locked before they were read.
  *
- * @param disputed by the payment's flag or by the provider's word, which the caller cannot clear
+ * @param disputed as {@link Disputes#isDisputed}
  * @param job null for a decision about the payment
  * @param newest the newest resolution that an operator chose for the same refund or payment; null if there is none
  */
@@ -72,14 +73,7 @@ record Situation(
                 .orderBy(REVIEW_RESOLUTIONS.ID.desc())
                 .limit(1)
                 .fetchOne();
-        return new Situation(
-                sql,
-                payment,
-                payment.getDisputed() || payment.getDisputeOpen(),
-                books,
-                Cases.of(sql, payment),
-                job,
-                newest);
+        return new Situation(sql, payment, Disputes.isDisputed(payment), books, Cases.of(sql, payment), job, newest);
     }
 
     /** The same, after this transaction has changed something. */
@@ -179,6 +173,23 @@ record Situation(
                 .orElse(null);
     }
 
+    List<Standing.OpenDispute> openDisputes() {
+        return payment.getDisputeOpen()
+                ? DisputeReports.open(sql, payment).stream()
+                        .map(open -> new Standing.OpenDispute(
+                                open.getDisputeId(), DisputeReports.amount(open), open.getReceivedAt()))
+                        .toList()
+                : List.of();
+    }
+
+    /** Null unless the payment has an open dispute with this id. */
+    Standing.@Nullable OpenDispute openDispute(@Nullable String id) {
+        return openDisputes().stream()
+                .filter(open -> open.id().equals(id))
+                .findAny()
+                .orElse(null);
+    }
+
     /** The money that a resolution with these details is about. Null if the outflow or the case that they name is gone. */
     @Nullable
     Money amount(Proposal.Details details) {
@@ -188,6 +199,11 @@ record Situation(
         Outflow outflow = outflow(details.outflow());
         if (outflow != null) {
             return new Money(books.counted(outflow), payment.getCurrency());
+        }
+        Standing.OpenDispute won = details.movedMinor() == null ? openDispute(details.disputeId()) : null;
+        if (won != null) {
+            return Objects.requireNonNullElse(
+                    won.amount(), new Money(payment.getCapturedMinor(), payment.getCurrency()));
         }
         CasesRecord stored = storedCase(details.caseId());
         Long minor = stored == null ? details.movedMinor() : stored.getAmountMinor();
@@ -319,6 +335,7 @@ record Situation(
                 shownSuspects().stream().map(books::entry).toList(),
                 laterRefunds(),
                 disputed,
+                openDisputes(),
                 ownCases().stream().map(this::shown).toList(),
                 proposal == null ? null : proposal.getId(),
                 proposal == null ? null : effect(proposal));

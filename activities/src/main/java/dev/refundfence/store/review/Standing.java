@@ -1,5 +1,6 @@
 package dev.refundfence.store.review;
 
+import dev.refundfence.core.Money;
 import dev.refundfence.rules.CaseReason;
 import dev.refundfence.rules.PaymentBooks;
 import java.time.Instant;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param outflows those that pay the refund, or all of the payment; the oldest first
  * @param suspects the other outflows that may have paid the refund's debt; {@code already_paid} names a confirmed one
  * @param laterRefunds the operation keys of other refunds that may be for the same debt
+ * @param openDisputes the payment's disputes that its provider reports as open
  * @param cases those of the refund, or all of the payment
  * @param proposal the id of the proposal that can be approved now; null if there is none
  * @param effect what its approval must repeat; null if there is no such proposal
@@ -25,6 +27,7 @@ public record Standing(
         List<PaymentBooks.Entry> suspects,
         List<String> laterRefunds,
         boolean disputed,
+        List<OpenDispute> openDisputes,
         List<StoredCase> cases,
         @Nullable Long proposal,
         @Nullable String effect) {
@@ -46,6 +49,9 @@ public record Standing(
             long amountMinor,
             Instant since,
             boolean accepted) {}
+
+    /** An open dispute. {@code amount} is null if the provider named none. {@code since}: when its newest report came. */
+    public record OpenDispute(String id, @Nullable Money amount, Instant since) {}
 
     /** The choices without an obstacle. */
     public List<Choice> offered() {

@@ -60,7 +60,7 @@ class DisputesAndOrphansTest {
                             id,
                             new Payment.At(LEDGER.provider(), LEDGER.account(), id),
                             new Money(100, "EUR")));
-                case "caller" -> store.payments.dispute(StoreFixture.SHOP, id, true);
+                case "caller" -> store.disputes.mark(StoreFixture.SHOP, id, true);
                 default ->
                     events.store(
                             LEDGER,

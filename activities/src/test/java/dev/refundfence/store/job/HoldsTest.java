@@ -81,14 +81,11 @@ class HoldsTest {
     }
 
     @Test
-    void claim_sets_a_hold_that_nobody_has_set_and_the_sweep_lifts_one_that_nobody_has_lifted() {
-        store.payments.dispute(StoreFixture.SHOP, payment, true);
-        assertThat(store.claim(job).refund().dueIn()).isNull();
+    void the_callers_mark_sets_and_lifts_the_hold_at_once() {
+        store.disputes.mark(StoreFixture.SHOP, payment, true);
         assertThat(store.rows.job(job).getWaitsFor()).isEqualTo("held_disputed");
 
-        store.payments.dispute(StoreFixture.SHOP, payment, false);
-
-        assertThat(holds.liftLeftOver(10)).hasSize(1);
+        store.disputes.mark(StoreFixture.SHOP, payment, false);
         assertThat(store.rows.dueLane(job)).isEqualTo(Lane.SINGLE);
     }
 

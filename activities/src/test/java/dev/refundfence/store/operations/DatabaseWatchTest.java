@@ -25,7 +25,6 @@ import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.Change;
 import dev.refundfence.store.operations.Standstills.Cause;
-import dev.refundfence.store.payment.Payments;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -307,7 +306,7 @@ class DatabaseWatchTest {
             case "review" -> store.inReview();
             case "automatic pause" -> controls.pauseBecause("credentials_refused", "other");
             case "pause" -> controls.change("other", Change.PAUSE, ADA);
-            case "dispute" -> new Payments(store.transactions).dispute(new Scope(scope), payment, true);
+            case "dispute" -> store.disputes.mark(new Scope(scope), payment, true);
             case "registration" -> store.payment();
             default -> store.transactions.write(sql -> StoreFixture.recount(sql, scope, payment));
         }

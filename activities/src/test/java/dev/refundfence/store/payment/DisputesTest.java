@@ -11,6 +11,7 @@ import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.Together;
 import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.operations.BookAudit;
 import dev.refundfence.store.payment.Payments.StoredPayment;
@@ -31,6 +32,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A step is {@code status:dispute:amount:time}, about a payment of 100 minor units. */
 @Tag("service")
 class DisputesTest {
+    private static final EvidenceInbox.EvidenceSource SOURCE =
+            new EvidenceInbox.EvidenceSource(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false);
+
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();
 
@@ -74,12 +78,49 @@ class DisputesTest {
         }
     }
 
+    /** With the application's retries, because the two reports have no common row to lock and may deadlock. */
+    @Test
+    void report_without_a_payment_that_meets_the_first_report_is_not_missed() {
+        try (HikariDataSource two = Databases.pool(store.login(), "two", 2)) {
+            Transactions retrying = new Transactions(two);
+            for (int round = 0; round < 10; round++) {
+                String id = UUID.randomUUID().toString();
+                take(id, "register");
+                var loss = new Dispute(
+                        id, List.of(), Dispute.Status.LOST, new Money(30, "EUR"), Instant.ofEpochSecond(1_796_040_002));
+
+                Together.run(List.of(
+                        Together.call(() -> take(retrying, id, "open:" + id + ":30:1")),
+                        Together.call(() -> (Object) new EvidenceInbox(retrying).store(SOURCE, loss))));
+
+                assertThat(balance(id)).isEqualTo("70 free");
+            }
+        }
+    }
+
+    @Test
+    void the_callers_mark_and_the_providers_dispute_each_end_only_by_their_own_word() {
+        take("pay", "register");
+        take("pay", "open:a:30:1");
+        store.disputes.mark(StoreFixture.SHOP, "pay", true);
+        store.disputes.mark(StoreFixture.SHOP, "pay", false);
+        store.disputes.reportLoss(StoreFixture.SHOP, "pay", "other", 10L, false);
+        assertThat(balance("pay")).isEqualTo("90 disputed");
+
+        store.disputes.mark(StoreFixture.SHOP, "pay", true);
+        take("pay", "won:a:30:2");
+        assertThat(balance("pay")).isEqualTo("90 disputed");
+
+        store.disputes.mark(StoreFixture.SHOP, "pay", false);
+        assertThat(balance("pay")).isEqualTo("90 free");
+    }
+
     @Test
     void caller_cannot_undo_a_lost_dispute() {
         take("pay", "register");
         take("pay", "lost:a:30:2");
 
-        store.payments.dispute(StoreFixture.SHOP, "pay", false);
+        store.disputes.mark(StoreFixture.SHOP, "pay", false);
 
         assertThat(balance("pay")).isEqualTo("70 free");
     }
@@ -129,7 +170,7 @@ class DisputesTest {
         long before = store.rows.heartbeat();
         var report = new Dispute("a", List.of(), Dispute.Status.LOST, null, Instant.ofEpochSecond(1_796_040_000));
 
-        UnplacedDisputes.keep(store.transactions, StoreFixture.LEDGER, StoreFixture.ACCOUNT, report);
+        new EvidenceInbox(store.transactions).store(SOURCE, report);
 
         assertThat(store.rows.heartbeat()).isGreaterThan(before);
     }
@@ -154,14 +195,14 @@ class DisputesTest {
             return store.payments.register(new Payment(StoreFixture.SHOP, id, at, new Money(100, "EUR")));
         }
         String[] parts = step.split(":", -1);
-        return Disputes.store(
-                transactions,
-                at,
-                new Dispute(
-                        parts[1],
-                        List.of(id),
-                        Dispute.Status.valueOf(parts[0].toUpperCase(Locale.ROOT)),
-                        parts[2].equals("-") ? null : new Money(Long.parseLong(parts[2]), "EUR"),
-                        Instant.ofEpochSecond(1_796_040_000 + Long.parseLong(parts[3]))));
+        return new EvidenceInbox(transactions)
+                .store(
+                        SOURCE,
+                        new Dispute(
+                                parts[1],
+                                List.of(id),
+                                Dispute.Status.valueOf(parts[0].toUpperCase(Locale.ROOT)),
+                                parts[2].equals("-") ? null : new Money(Long.parseLong(parts[2]), "EUR"),
+                                Instant.ofEpochSecond(1_796_040_000 + Long.parseLong(parts[3]))));
     }
 }

@@ -16,8 +16,8 @@ class PaymentQueriesTest {
     @Test
     void details_sum_what_left_a_payment_and_are_found_only_under_its_caller() {
         String payment = store.payment();
-        store.payments.loseDispute(StoreFixture.SHOP, payment, "cb-1", 700L, true);
-        store.payments.loseDispute(StoreFixture.SHOP, payment, "cb-2", 50L, true);
+        store.disputes.reportLoss(StoreFixture.SHOP, payment, "cb-1", 700L, false);
+        store.disputes.reportLoss(StoreFixture.SHOP, payment, "cb-2", 50L, false);
         PaymentQueries queries = new PaymentQueries(store.transactions);
 
         PaymentQueries.Details details = queries.details("shop", payment);

@@ -155,7 +155,7 @@ class ApprovalsTest {
 
     @Test
     void approver_sees_what_has_left_the_payment_elsewhere() {
-        store.payments.loseDispute(StoreFixture.SHOP, store.rows.job(job).getPaymentId(), "cb-1", 700L, true);
+        new ReviewFixture(store).outside(store.rows.job(job).getPaymentId(), 700, true);
 
         assertThat(approvals.look(key).outsideMinor()).isEqualTo(700);
     }
@@ -226,7 +226,7 @@ class ApprovalsTest {
 
     @Test
     void it_is_listed_and_shown_as_a_proposal_whose_effect_names_the_other_money() {
-        store.payments.loseDispute(StoreFixture.SHOP, store.rows.job(job).getPaymentId(), "cb-1", 700L, true);
+        new ReviewFixture(store).outside(store.rows.job(job).getPaymentId(), 700, true);
 
         assertThat(new Reviews(store.transactions).open(new Reviews.Page("held_approval", null, null, 10)))
                 .extracting(Reviews.OpenReview::awaitingApproval)

@@ -141,6 +141,7 @@ class ChoicesTest {
                         standing.cases().isEmpty()
                                 ? 0
                                 : standing.cases().getFirst().id());
+            case CLOSE_DISPUTE -> Details.ofDispute("none", null);
             case RECORD_TRANSFER -> new Details(null, 700L, null, null, null);
             default -> Details.NONE;
         };
@@ -196,7 +197,7 @@ class ChoicesTest {
 
     private void disputeWithoutFlag(String payment) {
         desk.dispute(payment, Dispute.Status.OPEN);
-        store.rows.execute("UPDATE payments SET disputed = FALSE WHERE payment_id = '" + payment + "'");
+        store.disputes.mark(StoreFixture.SHOP, payment, false);
     }
 
     private static long after(long job, LongConsumer step) {

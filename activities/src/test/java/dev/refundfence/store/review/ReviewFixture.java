@@ -11,7 +11,6 @@ import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.operations.BookAudit;
-import dev.refundfence.store.payment.Disputes;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.Proposal.Grounds;
@@ -72,7 +71,8 @@ public record ReviewFixture(StoreFixture store) {
         var at = new Payment.At(StoreFixture.LEDGER, StoreFixture.ACCOUNT, "debit-" + payment);
         var dispute =
                 new Dispute("dp-" + payment, List.of(at.providerPaymentId()), status, new Money(1_500, "EUR"), null);
-        Disputes.store(store.transactions, at, dispute);
+        new EvidenceInbox(store.transactions)
+                .store(new EvidenceInbox.EvidenceSource(at.provider(), at.account(), false), dispute);
     }
 
     private void report(String key, String payment, String id, long minor, boolean proof) {

@@ -12,12 +12,21 @@ import org.jspecify.annotations.Nullable;
  * What else happens on a merchant's account. Immutable.
  *
  * @param onlyRefunder the merchant's declaration that nobody else refunds on this account, so that a rise of a payment's total is ours
+ * @param onlyRefunderSince when that was last declared. A refund from outside that is recorded later ends the declaration
  * @param noSends the provider's daily batch, during which no send begins; null if it has none
  */
-public record AccountTerms(boolean onlyRefunder, @Nullable Window noSends) {
+public record AccountTerms(
+        boolean onlyRefunder,
+        Instant onlyRefunderSince,
+        @Nullable Window noSends) {
 
     /** Others may refund too, and there is no batch. */
     public static final AccountTerms USUAL = new AccountTerms(false, null);
+
+    /** With a declaration, if any, that was never renewed. */
+    public AccountTerms(boolean onlyRefunder, @Nullable Window noSends) {
+        this(onlyRefunder, Instant.EPOCH, noSends);
+    }
 
     /** A time of each day. */
     public record Window(LocalTime from, LocalTime until, ZoneId zone) {
