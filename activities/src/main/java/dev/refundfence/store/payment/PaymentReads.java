@@ -262,14 +262,10 @@ public final class PaymentReads {
 
     private static void insertRequest(DSLContext sql, Payment.At at) {
         // The update changes nothing, but takes the exclusive lock. INSERT IGNORE would take a shared one and deadlock.
-        sql.insertInto(READ_REQUESTS)
-                .set(READ_REQUESTS.PROVIDER, at.provider())
-                .set(READ_REQUESTS.PROVIDER_ACCOUNT, at.account())
-                .set(READ_REQUESTS.PROVIDER_PAYMENT_ID, at.providerPaymentId())
-                .set(READ_REQUESTS.REQUESTED_AT, DatabaseClock.NOW)
-                .onDuplicateKeyUpdate()
-                .set(READ_REQUESTS.OVERDUE, READ_REQUESTS.OVERDUE)
-                .execute();
+        sql.execute(
+"INSERT INTO read_requests (provider, provider_account, provider_payment_id, requested_at)"
++ " VALUES (?, ?, ?, UTC_TIMESTAMP(6)) ON DUPLICATE KEY UPDATE overdue = overdue",
+at.provider(), at.account(), at.providerPaymentId());
     }
 
     private static Condition isOf(Payment.At at) {
