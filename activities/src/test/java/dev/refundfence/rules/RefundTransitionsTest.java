@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.rules.RefundTransitions.Booking;
 import dev.refundfence.rules.RefundTransitions.Row;
 import java.util.Arrays;
 import java.util.List;
@@ -45,8 +44,8 @@ class RefundTransitionsTest {
 
     @Test
     void two_rows_for_the_same_state_and_cause_are_refused() {
-        Row one = new Row(RefundState.READY, Cause.CLAIMED, RefundState.RUNNING, Booking.NONE, null);
-        Row other = new Row(RefundState.READY, Cause.CLAIMED, RefundState.FAILED, Booking.NONE, null);
+        Row one = new Row(RefundState.READY, Cause.CLAIMED, RefundState.RUNNING, null);
+        Row other = new Row(RefundState.READY, Cause.CLAIMED, RefundState.FAILED, null);
 
         assertThatThrownBy(() -> RefundTransitions.tabulate(List.of(one, other)))
                 .isInstanceOf(IllegalStateException.class)
@@ -55,7 +54,7 @@ class RefundTransitionsTest {
 
     @Test
     void the_table_is_immutable() {
-        Row row = new Row(RefundState.FAILED, Cause.CLAIMED, RefundState.RUNNING, Booking.NONE, null);
+        Row row = new Row(RefundState.FAILED, Cause.CLAIMED, RefundState.RUNNING, null);
 
         assertThatThrownBy(() -> RefundTransitions.rows().add(row)).isInstanceOf(UnsupportedOperationException.class);
     }
@@ -64,7 +63,7 @@ class RefundTransitionsTest {
     void a_closed_refund_never_opens_again_and_changes_only_by_a_return_or_an_operator() {
         assertThat(rows())
                 .filteredOn(row -> row.from() != null && row.from().isClosed())
-                .allMatch(row -> row.to().isClosed() && row.money() == Booking.RECOUNT)
+                .allMatch(row -> row.to().isClosed())
                 .extracting(Row::cause)
                 .containsOnly(
                         Cause.RETURNED,
@@ -81,22 +80,6 @@ class RefundTransitionsTest {
 
     @ParameterizedTest
     @MethodSource("rows")
-    void the_money_moves_from_where_the_old_state_keeps_it_to_where_the_new_one_does(Row row) {
-        String from = keptAs(row.from());
-        assertThat(from + " to " + keptAs(row.to()))
-                .isEqualTo(
-                        switch (row.money()) {
-                            case NONE -> from + " to " + from;
-                            case RESERVE -> "free to reserved";
-                            case BOOK -> "reserved to refunded";
-
-                            case RELEASE -> "reserved to free";
-                            case RECOUNT -> from + (row.to() == RefundState.SUCCEEDED ? " to refunded" : " to free");
-                        });
-    }
-
-    @ParameterizedTest
-    @MethodSource("rows")
     void acceptance_review_and_every_end_have_an_event(Row row) {
         boolean told = row.to().isClosed() || row.to() == RefundState.MANUAL_REVIEW;
         String ofState = told ? "refund." + row.to().word() : null;
@@ -107,12 +90,5 @@ class RefundTransitionsTest {
         };
 
         assertThat(row.event()).isEqualTo(expected);
-    }
-
-    private static String keptAs(RefundState state) {
-        if (state == RefundState.SUCCEEDED) {
-            return "refunded";
-        }
-        return state == null || state.isClosed() ? "free" : "reserved";
     }
 }

@@ -27,6 +27,7 @@ final class StateMachinePage {
 
                 Every transition adds one row to `refund_transitions`, in the same transaction. The enums `RefundState` and `Cause` document
                 the states and causes. Unreachable states: %s.
+                An open refund reserves its amount. A transition to a closed state computes the payment's balance anew.
 
                 ```mermaid
                 stateDiagram-v2
@@ -34,8 +35,8 @@ final class StateMachinePage {
                 %s
                 ```
 
-                | from | cause | to | money | event |
-                |---|---|---|---|---|
+                | from | cause | to | event |
+                |---|---|---|---|
                 %s
                 """.formatted(
                         REWRITE,
@@ -49,17 +50,9 @@ final class StateMachinePage {
     }
 
     private static String tableLine(Row row) {
-        String money = switch (row.money()) {
-            case NONE -> "-";
-            case RESERVE -> "reserve the amount";
-            case BOOK -> "book the reserved amount";
 
-            case RELEASE -> "release the reservation";
-            case RECOUNT -> "recount from the outflows";
-        };
         String event = row.event() == null ? "-" : "`" + row.event() + "`";
-        return "| %s | `%s` | %s | %s | %s |"
-                .formatted(word(row.from()), row.cause().word(), word(row.to()), money, event);
+        return "| %s | `%s` | %s | %s |".formatted(word(row.from()), row.cause().word(), word(row.to()), event);
     }
 
     private static String lines(List<Row> rows, Function<Row, String> line) {

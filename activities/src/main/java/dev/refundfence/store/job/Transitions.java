@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The only place that changes a refund's state. Applies a row of {@link RefundTransitions}: the fenced UPDATE, the
- * payment's balance, the history row and the outgoing event. That table says which transitions reserve, book or release
- * money.
+ * payment's balance, the history row and the outgoing event. An open refund reserves its amount, so only an acceptance and a
+ * transition to a closed state change the balance.
  */
 public final class Transitions {
     /** The recorded actor of a change that the application makes by itself. */
@@ -56,7 +56,7 @@ public final class Transitions {
         row.setId(PlainSql.insert(sql, text, values.toArray()));
         String actor = Objects.requireNonNullElse(row.getRequestedBy(), "caller " + row.getScope());
         record(sql, row, transition, actor, row.getFailureCode());
-        if (transition.money() == RefundTransitions.Booking.RESERVE) {
+        if (!transition.to().isClosed()) {
             payment.reserve(row.getAmountMinor());
             // An operator's refund ends the payment's plainness.
             if (row.getRequestedBy() != null) {
@@ -85,7 +85,7 @@ public final class Transitions {
         if (to.isClosed() || (transition.from() == RefundState.RUNNING && to != RefundState.RUNNING)) {
             EvidenceRule.markRead(refund);
         }
-        if (transition.money() != RefundTransitions.Booking.NONE) {
+        if (to.isClosed()) {
             refund.payment.change(
                     refund.row.getId(), books -> books.with(refund.history().inBooks(refund.row)));
         }
