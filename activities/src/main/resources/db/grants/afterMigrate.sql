@@ -29,7 +29,6 @@ GRANT SELECT, INSERT, DELETE ON `${schema}`.request_nonces TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.daily_totals TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (last_used_at, sign_on), DELETE ON `${schema}`.desk_sessions TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (roles, issued_at) ON `${schema}`.sso_accounts TO ${accounts};
-GRANT SELECT, INSERT ON `${schema}`.handled_returns TO ${accounts};
 GRANT SELECT ON `${schema}`.flyway_schema_history TO ${accounts};
 GRANT SELECT ON `${schema}`.database_id TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (amount_minor, currency, reported_at, event_at, received_at, closed) ON `${schema}`.dispute_reports TO ${accounts};

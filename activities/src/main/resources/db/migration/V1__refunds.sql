@@ -536,15 +536,6 @@ CREATE TABLE dismissed_orphans (
     CONSTRAINT pk_dismissed_orphans PRIMARY KEY (observation_id)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
--- Returned refunds that a person has dealt with. Append-only.
-CREATE TABLE handled_returns (
-    job_id     BIGINT       NOT NULL,
-    handled_by VARCHAR(128) NOT NULL,
-    reason     VARCHAR(500) NOT NULL,
-    at         DATETIME(6)  NOT NULL,
-    CONSTRAINT pk_handled_returns PRIMARY KEY (job_id)
-) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
-
 -- The audit log: every command of an operator, written in the command's own transaction. An action about a refund has
 -- scope and operation_key, and one about a payment has scope and payment_id. Append-only.
 CREATE TABLE operator_actions (
@@ -652,10 +643,6 @@ CREATE TABLE outbox_events (
     last_error     VARCHAR(200) NULL,
     delivered_at   DATETIME(6)  NULL,
     dead_at        DATETIME(6)  NULL,
-    -- The last operator who had it sent once more.
-    redriven_by    VARCHAR(128) NULL,
-    redriven_at    DATETIME(6)  NULL,
-    redrive_reason VARCHAR(500) NULL,
     CONSTRAINT pk_outbox_events PRIMARY KEY (id),
     CONSTRAINT uk_outbox_events_event UNIQUE (event_id),
     CONSTRAINT ck_outbox_events_waiting_delivered_or_dead CHECK

@@ -97,7 +97,7 @@ class EventsApiTest {
                         .path("items")
                         .get(0)
                         .toString())
-                .contains("\"redriven_by\":\"ann\"", "\"redrive_reason\":\"it is back\"", "\"tries\":0");
+                .contains("\"tries\":0");
     }
 
     @Test

@@ -4,15 +4,17 @@ import static dev.refundfence.schema.Tables.OUTBOX_EVENTS;
 import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
+import dev.refundfence.schema.tables.records.OutboxEventsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.OperatorActions;
+import dev.refundfence.store.database.OperatorActions.About;
 import dev.refundfence.store.database.OperatorActions.Action;
+import dev.refundfence.store.database.OperatorActions.Kind;
 import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.database.Transactions;
 import java.time.Instant;
 import java.util.List;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Records;
 import org.jooq.impl.DSL;
@@ -40,9 +42,6 @@ public final class UndeliveredEvents {
      * @param lastError why the last try failed; null if none did
      * @param nextTryAt when it is due; null if it is dead
      * @param deadAt when it was given up; null if it is still tried
-     * @param redrivenBy the operator who last redrove it; null if never redriven, as are the next two
-     * @param redrivenAt when
-     * @param redriveReason why
      */
     public record UndeliveredEvent(
             long id,
@@ -54,10 +53,7 @@ public final class UndeliveredEvents {
             int tries,
             @Nullable String lastError,
             @Nullable Instant nextTryAt,
-            @Nullable Instant deadAt,
-            @Nullable String redrivenBy,
-            @Nullable Instant redrivenAt,
-            @Nullable String redriveReason) {}
+            @Nullable Instant deadAt) {}
 
     /** Events still to be delivered, in the order in which they are due. {@code after} is null for the first page. */
     public List<UndeliveredEvent> waiting(@Nullable PageCursor after, int limit) {
@@ -71,45 +67,34 @@ public final class UndeliveredEvents {
 
     /**
      * Makes dead events due again with their tries reset; later undelivered events of the same refund wait for them.
-     * Skips events that are not dead, so it is idempotent.
+     * The audit log says who did it and why. Skips events that are not dead, so it is idempotent.
      *
      * @return how many were dead
      */
     public int redrive(List<String> eventIds, String operator, String reason) {
         return transactions.write(sql -> {
-            List<Long> dead = sql.select(OUTBOX_EVENTS.ID)
-                    .from(OUTBOX_EVENTS)
+            List<OutboxEventsRecord> dead = sql.selectFrom(OUTBOX_EVENTS)
                     .where(OUTBOX_EVENTS.EVENT_ID.in(eventIds), OUTBOX_EVENTS.DEAD_AT.isNotNull())
                     .forUpdate()
-                    .fetch(OUTBOX_EVENTS.ID);
-            // The event's row keeps only the last redrive, and is deleted in time.
-            sql.select(REFUND_JOBS, OUTBOX_EVENTS.TYPE, OUTBOX_EVENTS.EVENT_ID)
-                    .from(OUTBOX_EVENTS)
-                    .join(REFUND_JOBS)
-                    .on(REFUND_JOBS.ID.eq(OUTBOX_EVENTS.JOB_ID))
-                    .where(OUTBOX_EVENTS.ID.in(dead))
-                    .fetch(event -> new Action(
-                            operator,
-                            OperatorActions.Kind.REDRIVE,
-                            OperatorActions.About.refund(event.value1()),
-                            event.value2() + " " + event.value3(),
-                            reason))
-                    .forEach(action -> OperatorActions.record(sql, action));
-            return makeDue(sql, dead, operator, reason);
+                    .fetch();
+            for (OutboxEventsRecord event : dead) {
+                // An event about an outflow has no refund.
+                About refund = sql.fetchOptional(REFUND_JOBS, REFUND_JOBS.ID.eq(event.getJobId()))
+                        .map(About::refund)
+                        .orElse(null);
+                OperatorActions.record(
+                        sql,
+                        new Action(operator, Kind.REDRIVE, refund, event.getType() + " " + event.getEventId(), reason));
+            }
+            return sql.update(OUTBOX_EVENTS)
+                    .setNull(OUTBOX_EVENTS.DEAD_AT)
+                    .set(OUTBOX_EVENTS.NEXT_TRY_AT, DatabaseClock.NOW)
+                    .set(OUTBOX_EVENTS.TRIES, 0)
+                    .setNull(OUTBOX_EVENTS.FIRST_TRIED_AT)
+                    .where(OUTBOX_EVENTS.ID.in(
+                            dead.stream().map(OutboxEventsRecord::getId).toList()))
+                    .execute();
         });
-    }
-
-    private static int makeDue(DSLContext sql, List<Long> ids, String operator, String reason) {
-        return sql.update(OUTBOX_EVENTS)
-                .setNull(OUTBOX_EVENTS.DEAD_AT)
-                .set(OUTBOX_EVENTS.NEXT_TRY_AT, DatabaseClock.NOW)
-                .set(OUTBOX_EVENTS.TRIES, 0)
-                .setNull(OUTBOX_EVENTS.FIRST_TRIED_AT)
-                .set(OUTBOX_EVENTS.REDRIVEN_BY, operator)
-                .set(OUTBOX_EVENTS.REDRIVEN_AT, DatabaseClock.NOW)
-                .set(OUTBOX_EVENTS.REDRIVE_REASON, reason)
-                .where(OUTBOX_EVENTS.ID.in(ids))
-                .execute();
     }
 
     /** Lists the events whose column {@code since} is set, ordered by it. */
@@ -125,10 +110,7 @@ public final class UndeliveredEvents {
                         OUTBOX_EVENTS.TRIES,
                         OUTBOX_EVENTS.LAST_ERROR,
                         OUTBOX_EVENTS.NEXT_TRY_AT,
-                        OUTBOX_EVENTS.DEAD_AT,
-                        OUTBOX_EVENTS.REDRIVEN_BY,
-                        OUTBOX_EVENTS.REDRIVEN_AT,
-                        OUTBOX_EVENTS.REDRIVE_REASON)
+                        OUTBOX_EVENTS.DEAD_AT)
                 .from(OUTBOX_EVENTS)
                 .leftJoin(OUTFLOWS)
                 .on(OUTFLOWS.ID.eq(OUTBOX_EVENTS.JOB_ID.neg()))

@@ -1,6 +1,6 @@
 package dev.refundfence.store.query;
 
-import static dev.refundfence.schema.Tables.HANDLED_RETURNS;
+import static dev.refundfence.schema.Tables.OPERATOR_ACTIONS;
 import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
@@ -15,6 +15,7 @@ import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Hold;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.evidence.ObservationLog;
 import dev.refundfence.store.job.Jobs;
@@ -175,15 +176,20 @@ public final class RefundQueries {
         return transactions.read(sql -> sql.select(
                         REFUND_JOBS.REASON,
                         PAYMENTS.PROVIDER_PAYMENT_ID,
-                        HANDLED_RETURNS.HANDLED_BY,
-                        HANDLED_RETURNS.REASON,
-                        HANDLED_RETURNS.AT)
+                        OPERATOR_ACTIONS.OPERATOR,
+                        OPERATOR_ACTIONS.REASON,
+                        OPERATOR_ACTIONS.AT)
                 .from(REFUND_JOBS)
                 .leftJoin(PAYMENTS)
                 .on(PAYMENTS.SCOPE.eq(REFUND_JOBS.SCOPE), PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))
-                .leftJoin(HANDLED_RETURNS)
-                .on(HANDLED_RETURNS.JOB_ID.eq(REFUND_JOBS.ID))
+                .leftJoin(OPERATOR_ACTIONS.forceIndex("ix_operator_actions_refund"))
+                .on(
+                        OPERATOR_ACTIONS.OPERATION_KEY.eq(key.operationKey().value()),
+                        OPERATOR_ACTIONS.SCOPE.eq(key.scope().value()),
+                        OPERATOR_ACTIONS.ACTION.eq(OperatorActions.Kind.HANDLE_RETURN.word()))
                 .where(Jobs.is(key))
+                .orderBy(OPERATOR_ACTIONS.ID.desc())
+                .limit(1)
                 .fetchSingle(Records.mapping(Background::new)));
     }
 

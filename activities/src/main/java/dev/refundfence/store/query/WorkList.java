@@ -1,6 +1,5 @@
 package dev.refundfence.store.query;
 
-import static dev.refundfence.schema.Tables.HANDLED_RETURNS;
 import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
@@ -9,7 +8,6 @@ import dev.refundfence.core.RefundKey;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.rules.Hold;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.database.OperatorActions.About;
 import dev.refundfence.store.database.OperatorActions.Action;
@@ -199,13 +197,7 @@ public final class WorkList {
             int handled = 0;
             for (RefundJobsRecord row : open) {
                 if (Jobs.markReturnHandled(sql, row.getId())) {
-                    sql.insertInto(HANDLED_RETURNS)
-                            .set(HANDLED_RETURNS.JOB_ID, row.getId())
-                            .set(HANDLED_RETURNS.HANDLED_BY, operator)
-                            .set(HANDLED_RETURNS.REASON, reason)
-                            .set(HANDLED_RETURNS.AT, DatabaseClock.NOW)
-                            .onDuplicateKeyIgnore()
-                            .execute();
+                    
                     OperatorActions.record(
                             sql, new Action(operator, Kind.HANDLE_RETURN, About.refund(row), null, reason));
                     handled++;

@@ -133,7 +133,7 @@ public final class Orphans {
                 items, items.size() < limit ? end : Long.valueOf(items.getLast().id()));
     }
 
-    static int dismiss(DSLContext sql, List<Long> ids, String operator, String reason) {
+    public static int dismiss(DSLContext sql, List<Long> ids, String operator, String reason) {
         var open = sql.select(
                         PROVIDER_OBSERVATIONS.ID,
                         PROVIDER_OBSERVATIONS.PROVIDER,

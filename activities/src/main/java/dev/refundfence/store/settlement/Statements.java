@@ -1,6 +1,5 @@
 package dev.refundfence.store.settlement;
 
-import static dev.refundfence.schema.Tables.DISMISSED_ORPHANS;
 import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.schema.Tables.SETTLEMENT_EXPLANATIONS;
 import static dev.refundfence.schema.Tables.SETTLEMENT_FILES;
@@ -172,20 +171,13 @@ public final class Statements {
     /** So that the same refund need not be explained a second time in the list of orphans. */
     private static void dismissOrphans(
             DSLContext sql, Content account, String providerRefundId, String operator, String reason) {
-        sql.insertInto(
-                        DISMISSED_ORPHANS,
-                        DISMISSED_ORPHANS.OBSERVATION_ID,
-                        DISMISSED_ORPHANS.DISMISSED_BY,
-                        DISMISSED_ORPHANS.REASON,
-                        DISMISSED_ORPHANS.AT)
-                .select(DSL.select(PROVIDER_OBSERVATIONS.ID, DSL.val(operator), DSL.val(reason), DatabaseClock.NOW)
-                        .from(PROVIDER_OBSERVATIONS)
-                        .where(PROVIDER_OBSERVATIONS.PROVIDER.eq(account.provider()))
-                        .and(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT.eq(account.account()))
-                        .and(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID.eq(providerRefundId))
-                        .and(Orphans.IS_OPEN))
-                .onDuplicateKeyIgnore()
-                .execute();
+        List<Long> ids = sql.select(PROVIDER_OBSERVATIONS.ID)
+                .from(PROVIDER_OBSERVATIONS)
+                .where(PROVIDER_OBSERVATIONS.PROVIDER.eq(account.provider()))
+                .and(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT.eq(account.account()))
+                .and(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID.eq(providerRefundId))
+                .fetch(PROVIDER_OBSERVATIONS.ID);
+        Orphans.dismiss(sql, ids, operator, reason);
     }
 
     private AbsentRefunds absent(SettlementFile file) {
