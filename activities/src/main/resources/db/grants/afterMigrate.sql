@@ -21,7 +21,6 @@ GRANT SELECT, INSERT ON `${schema}`.suspect_answers TO ${accounts};
 GRANT SELECT, INSERT, UPDATE, DELETE ON `${schema}`.outbox_events TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (version, status, approved_by, approved_at, applied_at, newest_shown) ON `${schema}`.review_resolutions TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.provider_controls TO ${accounts};
-GRANT SELECT, INSERT ON `${schema}`.provider_lock_outs TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.database_identity TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.closed_gaps TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.heartbeats TO ${accounts};

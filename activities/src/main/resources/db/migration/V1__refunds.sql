@@ -606,14 +606,6 @@ CREATE TABLE provider_controls (
     CONSTRAINT ck_provider_controls_rate CHECK (calls_per_second IS NULL OR calls_per_second >= 0)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
--- The times in which a provider took no call. They do not overlap, and count towards no refund's time limit. Append-only.
-CREATE TABLE provider_lock_outs (
-    provider     VARCHAR(32) NOT NULL,
-    locked_until DATETIME(6) NOT NULL,
-    locked_from  DATETIME(6) NOT NULL,
-    CONSTRAINT pk_provider_lock_outs PRIMARY KEY (provider, locked_until)
-) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
-
 -- The rate limit that all instances share. Each call to a provider moves paid_until on by 1 / (its calls a second).
 CREATE TABLE provider_rate_limits (
     provider   VARCHAR(32) NOT NULL,

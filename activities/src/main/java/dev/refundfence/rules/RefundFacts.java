@@ -5,9 +5,7 @@ import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Attempt;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param calls all claims under that key, oldest first; the last is the current one, with its call's outcome already recorded
  * @param pauseChangedAt when sends to the provider were last paused or resumed; null if never
  * @param trust what the database may have lost about it
- * @param lockOuts the provider's, since the refund was accepted
+ * @param lockedUntil the end of the provider's latest lock-out; null if it never had one
  * @param waitBefore the refund's wait before the current claim; null if it had none
  */
 public record RefundFacts(
@@ -33,25 +31,17 @@ public record RefundFacts(
         List<Call> calls,
         @Nullable Instant pauseChangedAt,
         DatabaseTrust trust,
-        List<LockOut> lockOuts,
+        @Nullable Instant lockedUntil,
         @Nullable Wait waitBefore) {
 
     /** Takes a copy. */
     public RefundFacts {
         calls = List.copyOf(calls);
-        lockOuts = List.copyOf(lockOuts);
     }
 
     /** Null unless a send of the refund may have been lost. */
     public @Nullable Doubt doubt() {
         return trust.doubt();
-    }
-
-    /** The time between the two that counts towards a time limit. Lock-outs do not, up to {@code mostLockedOut}. */
-    Duration counted(Instant start, Instant end, Duration mostLockedOut) {
-        Duration lockedOut =
-                lockOuts.stream().map(lockOut -> lockOut.between(start, end)).reduce(Duration.ZERO, Duration::plus);
-        return Duration.between(start, end).minus(Collections.min(List.of(lockedOut, mostLockedOut)));
     }
 
     /** The refund's wait, with the current claim; null if it has none. */

@@ -263,7 +263,7 @@ public final class RefundPolicy {
                 : takesItsOwnTime ? limits.pendingFor() : limits.unknownFor();
         Instant changed = facts.pauseChangedAt();
         Instant since = changed != null && changed.isAfter(wait.since()) ? changed : wait.since();
-        return limit.minus(facts.counted(since, now, limits.pendingFor()));
+        return Duration.between(now, deadline(limit, since));
     }
 
     // This call was not made, but an earlier send may have been executed.
@@ -432,11 +432,20 @@ public final class RefundPolicy {
 
     /** A limit counts as expired at its exact end. */
     private boolean hasExpired(Duration limit, Optional<Instant> since, Instant at) {
-        return since.filter(
-                        start -> facts.counted(start, at, contract.timeLimits().pendingFor())
-                                        .compareTo(limit)
-                                >= 0)
-                .isPresent();
+        return since.filter(start -> !at.isBefore(deadline(limit, start))).isPresent();
+    }
+
+    /** A limit does not end during a lock-out or in the hour of calls after it. That adds at most {@code pending-for}. */
+    private Instant deadline(Duration limit, Instant start) {
+        Instant usual = start.plus(limit);
+        Instant lockedUntil = facts.lockedUntil();
+        if (lockedUntil == null || !lockedUntil.isAfter(start)) {
+            return usual;
+        }
+        Duration delay = Duration.between(usual, lockedUntil.plus(Duration.ofHours(1)));
+        return delay.isNegative()
+                ? usual
+                : usual.plus(Backoff.shorter(delay, contract.timeLimits().pendingFor()));
     }
 
     private Duration lookUpBackoff() {

@@ -264,7 +264,7 @@ public final class SendRules {
     }
 
     private boolean isLockedOut() {
-        return history.lockOuts().stream().anyMatch(lockOut -> lockOut.until().isAfter(facts.now()));
+        return history.lockedUntil() != null && history.lockedUntil().isAfter(facts.now());
     }
 
     private @Nullable String dailyBatch() {

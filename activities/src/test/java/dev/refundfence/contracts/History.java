@@ -49,7 +49,7 @@ final class History {
                 calls,
                 null,
                 DatabaseTrust.FULL,
-                List.of(),
+                null,
                 ClaimFacts.waitBefore(calls));
     }
 

@@ -100,7 +100,7 @@ record CallHistory(List<Call> calls) {
                 calls,
                 pauseChangedAt,
                 DatabaseTrust.FULL,
-                List.of(),
+                null,
                 ClaimFacts.waitBefore(calls));
     }
 }

@@ -56,7 +56,7 @@ public final class ClaimFacts {
                 List.of(),
                 List.of(),
                 new PaymentBooks.Summed(0, bookedMinor));
-        var history = new RefundFacts(NextAction.SEND, null, List.of(), null, DatabaseTrust.FULL, List.of(), null);
+        var history = new RefundFacts(NextAction.SEND, null, List.of(), null, DatabaseTrust.FULL, null, null);
         return SendRules.stop(new SendFacts(
                 now,
                 Contracts.BY_DIFFERENCE,

@@ -142,7 +142,7 @@ class SendRulesTest {
                         facts.contains("send lost") ? new Doubt(yesterday, yesterday, false) : null,
                         null,
                         null),
-                List.of(),
+                null,
                 null);
         return new SendFacts(
                 now,

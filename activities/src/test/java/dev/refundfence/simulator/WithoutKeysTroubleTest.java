@@ -166,15 +166,17 @@ class WithoutKeysTroubleTest extends OnePaymentWithoutKeys {
     }
 
     @Test
-    void a_lock_out_stops_the_time_limits() {
+    void no_time_limit_ends_during_a_lock_out_or_in_the_hour_after_it() {
         at("ecpay", false);
         account.provider.takeTime(ofDays(100), Duration.ZERO);
         refund("a", 1_000, Duration.ofSeconds(1));
         new LockOuts(till.transactions).begin("ecpay", ofDays(15));
 
-        till.pass(ofDays(16));
+        till.pass(ofDays(15).plusMinutes(50));
 
         assertThat(till.state("a")).as("pending-for is 14 days").isEqualTo("ready");
+        till.pass(ofDays(2));
+        assertThat(till.state("a")).isEqualTo("pending_too_long");
     }
 
     @Test

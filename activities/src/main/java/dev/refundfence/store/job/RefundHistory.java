@@ -7,7 +7,6 @@ import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Attempt;
 import dev.refundfence.rules.Cause;
 import dev.refundfence.rules.DatabaseTrust;
-import dev.refundfence.rules.LockOut;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.rules.RefundFacts;
 import dev.refundfence.rules.SendRules;
@@ -48,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * @param hasUnplacedAlike whether there are {@link UnplacedRefunds} of this amount or of an unknown one
  * @param pause why sends to the provider are paused; null if they are not
  * @param pauseChangedAt when sends were last paused or resumed; null if never
- * @param lockOuts the provider's since the refund was accepted, the oldest first
+ * @param lockedUntil the end of the provider's latest lock-out; null if it never had one
  * @param database what the database may have lost
  * @param claims oldest first
  * @param ofEarlierKeys the observations that were stored under a provider key which {@link KeyRenewal} has replaced since
@@ -64,7 +63,7 @@ public record RefundHistory(
         @Nullable String pause,
         @Nullable Instant pauseChangedAt,
 
-        List<LockOut> lockOuts,
+        @Nullable Instant lockedUntil,
         LostCommits database,
         List<Claim> claims,
         List<Observation> observations,
@@ -134,11 +133,7 @@ public record RefundHistory(
             throw new IllegalStateException(
                     "the payment of refund " + Jobs.key(job) + " is missing: run ./refunds verify");
         }
-        // The row only says that there are some, so that other providers need no second statement.
-        if (!history.lockOuts.isEmpty()) {
-            history.lockOuts.clear();
-            history.lockOuts.addAll(LockOuts.since(sql, job.getProvider(), job.getCreatedAt()));
-        }
+
         return history;
     }
 
@@ -151,16 +146,13 @@ public record RefundHistory(
                 rows.getBoolean("unplaced"),
                 rows.getString("pause"),
                 timeOrNull(rows, "changed_at"),
-                new ArrayList<>(),
+                timeOrNull(rows, "locked_until"),
                 LostCommits.of(rows, witnesses),
                 new ArrayList<>(),
                 new ArrayList<>(),
                 new ArrayList<>(),
                 new LinkedHashMap<>());
-        Instant lockedUntil = timeOrNull(rows, "locked_until");
-        if (lockedUntil != null && lockedUntil.isAfter(job.getCreatedAt())) {
-            history.lockOuts.add(new LockOut(job.getCreatedAt(), lockedUntil));
-        }
+
         Map<String, String> replies = new HashMap<>();
         do {
             if (rows.getString("claim_id") != null) {
@@ -251,7 +243,7 @@ public record RefundHistory(
                 pauseChangedAt,
                 // The next send replaces a key whose refund has failed.
                 database.trust(job, () -> hasFailedForNow() ? null : firstSentAt, now),
-                lockOuts,
+                lockedUntil,
                 Waits.ofStoppedCalls(job));
     }
 
@@ -317,8 +309,7 @@ public record RefundHistory(
 
     /** What is left of the provider's lock-out; zero if it has none. */
     Duration lockOutLeft() {
-        return DatabaseClock.between(
-                now, lockOuts.isEmpty() ? null : lockOuts.getLast().until());
+        return DatabaseClock.between(now, lockedUntil);
     }
 
     /** How far the database can be trusted about this refund. */
