@@ -14,7 +14,6 @@ import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.payment.Balances;
-import dev.refundfence.store.payment.Payments.StoredPayment;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -78,38 +77,26 @@ public final class IntakePreview {
 
     /** The answer to the next of the requests; null if it would be accepted. */
     public @Nullable AcceptAnswer next(RefundRequest request) {
-        String scope = request.key().scope().value();
-        List<String> payment = List.of(scope, request.paymentId());
-        AcceptAnswer answer = stored.containsKey(request.key())
-                ? stored.get(request.key())
-                : answer(
-                        request,
-                        payments.get(payment),
-                        ofPayments.getOrDefault(payment, 0L),
-                        undecided.getOrDefault(payment, 0L));
+        if (stored.containsKey(request.key())) {
+            return stored.get(request.key());
+        }
+        List<String> id = List.of(request.key().scope().value(), request.paymentId());
+        PaymentsRecord payment = payments.get(id);
+        AcceptAnswer answer = RequestValidation.fault(
+                request, payment, payment == null ? null : contracts.apply(payment.getProvider()));
+        if (answer != null) {
+            return answer;
+        }
+        long amountMinor = request.amount().minor();
+        RefusalCode refusal = RefundIntake.refusal(
+                Objects.requireNonNull(payment),
+                amountMinor,
+                ofPayments.getOrDefault(id, 0L),
+                () -> undecided.getOrDefault(id, 0L));
+        answer = refusal == null ? limits.check(request) : RefundIntake.balanceRefusal(refusal);
         if (answer == null) {
-            ofPayments.merge(payment, request.amount().minor(), Long::sum);
+            ofPayments.merge(id, amountMinor, Long::sum);
         }
         return answer;
-    }
-
-    private @Nullable AcceptAnswer answer(
-            RefundRequest request, @Nullable PaymentsRecord row, long reserved, long undecidedMinor) {
-        return switch (RequestValidation.of(request, row, row == null ? null : contracts.apply(row.getProvider()))) {
-            case RequestValidation.Invalid invalid -> invalid.answer();
-            case RequestValidation.Valid valid -> {
-                StoredPayment payment = StoredPayment.of(valid.payment());
-                if (payment.disputed()) {
-                    yield RefundIntake.balanceRefusal(RefusalCode.PAYMENT_DISPUTED);
-                }
-                // The earlier requests would await an approval, so they make no refusal final.
-                yield reserved + request.amount().minor() > payment.refundableMinor()
-                        ? RefundIntake.balanceRefusal(RefundIntake.shortage(
-                                valid.payment(),
-                                undecidedMinor,
-                                request.amount().minor()))
-                        : limits.check(request);
-            }
-        };
     }
 }

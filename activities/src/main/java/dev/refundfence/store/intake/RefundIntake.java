@@ -41,6 +41,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
@@ -62,15 +63,9 @@ public final class RefundIntake {
     private final @Nullable Admissions admissions;
     private final Consumer<RefundRequest> start;
 
-    /** Without daily limits. */
+    /** Without daily limits, and without approvals of callers' refunds. */
     public RefundIntake(Transactions transactions, Function<String, @Nullable ProviderContract> contracts) {
-        this(transactions, contracts, new DailyLimits(Map.of()));
-    }
-
-    /** Without approvals of callers' refunds. */
-    public RefundIntake(
-            Transactions transactions, Function<String, @Nullable ProviderContract> contracts, DailyLimits limits) {
-        this(transactions, contracts, limits, Map.of());
+        this(transactions, contracts, new DailyLimits(Map.of()), Map.of());
     }
 
     /**
@@ -231,26 +226,31 @@ public final class RefundIntake {
                 && (room < 0 || Balances.withoutApproval(payment.sql, payment.row) > room);
     }
 
-    /** Why the payment cannot take the amount; null if it can. */
-    private static @Nullable RefusalCode refusal(LockedPayment payment, long amountMinor) {
-        PaymentsRecord row = payment.row;
-        if (Disputes.isDisputed(row)) {
+    /**
+     * Why the payment cannot take the amount; null if it can. A refusal is final only if the amount would not fit even without the
+     * money that awaits an approval or is only reported.
+     *
+     * @param earlierMinor what earlier requests of a preview would have reserved; those would await an approval
+     */
+    static @Nullable RefusalCode refusal(
+            PaymentsRecord payment, long amountMinor, long earlierMinor, LongSupplier undecidedMinor) {
+        if (Disputes.isDisputed(payment)) {
             return RefusalCode.PAYMENT_DISPUTED;
         }
-        if (amountMinor <= StoredPayment.of(row).refundableMinor()) {
+        if (earlierMinor + amountMinor <= StoredPayment.of(payment).refundableMinor()) {
             return null;
         }
-        long awaitingApproval = Balances.undecided(payment.sql, row.getScope(), List.of(row.getPaymentId()))
-                .getOrDefault(row.getPaymentId(), 0L);
-        return shortage(row, awaitingApproval + payment.books().sums().reported(), amountMinor);
-    }
-
-    /** An amount that does not fit is refused for good only if it would not fit even without the money that is still undecided. */
-    static RefusalCode shortage(PaymentsRecord payment, long undecidedMinor, long amountMinor) {
         long taken = payment.getReservedMinor() + payment.getRefundedMinor() + payment.getOutsideMinor();
-        return taken - undecidedMinor + amountMinor <= payment.getCapturedMinor()
+        return taken - undecidedMinor.getAsLong() + amountMinor <= payment.getCapturedMinor()
                 ? RefusalCode.BALANCE_UNDECIDED
                 : RefusalCode.EXCEEDS_REFUNDABLE;
+    }
+
+    private static long undecided(LockedPayment payment) {
+        String id = payment.row.getPaymentId();
+        return Balances.undecided(payment.sql, payment.row.getScope(), List.of(id))
+                        .getOrDefault(id, 0L)
+                + payment.books().sums().reported();
     }
 
     /**
@@ -265,22 +265,14 @@ public final class RefundIntake {
 
     private TransactionResult<AcceptAnswer> store(DSLContext sql, RefundRequest request, @Nullable String operator) {
         LockedPayment locked = LockedPayment.lock(sql, request.key().scope().value(), request.paymentId());
-        PaymentsRecord payment = locked == null ? null : locked.row;
-        RequestValidation validation =
-                RequestValidation.of(request, payment, payment == null ? null : contracts.apply(payment.getProvider()));
-        if (validation instanceof RequestValidation.Invalid invalid) {
+        ProviderContract contract = locked == null ? null : contracts.apply(locked.row.getProvider());
+        Refused invalid = RequestValidation.fault(request, locked == null ? null : locked.row, contract);
+        if (invalid != null) {
             // A key conflict is reported before any other fault, so that the caller sees its real mistake.
-            return TransactionResult.rollBack(
-                    Objects.requireNonNullElse(replayIfStored(sql, request), invalid.answer()));
+            return TransactionResult.rollBack(Objects.requireNonNullElse(replayIfStored(sql, request), invalid));
         }
-        return store(Objects.requireNonNull(locked), (RequestValidation.Valid) validation, operator);
-    }
-
-    private TransactionResult<AcceptAnswer> store(
-            LockedPayment payment, RequestValidation.Valid valid, @Nullable String operator) {
-        DSLContext sql = payment.sql;
-        RefundRequest request = valid.request();
-        RefusalCode refusal = refusal(payment, request.amount().minor());
+        LockedPayment payment = Objects.requireNonNull(locked);
+        RefusalCode refusal = refusal(payment.row, request.amount().minor(), 0, () -> undecided(payment));
         boolean mayBeLost = refusal != null
                 && operator == null
                 && mayBeLostRequest(payment, request.amount().minor());
@@ -292,7 +284,7 @@ public final class RefundIntake {
             return TransactionResult.rollBack(
                     Objects.requireNonNullElse(replayIfStored(sql, request), balanceRefusal(refusal)));
         }
-        RefundJobsRecord row = newRow(valid, payment.lockedAt);
+        RefundJobsRecord row = newRow(request, payment, Objects.requireNonNull(contract));
         if (operator != null) {
             OperatorActions.record(
                     sql,
@@ -341,8 +333,8 @@ public final class RefundIntake {
         }
     }
 
-    private static RefundJobsRecord newRow(RequestValidation.Valid valid, Instant now) {
-        RefundRequest request = valid.request();
+    private static RefundJobsRecord newRow(RefundRequest request, LockedPayment payment, ProviderContract contract) {
+        Instant now = payment.lockedAt;
         ObjectNode metadata = JsonNodeFactory.instance.objectNode();
         request.extras().metadata().forEach(metadata::put);
         RefundJobsRecord row = new RefundJobsRecord();
@@ -355,10 +347,10 @@ public final class RefundIntake {
         row.setReason(request.extras().reason());
         row.setMetadata(metadata.isEmpty() ? null : metadata.toString());
         row.setBulk(request.extras().bulk());
-        row.setProvider(valid.payment().getProvider());
-        row.setProviderAccount(valid.payment().getProviderAccount());
+        row.setProvider(payment.row.getProvider());
+        row.setProviderAccount(payment.row.getProviderAccount());
         // Stored, so that a later change of the contract cannot change the key of an existing refund.
-        row.setProviderKey(valid.contract().key().keyOf(request.key()).value());
+        row.setProviderKey(contract.key().keyOf(request.key()).value());
         row.setAttempt(0L);
         row.setNextAction(NextAction.SEND.word());
         row.setNextRunAt(now);

@@ -2,65 +2,50 @@ package dev.refundfence.store.intake;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.ProviderContract;
-import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.AcceptAnswer.Refused;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import org.jspecify.annotations.Nullable;
 
 /** Validates a refund request against data that never changes. The balance and disputes are checked later. */
-sealed interface RequestValidation {
-
-    /** Nothing is wrong with the request. */
-    record Valid(RefundRequest request, PaymentsRecord payment, ProviderContract contract)
-            implements RequestValidation {}
-
-    /** The request is invalid. This refusal is not stored. */
-    record Invalid(AcceptAnswer.Refused answer) implements RequestValidation {}
+final class RequestValidation {
 
     /** Longest reason, in characters; as long as its column. */
-    int REASON_LENGTH = 500;
+    private static final int REASON_LENGTH = 500;
 
-    /** Checks in the documented order and reports the first fault. */
-    static RequestValidation of(
+    private RequestValidation() {}
+
+    /** The first fault in the documented order, which is never stored; null if the request is valid. */
+    static @Nullable Refused fault(
             RefundRequest request, @Nullable PaymentsRecord payment, @Nullable ProviderContract contract) {
-        String malformed = malformed(request.extras());
-        if (malformed != null) {
-            return invalid(RefusalCode.BODY_INVALID, malformed);
+        String reason = request.extras().reason();
+        if (reason != null && reason.length() > REASON_LENGTH) {
+            return new Refused(
+                    RefusalCode.BODY_INVALID,
+                    "reason must have at most " + REASON_LENGTH + " characters, not " + reason.length());
         }
         if (payment == null) {
-            return invalid(
+            return new Refused(
                     RefusalCode.PAYMENT_UNKNOWN,
                     "payment_id: scope " + request.key().scope() + " has no payment " + request.paymentId()
                             + "; register it first");
         }
         if (!payment.getCurrency().equals(request.amount().currency())) {
-            return invalid(
+            return new Refused(
                     RefusalCode.CURRENCY_MISMATCH,
                     "currency: the payment was taken in " + payment.getCurrency() + ", not in "
                             + request.amount().currency());
         }
         if (contract == null) {
-            return invalid(
+            return new Refused(
                     RefusalCode.PROVIDER_UNKNOWN,
                     "payment_id: the payment was taken with " + payment.getProvider()
                             + ", which is not configured here (refunds.providers." + payment.getProvider()
                             + "); ask again with the same key when it is");
         }
         String amount = amountFault(request.amount(), payment.getCapturedMinor(), contract);
-        return amount == null ? new Valid(request, payment, contract) : invalid(RefusalCode.AMOUNT_INVALID, amount);
-    }
-
-    private static Invalid invalid(RefusalCode code, String message) {
-        return new Invalid(new AcceptAnswer.Refused(code, message));
-    }
-
-    private static @Nullable String malformed(RefundRequest.Extras extras) {
-        String reason = extras.reason();
-        if (reason != null && reason.length() > REASON_LENGTH) {
-            return "reason must have at most " + REASON_LENGTH + " characters, not " + reason.length();
-        }
-        return null;
+        return amount == null ? null : new Refused(RefusalCode.AMOUNT_INVALID, amount);
     }
 
     /** A message that says what is wrong with the amount; null if it is valid. {@code captured} is in minor units. */

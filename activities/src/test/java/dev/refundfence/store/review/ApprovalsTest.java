@@ -89,7 +89,8 @@ class ApprovalsTest {
 
     @Test
     void operators_request_that_is_withdrawn_costs_the_caller_neither_its_key_nor_its_daily_limit() {
-        RefundIntake limited = new RefundIntake(store.transactions, StoreFixture::contract, dailyLimit(10_000));
+        RefundIntake limited =
+                new RefundIntake(store.transactions, StoreFixture::contract, dailyLimit(10_000), Map.of());
         String payment = store.payment();
         RefundRequest whole = StoreFixture.request(payment, 10_000);
         RefundRequest ofCaller = StoreFixture.request(payment, 10_000);
@@ -123,7 +124,8 @@ class ApprovalsTest {
         assertThat(limited.approve(shown, "bob")).isEqualTo("applied");
         assertThat(limited.approve(shown, "bob")).isEqualTo("repeated");
 
-        RefundIntake ofCaller = new RefundIntake(store.transactions, StoreFixture::contract, dailyLimit(2_000));
+        RefundIntake ofCaller =
+                new RefundIntake(store.transactions, StoreFixture::contract, dailyLimit(2_000), Map.of());
         assertThat(Stream.of(501, 500)
                         .map(minor -> brief(ofCaller.accept(StoreFixture.request(store.payment(), minor)))))
                 .containsExactly("daily_limit_exceeded", "Accepted");
@@ -309,7 +311,8 @@ class ApprovalsTest {
 
     @Test
     void preview_stores_nothing_and_answers_as_the_intake_does() {
-        RefundIntake limited = new RefundIntake(store.transactions, StoreFixture::contract, dailyLimit(12_000));
+        RefundIntake limited =
+                new RefundIntake(store.transactions, StoreFixture::contract, dailyLimit(12_000), Map.of());
         String first = store.payment();
         String second = store.payment();
         String disputed = store.payment();
