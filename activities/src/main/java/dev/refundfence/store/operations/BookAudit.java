@@ -23,7 +23,6 @@ import java.util.stream.Collectors;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.impl.DSL;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that the stored sums and cases are what the refunds and outflows give, and that each success has its outflow. It cannot know
@@ -55,7 +54,7 @@ public final class BookAudit {
     /** Empty if all agree. Refunds may be written meanwhile: a payment that seems to differ is read again under its lock. */
     public List<BookDifference> differences() {
         List<BookDifference> found = new ArrayList<>();
-        List<PaymentsRecord> page = page(null);
+        List<PaymentsRecord> page = page("", "");
         while (!page.isEmpty()) {
             for (PaymentsRecord doubtful : doubtful(page)) {
                 found.addAll(transactions.read(sql -> {
@@ -64,7 +63,7 @@ public final class BookAudit {
                     return compare(payment, Balances.books(sql, payment), Cases.of(sql, payment));
                 }));
             }
-            page = page(page.getLast());
+            page = page(page.getLast().getScope(), page.getLast().getPaymentId());
         }
         found.addAll(transactions.read(BookAudit::outflowsWithoutRefund));
         found.addAll(transactions.read(BookAudit::refundsWithoutPayment));
@@ -83,17 +82,10 @@ public final class BookAudit {
                 .toList();
     }
 
-    private List<PaymentsRecord> page(@Nullable PaymentsRecord after) {
+    private List<PaymentsRecord> page(String afterScope, String afterPaymentId) {
         return transactions.read(sql -> sql.selectFrom(PAYMENTS)
-                .where(
-                        after == null
-                                ? DSL.noCondition()
-                                : PAYMENTS.SCOPE
-                                        .gt(after.getScope())
-                                        .or(PAYMENTS.SCOPE
-                                                .eq(after.getScope())
-                                                .and(PAYMENTS.PAYMENT_ID.gt(after.getPaymentId()))))
                 .orderBy(PAYMENTS.SCOPE, PAYMENTS.PAYMENT_ID)
+                .seek(afterScope, afterPaymentId)
                 .limit(PAGE)
                 .fetch());
     }

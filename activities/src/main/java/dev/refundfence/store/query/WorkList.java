@@ -30,10 +30,8 @@ import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.OrderField;
 import org.jooq.Record1;
-import org.jooq.Record12;
 import org.jooq.Records;
 import org.jooq.Select;
-import org.jooq.SelectJoinStep;
 import org.jooq.Table;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
@@ -63,14 +61,20 @@ public final class WorkList {
     private static final Field<String> REASON = DSL.field(DSL.name("reason"), String.class);
     private static final Field<Long> PROPOSAL = DSL.field(DSL.name("awaiting_approval"), Long.class);
     private static final Field<Long> ID = column(REFUND_JOBS.ID);
-    private static final Field<String> SCOPE = column(REFUND_JOBS.SCOPE);
-    private static final Field<String> KEY = column(REFUND_JOBS.OPERATION_KEY);
-    private static final Field<String> PAYMENT = column(REFUND_JOBS.PAYMENT_ID);
-    private static final Field<String> PROVIDER = column(REFUND_JOBS.PROVIDER);
     private static final Field<Long> AMOUNT = column(REFUND_JOBS.AMOUNT_MINOR);
     private static final Field<String> CURRENCY = column(REFUND_JOBS.CURRENCY);
-    private static final Field<Long> ATTEMPT = column(REFUND_JOBS.ATTEMPT);
     private static final Field<Instant> SINCE = column(REFUND_JOBS.UPDATED_AT);
+    // The first components of an Item, which a review and a refund's row both have.
+    private static final List<Field<?>> SUBJECT = List.of(
+            ID,
+            column(REFUND_JOBS.SCOPE),
+            column(REFUND_JOBS.OPERATION_KEY),
+            column(REFUND_JOBS.PAYMENT_ID),
+            column(REFUND_JOBS.PROVIDER),
+            AMOUNT,
+            CURRENCY,
+            column(REFUND_JOBS.ATTEMPT),
+            SINCE);
 
     private final Transactions transactions;
 
@@ -119,12 +123,12 @@ public final class WorkList {
             case MONEY -> List.of(CURRENCY, AMOUNT.desc(), SINCE, ID);
             case CAUSE -> List.of(CAUSE, SINCE, ID);
         };
-        return transactions.read(sql -> items(sql, table(sql))
+        return transactions.read(sql -> sql.selectFrom(table(sql))
                 .where(cause == null ? DSL.noCondition() : CAUSE.eq(cause))
                 .orderBy(fields)
                 .limit(limit)
                 .offset(offset)
-                .fetch(Records.mapping(Item::new)));
+                .fetchInto(Item.class));
     }
 
     /** The refund's entry; null if it waits for nobody. */
@@ -132,7 +136,7 @@ public final class WorkList {
         return transactions
                 .read(sql -> Optional.ofNullable(Jobs.find(sql, key))
                         .map(refund -> table(Reviews.of(refund), WaitingRefunds.ids(Jobs.is(key))))
-                        .flatMap(entries -> items(sql, entries).limit(1).fetchOptional(Records.mapping(Item::new))))
+                        .flatMap(entries -> sql.selectFrom(entries).limit(1).fetchOptionalInto(Item.class)))
                 .orElse(null);
     }
 
@@ -197,7 +201,7 @@ public final class WorkList {
             int handled = 0;
             for (RefundJobsRecord row : open) {
                 if (Jobs.markReturnHandled(sql, row.getId())) {
-                    
+
                     OperatorActions.record(
                             sql, new Action(operator, Kind.HANDLE_RETURN, About.refund(row), null, reason));
                     handled++;
@@ -205,13 +209,6 @@ public final class WorkList {
             }
             return handled;
         });
-    }
-
-    private static SelectJoinStep<
-                    Record12<Long, String, String, String, String, Long, String, Long, Instant, String, Long, String>>
-            items(DSLContext sql, Table<?> entries) {
-        return sql.select(ID, SCOPE, KEY, PAYMENT, PROVIDER, AMOUNT, CURRENCY, ATTEMPT, SINCE, REASON, PROPOSAL, CAUSE)
-                .from(entries);
     }
 
     private static Table<?> table(DSLContext sql) {
@@ -222,35 +219,16 @@ public final class WorkList {
     private static Table<?> table(Table<?> reviews, Select<Record1<Long>> otherRefunds) {
         Field<String> cause = DSL.when(REFUND_JOBS.WAITS_FOR.eq(WaitingRefunds.TOP_UP), DSL.inline(LOW_BALANCE))
                 .otherwise(REFUND_JOBS.WAITS_FOR);
-        return DSL.select(
-                        ID,
-                        SCOPE,
-                        KEY,
-                        PAYMENT,
-                        PROVIDER,
-                        AMOUNT,
-                        CURRENCY,
-                        ATTEMPT,
-                        SINCE,
+        return DSL.select(SUBJECT)
+                .select(
                         REASON,
                         PROPOSAL,
                         DSL.when(PROPOSAL.isNull(), REASON)
                                 .otherwise(DSL.inline(PROPOSED))
                                 .as(CAUSE))
                 .from(reviews)
-                .unionAll(DSL.select(
-                                ID,
-                                SCOPE,
-                                KEY,
-                                PAYMENT,
-                                PROVIDER,
-                                AMOUNT,
-                                CURRENCY,
-                                ATTEMPT,
-                                SINCE,
-                                cause,
-                                DSL.inline((Long) null),
-                                cause)
+                .unionAll(DSL.select(SUBJECT)
+                        .select(cause, DSL.inline((Long) null), cause)
                         .from(WaitingRefunds.rows(otherRefunds))
                         .where(REFUND_JOBS.WAITS_FOR.in(BESIDES_REVIEWS)))
                 .asTable("work");
