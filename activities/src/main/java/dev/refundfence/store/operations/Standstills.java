@@ -26,13 +26,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -52,7 +53,7 @@ import org.jspecify.annotations.Nullable;
  * answers look-ups, but every send with HTTP 500, does not move it.
  *
  * <p>A check reads both ends of each queue, and at most the claims and replies of the last {@link #PATIENCE} or since a refund's last two
- * sends. Thread-safe.
+ * calls. Thread-safe.
  */
 public final class Standstills {
 
@@ -61,7 +62,7 @@ public final class Standstills {
 
     // The front of a queue has the refunds that have waited longest, and its back has those that were just tried.
     private static final int ROWS_AT_EACH_END = 10;
-    private static final int FRUITLESS_TRIES = 3;
+
     private static final List<String> NO_ANSWER = List.of("unknown", "not_sent");
     // Enough for two sends and the look-ups after each.
     private static final int CLAIMS_READ = 12;
@@ -189,39 +190,33 @@ public final class Standstills {
 
     /** A refund that has waited since then, while the provider has answered no call of the kind that it waits for; null if there is none. */
     private static @Nullable Waiting stuck(DSLContext sql, Account account, List<Waiting> sample, Instant since) {
-        for (NextAction action : NextAction.values()) {
-            List<Waiting> refunds = sample.stream()
-                    .filter(waiting -> waiting.row().getNextAction().equals(action.word()))
-                    .toList();
-            Waiting refund = refunds.stream()
-                    .filter(waiting -> waiting.isDueSince(since))
+        for (NextAction kind : NextAction.values()) {
+            Optional<Waiting> stuck = sample.stream()
+                    .filter(waiting -> waiting.waitsFor(kind) && waiting.isDueSince(since))
                     .findFirst()
-                    .filter(waiting -> !hasStoppedForOwnCause(sql, account, action, since))
-                    .or(() -> refunds.stream()
-                            .filter(waiting -> waiting.isTriedInVainSince(since))
+                    .filter(waiting -> !hasStoppedForOwnCause(sql, account, kind, since))
+                    .or(() -> sample.stream()
+                            .filter(waiting -> waiting.waitsFor(kind) && waiting.isInOutageSince(since))
                             .findFirst())
-                    .orElse(null);
-            // Look-ups go on during a pause, so their answers do not show that sends move.
-            List<String> kinds = action == NextAction.SEND ? List.of("send") : List.of("send", "lookup");
-            if (refund != null && !hasAnswered(sql, account, kinds, since)) {
-                return refund;
+                    .filter(waiting -> !hasAnswered(sql, account, kind, since))
+                    .or(() -> unanswered(sql, account, sample, kind, since));
+            if (stuck.isPresent()) {
+                return stuck.get();
             }
         }
-        return stuckInResends(sql, account, sample, since);
+        return null;
     }
 
-    /** A refund whose last two sends got no answer, while no other send has got one either; null if there is none. */
-    private static @Nullable Waiting stuckInResends(
-            DSLContext sql, Account account, List<Waiting> sample, Instant since) {
+    /** A refund whose last two calls of that kind got no answer, while no other such call has got one either. */
+    private static Optional<Waiting> unanswered(
+            DSLContext sql, Account account, List<Waiting> sample, NextAction kind, Instant since) {
+        Function<Waiting, Instant> begun =
+                waiting -> waiting.lastTwoCalls(kind).getLast().getClaimedAt();
         return sample.stream()
-                .filter(waiting -> waiting.row().getCreatedAt().isBefore(since) && waiting.isResentInVain())
-                .max(Comparator.comparing(Waiting::lastSendButOne))
-                .filter(waiting -> !hasAnswered(
-                        sql,
-                        account,
-                        List.of("send"),
-                        waiting.lastSendButOne().isBefore(since) ? waiting.lastSendButOne() : since))
-                .orElse(null);
+                .filter(waiting -> waiting.row().getCreatedAt().isBefore(since) && waiting.isUnansweredTwice(kind))
+                .max(Comparator.comparing(begun))
+                .filter(waiting ->
+                        !hasAnswered(sql, account, kind, Collections.min(List.of(begun.apply(waiting), since))));
     }
 
     private static boolean hasStoppedForOwnCause(DSLContext sql, Account account, NextAction kind, Instant since) {
@@ -238,7 +233,9 @@ public final class Standstills {
     }
 
     // Reads backwards, and stops at the first answer or at the first observation that is too old.
-    private static boolean hasAnswered(DSLContext sql, Account account, List<String> kinds, Instant since) {
+    private static boolean hasAnswered(DSLContext sql, Account account, NextAction kind, Instant since) {
+        // Look-ups go on during a pause, so their answers do not show that sends move.
+        List<String> kinds = kind == NextAction.SEND ? List.of("send") : List.of("send", "lookup");
         Condition isAnswer = DSL.and(
                 PROVIDER_OBSERVATIONS.PROVIDER.eq(account.provider()),
                 PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT.eq(account.name()),
@@ -278,7 +275,7 @@ public final class Standstills {
         }
         boolean admitted = sample.stream().anyMatch(waiting -> waiting.lane() == Lane.ADMITTED);
         boolean claimed = sample.stream()
-                .flatMap(waiting -> waiting.lastTries().stream())
+                .flatMap(waiting -> waiting.claims().stream())
                 .anyMatch(attempt -> attempt.getClaimedAt().isAfter(since));
         return admitted && !claimed ? Cause.WORKFLOWS_NOT_RUNNING : Cause.UNKNOWN;
     }
@@ -288,25 +285,19 @@ public final class Standstills {
     /** A refund in a queue, with its last {@link #CLAIMS_READ} claims or as many as it has, the newest first. */
     private record Waiting(RefundJobsRecord row, List<RefundAttemptsRecord> claims) {
 
-        List<RefundAttemptsRecord> lastTries() {
-            return claims.stream().limit(FRUITLESS_TRIES).toList();
+        boolean waitsFor(NextAction kind) {
+            return row.getNextAction().equals(kind.word());
         }
 
-        // A look-up that has found the refund has stored the provider's id.
-        boolean isResentInVain() {
-            List<RefundAttemptsRecord> sends = lastTwoSends();
-            return row.getProviderRefundId() == null
-                    && sends.size() == 2
-                    && sends.stream().allMatch(send -> send.getOutcome().equals("unknown"));
+        // A look-up that has found the refund has stored the provider's id, and so has answered its sends.
+        boolean isUnansweredTwice(NextAction kind) {
+            return (kind != NextAction.SEND || row.getProviderRefundId() == null)
+                    && lastTwoCalls(kind).stream().filter(Waiting::isUnanswered).count() == 2;
         }
 
-        Instant lastSendButOne() {
-            return lastTwoSends().getLast().getClaimedAt();
-        }
-
-        private List<RefundAttemptsRecord> lastTwoSends() {
+        List<RefundAttemptsRecord> lastTwoCalls(NextAction kind) {
             return claims.stream()
-                    .filter(claim -> claim.getKind().equals(NextAction.SEND.word()) && claim.getOutcome() != null)
+                    .filter(claim -> claim.getKind().equals(kind.word()) && claim.getOutcome() != null)
                     .limit(2)
                     .toList();
         }
@@ -322,33 +313,24 @@ public final class Standstills {
         }
 
         // A refund that is retried is never due for long, because each try gives it a new due time.
-        boolean isTriedInVainSince(Instant time) {
-            return Jobs.dueAt(row) != null
-                    && row.getCreatedAt().isBefore(time)
-                    && lastTries().size() == FRUITLESS_TRIES
-                    && lastTries().stream().allMatch(Waiting::wasInVain);
+        boolean isInOutageSince(Instant time) {
+            StopReason stop = Waits.stopReason(row.getWaitsFor());
+            return stop != null
+                    && SendRules.consequence(stop).effect() == SendRules.Effect.RETRY
+                    && OUTAGES.contains(SendRules.consequence(stop).review())
+                    && row.getWaitingSince().isBefore(time);
         }
 
         boolean wasUnanswered() {
-            return isResentInVain()
-                    || lastTries().stream()
-                            .filter(Waiting::wasInVain)
-                            .anyMatch(attempt -> "unknown".equals(attempt.getOutcome())
-                                    || StopReason.UNREACHABLE.word().equals(attempt.getStopReason()));
+            return StopReason.UNREACHABLE.word().equals(row.getWaitsFor())
+                    || claims.stream().anyMatch(Waiting::isUnanswered);
         }
 
-        private static boolean wasInVain(RefundAttemptsRecord attempt) {
-            // A provider without keys has answered if it showed the payment's total, even one that does not tell the
-            // outcome yet.
-            if (attempt.getKind().equals(NextAction.RECONCILE.word()) && attempt.getRefundedMinor() != null) {
-                return false;
-            }
-            if (attempt.getStopReason() == null) {
-                return NO_ANSWER.contains(Objects.requireNonNullElse(attempt.getOutcome(), "unknown"));
-            }
-            // A wait that concerns this refund alone, such as for its payment's capture, has another review reason.
-            SendRules.Consequence stop = SendRules.consequence(StopReason.of(attempt.getStopReason()));
-            return stop.effect() == SendRules.Effect.RETRY && OUTAGES.contains(stop.review());
+        // A provider without keys has answered a look-up if it showed the payment's total, even one that does not tell
+        // the outcome yet.
+        private static boolean isUnanswered(RefundAttemptsRecord claim) {
+            return "unknown".equals(claim.getOutcome())
+                    && (claim.getKind().equals(NextAction.SEND.word()) || claim.getRefundedMinor() == null);
         }
     }
 

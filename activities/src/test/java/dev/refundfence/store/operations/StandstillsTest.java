@@ -108,6 +108,8 @@ class StandstillsTest {
         tryOnce(refund, NextAction.SEND, refused);
         assertThat(causes()).isEmpty();
 
+        store.rows.changeTime(refund, REFUND_JOBS.WAITING_SINCE, LONG_AGO);
+
         tryOnce(refund, NextAction.SEND, refused);
         assertThat(causes()).containsExactly(Cause.PROVIDER_UNREACHABLE);
     }
@@ -131,6 +133,7 @@ class StandstillsTest {
         for (int i = 0; i < 3; i++) {
             tryOnce(refund, NextAction.SEND, new ProviderOutcome.NotSent(StopReason.NOT_CAPTURED));
         }
+        store.rows.changeTime(refund, REFUND_JOBS.WAITING_SINCE, LONG_AGO);
 
         assertThat(causes()).isEmpty();
     }
