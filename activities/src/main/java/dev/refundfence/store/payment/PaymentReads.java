@@ -263,9 +263,11 @@ public final class PaymentReads {
     private static void insertRequest(DSLContext sql, Payment.At at) {
         // The update changes nothing, but takes the exclusive lock. INSERT IGNORE would take a shared one and deadlock.
         sql.execute(
-"INSERT INTO read_requests (provider, provider_account, provider_payment_id, requested_at)"
-+ " VALUES (?, ?, ?, UTC_TIMESTAMP(6)) ON DUPLICATE KEY UPDATE overdue = overdue",
-at.provider(), at.account(), at.providerPaymentId());
+                "INSERT INTO read_requests (provider, provider_account, provider_payment_id, requested_at)"
+                        + " VALUES (?, ?, ?, UTC_TIMESTAMP(6)) ON DUPLICATE KEY UPDATE overdue = overdue",
+                at.provider(),
+                at.account(),
+                at.providerPaymentId());
     }
 
     private static Condition isOf(Payment.At at) {
