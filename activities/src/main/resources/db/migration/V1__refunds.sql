@@ -285,7 +285,7 @@ CREATE INDEX ix_outflows_due ON outflows (provider, provider_account, next_look_
 -- What was reported before its payment was registered, and by amount what was reported without a payment.
 CREATE INDEX ix_outflows_provider_payment ON outflows (provider_payment_id, scope, amount_minor);
 -- Finds an account's newest refund from outside, which ends its only-refunder declaration.
-CREATE INDEX ix_outflows_outside ON outflows (state, kind, job_id, provider, provider_account, confirmed_at);
+CREATE INDEX ix_outflows_outside ON outflows (state, kind, provider, provider_account, assigned, job_id, confirmed_at);
 CREATE INDEX ix_outflows_other_payment ON outflows (other_payment_id);
 
 -- What a person must decide about a payment's outflows. Each recount of the payment keeps exactly the rows that hold.
@@ -711,10 +711,8 @@ CREATE TABLE database_identity (
 -- Each adoption opens a gap in every provider's webhooks (WebhookGaps). A provider without a row has closed none.
 CREATE TABLE closed_gaps (
     provider          VARCHAR(32) NOT NULL,
-    -- The newest epoch of database_identity whose gap reports have covered, or two operators have accepted.
+    -- The newest epoch of database_identity whose gap two operators have accepted.
     closed_epoch      BIGINT      NOT NULL DEFAULT 0,
-    -- At a provider without a look-up: the newest epoch whose lost sends reports have shown.
-    sends_known_epoch BIGINT      NOT NULL DEFAULT 0,
     CONSTRAINT pk_closed_gaps PRIMARY KEY (provider)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 

@@ -50,9 +50,12 @@ public record DatabaseTrust(
         return check == Check.PASSED && doubt == null;
     }
 
-    /** Whether money may have left the payment unknown to us, and the provider cannot be asked. Sends and transfers wait then. */
+    /**
+     * Whether money may have left the payment unknown to us, and no read would show it. Sends and transfers wait then. A provider without
+     * keys shows its refunds, but only callers report its chargebacks.
+     */
     public boolean waitsForLostWebhooks(ProviderContract contract) {
-        return hasWebhookGap && !contract.showsOutflows();
+        return hasWebhookGap && (!contract.showsOutflows() || contract.goesByDifference());
     }
 
     /** Whether the provider may have forgotten a key under which a lost send has paid the refund, and cannot show that payout. */

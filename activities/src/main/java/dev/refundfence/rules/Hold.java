@@ -10,9 +10,9 @@ public enum Hold {
     APPROVAL("it is sent when an operator has approved it"),
     /** Another refund of the payment is in flight at a provider without keys. */
     TURN("it is sent when the payment's other refund has ended, because this provider cannot tell two apart"),
-    /** A failover may have lost webhooks of a provider that cannot be read. */
+    /** A failover may have lost reports of money that no read of the payment would show. */
     WEBHOOK_GAP(
-            "webhooks of the provider may have been lost; it goes on when reports cover that gap, or operators accept it");
+            "reports about its payment may have been lost; it goes on when two operators have accepted that gap");
 
     private final String explanation;
 

@@ -102,7 +102,12 @@ record Payouts(PaymentBooks books, List<Answer> answers) {
     /** Whether the rules of that send have seen it, and knew which refunds the two would be used for. */
     private boolean wasKnownToSend(Payout payout, Payout send) {
         Refund sent = owner(send);
-        return payout.outflow().predates(books.suspects(sent).firstAsked())
+        Suspects suspects = books.suspects(sent);
+        Outflow outflow = payout.outflow();
+        // Money that we heard of only later counts as known if it was old, and would not have stopped that send.
+        boolean isKnown = outflow.learntAt().isBefore(suspects.firstAsked())
+                || (outflow.predates(suspects.firstAsked()) && !suspects.ofSend().contains(outflow));
+        return isKnown
                 && payout.refunds().stream()
                         .filter(refund -> refund.mayBeRepeatedBy(sent))
                         .map(Refund::booking)

@@ -237,8 +237,10 @@ public final class RefundPolicy {
         StopReason reason = notSent.reason();
         Wait before = facts.waiting();
         Wait wait = before == null ? new Wait(reason, now) : before.after(reason, now);
+        // If a lesser fault hides whether the wait's cause is still there, that fault is retried first.
+        Duration grace = reason == wait.cause() ? Duration.ZERO : contract.timeLimits().unknownFor();
         // One decision closes a webhook gap for all refunds, so no refund goes to review for it.
-        if (reason != StopReason.WEBHOOK_GAP && !timeLeft(wait).isPositive()) {
+        if (reason != StopReason.WEBHOOK_GAP && !timeLeft(wait).plus(grace).isPositive()) {
             return giveUp(wait, why);
         }
         int tries = facts.stoppedCalls().size();

@@ -129,7 +129,8 @@ public final class SendRules {
         send(PAYMENT_UNREAD,             SendRules::lacksRead,          "the payment must be read first"));
     // spotless:on
 
-    /** What follows from a stop. A refund with a send that may have been executed never ends because of one. */
+    /** What follows from a stop. Adapters report the reasons that have no row, except two: a request that cannot be rendered, or that was
+     * altered in the database, is found when it is built after the table. A refund with a send that may have been executed never ends because of one. */
     public static Consequence consequence(StopReason reason) {
         return switch (reason) {
             case LOOK_UP_FIRST, KEY_TOO_OLD, NO_LOOK_UP -> Effect.LOOK_UP.then(ReviewReason.PROVIDER_UNREACHABLE);
@@ -148,7 +149,8 @@ public final class SendRules {
             case TOTAL_DIFFERS -> Effect.RETRY.then(ReviewReason.TOTAL_DIFFERS);
 
             case LOCKED_OUT, DAILY_BATCH, TURN_TAKEN -> Effect.WAIT.then(ReviewReason.PROVIDER_UNREACHABLE);
-            case WEBHOOK_GAP -> Effect.WAIT.then(ReviewReason.LOST_COMMITS);
+            // Held without a limit, until two operators accept the gap. So no review follows.
+case WEBHOOK_GAP -> Effect.WAIT.then(ReviewReason.LOST_COMMITS);
             case NOT_CAPTURED -> Effect.WAIT.then(ReviewReason.NOT_CAPTURED);
             case OTHER_REFUND_PENDING -> Effect.WAIT.then(ReviewReason.TOTAL_DIFFERS);
 
@@ -177,7 +179,7 @@ public final class SendRules {
     public enum Effect {
         /** Treat the outcome as unknown, so that a look-up comes next. */
         LOOK_UP,
-        /** Try again with backoff, for the contract's {@code unknown-for}. */
+        /** Try again with backoff, for the contract's {@code unknown-for}: one day at the shipped providers. */
         RETRY,
         /** Wait for something that takes its own time: three days for a capture, and else the contract's {@code pending-for}. */
         WAIT,
@@ -187,6 +189,11 @@ public final class SendRules {
         REVIEW_UNLESS_IN_DOUBT,
         /** Fail the refund, but retry while an earlier send may have been executed. */
         FAIL;
+
+        /** Whether the cause may go away by itself. */
+        public boolean passes() {
+            return this == RETRY || this == WAIT;
+        }
 
         private Consequence then(ReviewReason review) {
             return new Consequence(this, review);
@@ -234,8 +241,7 @@ public final class SendRules {
         if (history.doubt() != null) {
             return null;
         }
-        if ((lacksApproval || disputed) && !books.suspects(refund).hasLostDispute()) {
-            return !history.openSends().isEmpty() ? null : lacksApproval ? Hold.APPROVAL : Hold.DISPUTED;
+        if ((lacksApproval || disputed) && history.openSends().isEmpty() && !books.suspects(refund).hasLostDispute()) { return lacksApproval ? Hold.APPROVAL : Hold.DISPUTED;
         }
         return books.isTurnTakenFrom(refund) ? Hold.TURN : null;
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.rules.Outflow;
+import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.Resolution;
@@ -52,6 +53,28 @@ class ClosingDisputesTest extends ReadablePayment {
 
         assertThat(turn(job)).isEqualTo("failed");
         assertThat(provider.refunds).isEmpty();
+    }
+
+    @Test
+    void a_loss_counts_as_decided_although_a_file_and_an_event_have_shown_it_as_open() {
+        books.inbox.storeChargeback(books.source(), new ReportedRefund("dp", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
+        report(Dispute.Status.OPEN, 1);
+
+        store.decide(closing("dp", 3_000L));
+
+        assertThat(turn(job)).isEqualTo("failed");
+    }
+
+    @Test
+    void a_loss_that_the_caller_has_reported_too_is_put_in_doubt() {
+        store.disputes.reportLoss(SHOP, provider.name, "cb-1", 3_000L, false);
+
+        store.decide(closing("dp", 3_000L));
+
+        assertThat(store.resolutions.standing(payment).outflows())
+                .filteredOn(outflow -> outflow.source() == Outflow.Source.CALLER)
+                .extracting(PaymentBooks.Entry::inDoubt)
+                .containsExactly(true);
     }
 
     /** Each event is dated long before the decision, as a replayed one is. Day 0 is a repeat of the event that operators saw. */

@@ -2,11 +2,15 @@ package dev.refundfence.activity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.PaymentHint;
+import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -114,5 +118,15 @@ class ReadsAgainstBooksTest extends ReadablePayment {
         books.lookUp();
         assertThat(store.rows.job(job).getState()).isEqualTo("returned");
         return refund;
+    }
+
+    /** As at PayPal for a capture without an order: every read is too short, so a request for a read would never end. */
+    @Test
+    void a_short_list_that_shows_no_new_money_leaves_no_request_for_a_read() {
+        var query = new PaymentQuery(books.source().provider(), provider.name, provider.name, THIRTY, null, null, THIRTY);
+
+        books.inbox.followUp(books.source(), query, List.of(), new PaymentHint(List.of(provider.name), new Money(0, "EUR")));
+
+        assertThat(turn(books.accept(3_000))).isEqualTo("succeeded");
     }
 }

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 
 /** A realistic contract for the policy tests, and its variants. */
-final class Contracts {
+public final class Contracts {
 
     static final Duration KEY_LIFE = Duration.ofHours(24);
     static final Duration VISIBILITY = Duration.ofMinutes(1);
@@ -43,7 +43,7 @@ final class Contracts {
     static final ProviderContract BY_ID_ONLY = USUAL.with(LookupPromise.by(Way.PROVIDER_ID));
 
     /** No key, and only the payment's total can be read. */
-    static final ProviderContract BY_DIFFERENCE = resending(Resend.NO_PROMISE)
+    public static final ProviderContract BY_DIFFERENCE = resending(Resend.NO_PROMISE)
             .with(new Terms(false, true, Map.of(), true))
             .with(new LookupPromise(List.of(Way.DIFFERENCE), VISIBILITY, 2, SPAN, 1));
 

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.refund.RefundState;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PaymentBooksTest {
 
@@ -50,6 +53,28 @@ class PaymentBooksTest {
         assertThat(isPlainAfterHint(
                         amount, RefundState.SUCCEEDED, new PaymentBooks.Booking("re-1", amount, Instant.EPOCH)))
                 .isFalse();
+    }
+
+    /** Support refunded two days before the request for 30.00, and we heard of that only after our send. */
+    @ParameterizedTest
+    @CsvSource({"3000, true", "500, false"})
+    void an_old_payout_that_we_learn_of_late_is_a_case_if_it_would_have_stopped_the_send(long minor, boolean isCase) {
+        Instant asked = Instant.parse("2026-03-04T12:00:00Z");
+        Instant later = asked.plusSeconds(60);
+        Money thirty = new Money(3_000, "EUR");
+        var paid = new OutflowStatus(Outflow.State.CONFIRMED, ReportedRefund.Status.SUCCEEDED, false, null);
+        var booking = new PaymentBooks.Booking("ours", thirty, asked);
+        var refund = new PaymentBooks.Refund(
+                7, "return", 3_000, asked, null, RefundState.SUCCEEDED, false, true, false, false, null, false, false, false, booking);
+        var ours = new Outflow(1, Outflow.Kind.REFUND, "ours", 7L, false, thirty, paid, Outflow.Source.SEND, false, null, asked, asked);
+        var theirs = new Outflow(
+                2, Outflow.Kind.REFUND, "theirs", null, false, new Money(minor, "EUR"), paid, Outflow.Source.EVENT, false,
+                asked.minus(Duration.ofDays(2)), later, later);
+
+        var books = new PaymentBooks(
+                new Money(10_000, "EUR"), null, List.of(refund), List.of(ours, theirs), List.of(), PaymentBooks.Summed.NONE);
+
+        assertThat(books.cases()).extracting(PaymentBooks.Case::reason).isEqualTo(isCase ? List.of(CaseReason.PAID_TWICE) : List.of());
     }
 
     private static boolean isPlainAfterHint(Money amount, RefundState state, PaymentBooks.Booking booking) {

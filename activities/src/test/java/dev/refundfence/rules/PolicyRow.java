@@ -243,6 +243,7 @@ enum PolicyRow {
             """
             a turn                 | stopped 0 turn_taken, stopped 90000 turn_taken      | turn_taken   | total | 90001  | reschedule send 1.0s
             a capture              | stopped 0 not_captured, stopped 259000 not_captured | not_captured | total | 259100 | reschedule send 100.0s
+            a fault at the deadline | stopped 0 not_captured, send 259200 not_sent | not_sent | total | 259200 | reschedule send 2.0s
             an outage after a wait | stopped 0 not_captured, claim-send 90000            | not_sent     | total | 90001  | reschedule send 2.0s
             """),
     NOT_SENT_NOT_CAPTURED(

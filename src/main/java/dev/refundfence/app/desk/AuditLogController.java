@@ -52,7 +52,7 @@ class AuditLogController {
             "unwedge",
             "adopt_database",
             "confirm_not_restored",
-            "close_gap",
+            
             "export",
             "log_in");
 

@@ -1,8 +1,5 @@
 package dev.refundfence.app.dispatch;
 
-import dev.refundfence.activity.Providers;
-import dev.refundfence.app.settings.RefundsProperties;
-import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
@@ -11,7 +8,6 @@ import dev.refundfence.store.inbox.OrphanMatcher;
 import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.LowBalances;
 import dev.refundfence.store.query.RefundQueries;
-import dev.refundfence.store.review.WebhookGaps;
 import dev.refundfence.workflow.contract.RefundStarts;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowServiceException;
@@ -33,20 +29,12 @@ final class Sweep {
     private final OrphanMatcher orphans;
     private final RefundQueries refunds;
     private final WorkflowClient client;
-    private final WebhookGaps gaps;
-    private final Providers providers;
-    private final RefundsProperties properties;
+    
     private volatile long lastReview;
 
     Sweep(
             Transactions transactions,
-            WorkflowClient client,
-            WebhookGaps gaps,
-            Providers providers,
-            RefundsProperties properties) {
-        this.gaps = gaps;
-        this.providers = providers;
-        this.properties = properties;
+            WorkflowClient client) {
         this.holds = new Holds(transactions);
         this.lowBalances = new LowBalances(transactions);
         this.orphans = new OrphanMatcher(transactions);
@@ -55,16 +43,11 @@ final class Sweep {
         this.client = client;
     }
 
-    /** Closes covered webhook gaps, lifts holds after a failover, releases refunds after a top-up and matches orphans. The dispatcher takes what becomes due. */
+    /** Lifts holds after a failover, releases refunds after a top-up and matches orphans. The dispatcher takes what becomes due. */
     @Scheduled(fixedDelayString = "${refunds.sweep-every:5s}", initialDelayString = "${refunds.sweep-every:5s}")
     void pass() {
         try {
-            properties.providers().forEach((name, settings) -> {
-                ProviderGateway gateway = providers.find(name);
-                if (gateway != null) {
-                    gaps.closeIfCovered(name, gateway.account(), gateway.contract(), settings.settlementDelay());
-                }
-            });
+            
             while (holds.liftLeftOver(PAGE).size() >= PAGE
                     || lowBalances.releaseToppedUp(PAGE).size() >= PAGE) {
                 LOG.debug("a whole page of refunds is no longer held, so the next page follows at once");

@@ -47,8 +47,6 @@ public final class OperatorActions {
         ADOPT_DATABASE,
         /** Said that the database was not restored during a gap in its heartbeats. */
         CONFIRM_NOT_RESTORED,
-        /** The application has closed a provider's webhook gap by itself. */
-        CLOSE_GAP,
         /** Downloaded a list. */
         EXPORT,
         /** Logged in at the desk. */

@@ -3,6 +3,7 @@ package dev.refundfence.store.inbox;
 import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
+import dev.refundfence.core.Money;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.ProviderEvent;
@@ -15,6 +16,7 @@ import dev.refundfence.store.payment.LockedOutflow;
 import dev.refundfence.store.payment.LockedPayment;
 import dev.refundfence.store.payment.Origin;
 import dev.refundfence.store.payment.Outflows;
+import dev.refundfence.store.payment.PaymentReads;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,15 +32,22 @@ final class ListedRefunds {
 
     private ListedRefunds() {}
 
-    /** Has the confirmed refunds polled that the list lacks, and counts the rest of the total.  */
+    /** Has the confirmed refunds polled that the list lacks, and counts the rest of the total. */
     static void followUp(
             LockedPayment payment, Origin origin, List<ProviderEvent> listed, @Nullable PaymentHint total) {
         Set<String> ids =
                 listed.stream().map(event -> event.about().providerRefundId()).collect(Collectors.toSet());
         Cases.watchOutflows(payment, it -> it.kind() == Outflow.Kind.REFUND && !ids.contains(it.reference()));
-        // A total that operators have decided on is not counted again. Otherwise each read would undo their decision,
-        // and the refund could never be sent.
-        if (total != null && !payment.books().isDecided(total.refunded())) {
+        if (total == null || payment.books().isDecided(total.refunded())) {
+            // Otherwise each read would undo the operators' decision, and the refund could never be sent.
+            return;
+        }
+        Money refunded = total.refunded();
+        if (refunded != null && payment.books().unexplained(refunded.minor()) == 0) {
+            // The short list stops the send by itself, and operators can overrule that. A request for a read would
+            // come back with each read.
+            PaymentReads.schedule(payment);
+        } else {
             Outflows.hint(payment, origin, total);
         }
     }

@@ -29,7 +29,7 @@ public record LostCommits(
         boolean unadopted,
         long epoch,
         long closedEpoch,
-        long sendsKnownEpoch,
+        
         @Nullable Instant lostFrom,
         @Nullable Instant lostUntil,
         @Nullable Instant oldBefore,
@@ -38,27 +38,21 @@ public record LostCommits(
     /** Takes {@link Witnesses#values}. */
     static final String COLUMNS = "(i.unadopted OR i.server <> " + Witnesses.SERVER + " OR NOT " + Witnesses.ARE_PRESENT
             + ") AS database_changed, " + Witnesses.SERVER_START
-            + " AS server_start, i.unadopted, i.epoch, g.closed_epoch, g.sends_known_epoch,"
+            + " AS server_start, i.unadopted, i.epoch, g.closed_epoch,"
             + " i.lost_from, i.lost_until, i.old_before, i.doubt_until,\n";
 
     /** The refunds whose send may be among the commits that the last adoption has given up. */
     static final Condition IS_IN_DOUBT = DSL.exists(DSL.selectOne()
             .from(DATABASE_IDENTITY)
             .where(DATABASE_IDENTITY.EPOCH.gt(REFUND_JOBS.CLEARED_EPOCH))
-            .and(isAfter(CLOSED_GAPS.SENDS_KNOWN_EPOCH, REFUND_JOBS.PROVIDER))
+            
             .and(DATABASE_IDENTITY.DOUBT_UNTIL.gt(REFUND_JOBS.CREATED_AT)));
 
     /** Whether that provider's webhook gap is open. */
     public static Condition hasWebhookGap(Field<String> provider) {
-        return DSL.exists(DSL.selectOne()
-                .from(DATABASE_IDENTITY)
-                .where(DATABASE_IDENTITY.LOST_UNTIL.isNotNull(), isAfter(CLOSED_GAPS.CLOSED_EPOCH, provider)));
-    }
-
-    private static Condition isAfter(Field<Long> epoch, Field<String> provider) {
-        Field<Long> stored = DSL.field(DSL.select(epoch).from(CLOSED_GAPS).where(CLOSED_GAPS.PROVIDER.eq(provider)));
-        return DATABASE_IDENTITY.EPOCH.gt(DSL.coalesce(stored, DSL.inline(0L)));
-    }
+        Field<Long> closed = DSL.field(DSL.select(CLOSED_GAPS.CLOSED_EPOCH).from(CLOSED_GAPS).where(CLOSED_GAPS.PROVIDER.eq(provider)));
+return DSL.exists(DSL.selectOne().from(DATABASE_IDENTITY).where(DATABASE_IDENTITY.LOST_UNTIL.isNotNull(), DATABASE_IDENTITY.EPOCH.gt(DSL.coalesce(closed, DSL.inline(0L)))));
+}
 
     /** Whether a request that arrives at this time may repeat one that the database has lost. Takes one statement. */
     public static boolean mayHaveLostRequest(DSLContext sql, Instant now) {
@@ -76,7 +70,7 @@ public record LostCommits(
                 row.getBoolean("unadopted"),
                 row.getLong("epoch"),
                 row.getLong("closed_epoch"),
-                row.getLong("sends_known_epoch"),
+                
                 RefundHistory.timeOrNull(row, "lost_from"),
                 RefundHistory.timeOrNull(row, "lost_until"),
                 RefundHistory.timeOrNull(row, "old_before"),
@@ -104,7 +98,7 @@ public record LostCommits(
         }
         DatabaseTrust.LostKeys keys = null;
         Instant firstSentAt = job.getFirstSentAt();
-        if (firstSentAt != null && (doubt != null || job.getClearedEpoch() > 0) && !areSendsKnown()) {
+        if (firstSentAt != null && (doubt != null || job.getClearedEpoch() > 0) ) {
             // lostFrom may not cover an earlier loss, whose keys can be as old as the refund's first send.
             boolean hasEarlierLoss = epoch > 1 || unadopted;
             keys = new DatabaseTrust.LostKeys(
@@ -126,16 +120,11 @@ public record LostCommits(
                 || !job.getCreatedAt().isBefore(doubtUntil)) {
             return null;
         }
-        boolean mayBeUnwanted = isOld(job) && !job.getCancelRequested();
-        return mayBeUnwanted || !areSendsKnown() ? new Doubt(lostFrom, lostUntil, mayBeUnwanted) : null;
+        return new Doubt(lostFrom, lostUntil, isOld(job) && !job.getCancelRequested());
     }
 
     private boolean isOld(RefundJobsRecord job) {
         return job.getCreatedAt().isBefore(oldBefore);
-    }
-
-    private boolean areSendsKnown() {
-        return !unadopted && sendsKnownEpoch >= epoch;
     }
 
     /** Ends the refund's doubt. The row must be locked, and updated afterwards. */

@@ -16,6 +16,7 @@ import dev.refundfence.schema.tables.records.OutflowsRecord;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -55,16 +56,23 @@ public final class Outflows {
         return sql.fetchOne(OUTFLOWS, is(provider, account, Outflow.Kind.REFUND, id));
     }
 
-    /** The account's newest confirmed refund that pays none of ours, if we confirmed it at or after {@code since}; else null. One index look-up. */
+    /** The account's newest refund that was made outside, if we confirmed it at or after {@code since}; else null. It counts even if operators have booked a refund of ours as it. */
     public static @Nullable OutflowsRecord newestFromOutside(
             DSLContext sql, String provider, String account, Instant since) {
+        // Two statements, so that each reads one range of the index.
+        return Stream.of(OUTFLOWS.ASSIGNED.eq(false).and(OUTFLOWS.JOB_ID.isNull()), OUTFLOWS.ASSIGNED.eq(true))
+                .flatMap(outside -> Stream.ofNullable(newest(sql, provider, account, outside, since)))
+                .max(Comparator.comparing(OutflowsRecord::getConfirmedAt))
+                .orElse(null);
+    }
+
+    private static @Nullable OutflowsRecord newest(DSLContext sql, String provider, String account, Condition which, Instant since) {
         return sql.select(OUTFLOWS.fields())
                 .from(OUTFLOWS.forceIndex("ix_outflows_outside"))
                 .where(
                         ofAccount(provider, account, Outflow.Kind.REFUND),
                         OUTFLOWS.STATE.eq(Outflow.State.CONFIRMED.word()))
-                .and(OUTFLOWS.JOB_ID.isNull())
-                .and(OUTFLOWS.CONFIRMED_AT.ge(since))
+                .and(which).and(OUTFLOWS.CONFIRMED_AT.ge(since))
                 .and(OUTFLOWS.SCOPE.isNotNull())
                 .orderBy(OUTFLOWS.CONFIRMED_AT.desc())
                 .limit(1)

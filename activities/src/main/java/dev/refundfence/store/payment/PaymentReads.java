@@ -9,6 +9,7 @@ import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.rules.Backoff;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.PaymentBooks;
+import dev.refundfence.rules.SendRules;
 import dev.refundfence.schema.tables.records.OutflowsRecord;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.store.database.DatabaseClock;
@@ -90,7 +91,7 @@ public final class PaymentReads {
     }
 
     /** Makes a read due, which no send waits for. */
-    static void schedule(LockedPayment payment) {
+    public static void schedule(LockedPayment payment) {
         payment.row.setReadDueAt(payment.lockedAt);
     }
 
@@ -99,10 +100,10 @@ public final class PaymentReads {
         payment.row.setReadVersion(payment.row.getReadVersion() + 1);
     }
 
-    /** The event that ends a dispute may be lost, so a disputed payment always has a read scheduled. */
+    /** The event that ends a dispute may be lost, so a payment with an open dispute always has a read scheduled. */
     static void pollWhileDisputed(LockedPayment payment) {
         PaymentsRecord row = payment.row;
-        if (row.getReadDueAt() == null && Disputes.isDisputed(row)) {
+        if (row.getReadDueAt() == null && row.getDisputeOpen()) {
             row.setReadDueAt(payment.lockedAt.plus(WHILE_DISPUTED));
         }
     }
@@ -212,7 +213,10 @@ public final class PaymentReads {
             ProviderContract contract,
             Instant now) {
         ProviderContract.TimeLimits limits = contract.timeLimits();
-        if (requestedAt != null || read instanceof PaymentRead.NoAnswer) {
+        // A payment that the provider does not know would be asked for in vain for ever.
+        boolean mayAnswerLater = read instanceof PaymentRead.NoAnswer none
+                && SendRules.consequence(none.notSent().reason()).effect().passes();
+        if (requestedAt != null || mayAnswerLater) {
             Duration longest = limits.polling().getLast();
             Duration waited = requestedAt == null ? longest : Duration.between(requestedAt, now);
             return Backoff.atLeastAsAsked(

@@ -4,15 +4,10 @@ import static dev.refundfence.schema.Tables.CLOSED_GAPS;
 import static dev.refundfence.schema.Tables.DATABASE_IDENTITY;
 import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
-import static dev.refundfence.schema.Tables.SETTLEMENT_FILES;
 
-import dev.refundfence.provider.ProviderContract;
-import dev.refundfence.provider.report.PlainReport;
 import dev.refundfence.schema.tables.records.ClosedGapsRecord;
 import dev.refundfence.schema.tables.records.DatabaseIdentityRecord;
 import dev.refundfence.schema.tables.records.ReviewResolutionsRecord;
-import dev.refundfence.schema.tables.records.SettlementFilesRecord;
-import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.database.OperatorActions.Action;
@@ -20,13 +15,10 @@ import dev.refundfence.store.database.OperatorActions.Kind;
 import dev.refundfence.store.database.SkipScan;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.LostCommits;
-import dev.refundfence.store.job.Transitions;
 import dev.refundfence.store.review.ResolutionAnswer.AwaitingApproval;
 import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
 import dev.refundfence.store.review.ResolutionAnswer.Refused;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
 import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
@@ -36,18 +28,14 @@ import org.jspecify.annotations.Nullable;
  * Lists and closes webhook gaps (docs/explanation/failover.md).
  *
  * <p>For example, support refunds 30.00 in Adyen's dashboard, and a failover loses that webhook. Adyen will not repeat it, and cannot be
- * asked, so the shop's request for the same 30.00 would be paid too. Each adoption therefore opens a gap at every provider. Settlement
- * reports that cover the loss close it, and so does the resolution {@value #ACCEPT_GAP}, which {@link Resolutions} approves and rejects
- * like any other. Every method is idempotent. Thread-safe.
+ * asked, so the shop's request for the same 30.00 would be paid too. Each adoption therefore opens a gap at every provider. The
+ * resolution {@value #ACCEPT_GAP} closes it, which {@link Resolutions} approves and rejects like any other. No settlement report closes
+ * it, because one operator uploads those, and nothing proves that none is missing. Every method is idempotent. Thread-safe.
  */
 public final class WebhookGaps {
 
     /** The resolution by which two operators close a gap. */
     public static final String ACCEPT_GAP = "accept_gap";
-
-    // A report's period runs only from its first row to its last, so consecutive reports leave holes. A missing daily
-    // report leaves a hole of at least this length.
-    private static final Duration DAY = Duration.ofDays(1);
 
     private static final Refused CHANGED = new Refused(
             Obstacle.REVIEW_CHANGED,
@@ -194,74 +182,9 @@ public final class WebhookGaps {
         OperatorActions.record(sql, new Action(operator, kind, null, row.getEffect(), reason, row.getEvidence()));
     }
 
-    /**
-     * Closes the provider's gap if compared settlement reports cover it, or if the provider has no webhooks. Where the provider has no
-     * look-up, those reports also show every lost send, even if operators have accepted the gap before.
-     *
-     * @param settlementDelay how long after its booking a refund may be in no report
-     */
-    public void closeIfCovered(String provider, String account, ProviderContract contract, Duration settlementDelay) {
-        transactions.run(sql -> {
-            DatabaseIdentityRecord loss = lastLoss(sql);
-            if (loss == null || loss.getUnadopted()) {
-                return TransactionResult.rollBack(false);
-            }
-            ClosedGapsRecord closed = closed(sql, provider);
-            // Reports about this loss say nothing about the sends of an earlier one.
-            boolean showsSends =
-                    !contract.lookup().findsWithoutId() && closed.getSendsKnownEpoch() >= loss.getEpochBeforeLoss();
-            long done = showsSends ? closed.getSendsKnownEpoch() : closed.getClosedEpoch();
-            if (done >= loss.getEpoch()) {
-                return TransactionResult.rollBack(false);
-            }
-            Gap gap = gap(sql, provider, loss);
-            if (!contract.goesByDifference() && !isCovered(sql, gap, account, contract, settlementDelay)) {
-                return TransactionResult.rollBack(false);
-            }
-            closed = lock(sql, provider);
-            if (closed.getClosedEpoch() < gap.version()) {
-                closed.setClosedEpoch(gap.version());
-                String why = contract.goesByDifference() ? "it has no webhooks" : "settlement reports cover the gap";
-                OperatorActions.record(sql, new Action(Transitions.SYSTEM_ACTOR, Kind.CLOSE_GAP, null, provider, why));
-            }
-            if (showsSends) {
-                closed.setSendsKnownEpoch(Math.max(gap.version(), closed.getSendsKnownEpoch()));
-            }
-            closed.update();
-            return TransactionResult.commit(true);
-        });
-    }
-
-    /** Only reports count that were read in full and compared. */
-    private static boolean isCovered(
-            DSLContext sql, Gap gap, String account, ProviderContract contract, Duration settlementDelay) {
-        if (gap.from() == null) {
-            return false;
-        }
-        // The first report must begin a day before the loss, because a lost webhook can be about the day before.
-        Instant reached = gap.from().minus(DAY.multipliedBy(2));
-        List<SettlementFilesRecord> reports = sql.selectFrom(SETTLEMENT_FILES)
-                .where(SETTLEMENT_FILES.PROVIDER.eq(gap.provider()), SETTLEMENT_FILES.PROVIDER_ACCOUNT.eq(account))
-                .and(SETTLEMENT_FILES.PERIOD_UNTIL.gt(reached))
-                .and(SETTLEMENT_FILES.COMPARED_AT.isNotNull())
-                .and(SETTLEMENT_FILES.OVERRULED.isNull())
-                .and(SETTLEMENT_FILES.PASSED_OVER.isNull())
-                // A plain file need not list chargebacks, and no read before a send would make up for that.
-                .and(contract.showsOutflows() ? DSL.noCondition() : SETTLEMENT_FILES.FORMAT.ne(PlainReport.NAME))
-                .orderBy(SETTLEMENT_FILES.PERIOD_FROM)
-                .fetch();
-        for (SettlementFilesRecord report : reports) {
-            if (report.getPeriodFrom().isBefore(reached.plus(DAY))) {
-                Instant end = Collections.min(List.of(report.getPeriodUntil(), report.getBroughtAt()));
-                reached = Collections.max(List.of(reached, end));
-            }
-        }
-        return !reached.isBefore(gap.until().plus(settlementDelay));
-    }
-
     private static ClosedGapsRecord closed(DSLContext sql, String provider) {
         return sql.fetchOptional(CLOSED_GAPS, CLOSED_GAPS.PROVIDER.eq(provider))
-                .orElseGet(() -> new ClosedGapsRecord(provider, 0L, 0L));
+                .orElseGet(() -> new ClosedGapsRecord(provider, 0L));
     }
 
     /** Every change of the provider's gap, or of a proposal about it, takes this lock first. */

@@ -1,6 +1,5 @@
 package dev.refundfence.store.review;
 
-import static dev.refundfence.store.StoreFixture.ACCOUNT;
 import static dev.refundfence.store.StoreFixture.LEDGER;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +8,7 @@ import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.rules.BeginAnswer;
+import dev.refundfence.rules.Contracts;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.FencedCalls;
@@ -19,15 +19,12 @@ import dev.refundfence.store.operations.DatabaseWatch;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
 import dev.refundfence.store.operations.Standstills;
 import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** After an adoption, money leaves a provider that cannot be read only when its webhook gap is closed. Its keys live for a day. */
 @Tag("service")
@@ -103,68 +100,14 @@ class WebhookGapTest {
         assertThat(gaps.open()).hasSize(1);
     }
 
-    /** The loss was 240 hours ago, and a refund shows in a report within 48 hours. A period is given in hours before now. */
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            270-180         | format = 'adyen'      | true
-            270-230 220-180 | format = 'adyen'      | true
-            270-230 200-180 | format = 'adyen'      | false
-            250-180         | format = 'adyen'      | false
-            270-200         | format = 'adyen'      | false
-            270-180         | format = 'plain'      | false
-            270-180         | compared_at = NULL    | false
-            270-180         | overruled = 'cut off' | false
-            270-180         | passed_over = 'rows'  | false
-            """)
-    void only_compared_reports_without_a_missing_day_close_the_gap(String periods, String change, boolean closes) {
-        store.payment();
-        failOver("240 HOUR");
-        Stream.of(periods.split(" ")).forEach(this::report);
-        store.asOwner("UPDATE settlement_files SET " + change);
-
-        closeIfCovered();
-
-        assertThat(gaps.open().isEmpty()).isEqualTo(closes);
-    }
-
     @Test
-    void reports_about_a_later_loss_do_not_close_the_gap_of_an_earlier_one() {
-        store.payment();
-        failOver("40 DAY");
-        failOver("240 HOUR");
-        report("270-180");
-
-        closeIfCovered();
-
-        assertThat(gaps.open()).hasSize(1);
-    }
-
-    @Test
-    void only_reports_spare_a_new_refund_its_review_once_the_lost_keys_have_expired() {
+    void accepting_the_gap_spares_no_refund_its_review_once_the_lost_keys_have_expired() {
         store.payment();
         failOver("240 HOUR");
         store.acceptGaps();
         assertThat(send(store.accepted())).isEqualTo("lost_commits");
 
-        report("270-180");
-        closeIfCovered();
-
-        assertThat(send(store.accepted())).isEqualTo("begun");
-    }
-
-    @Test
-    void a_remembered_cancel_is_carried_out_when_reports_show_no_lost_send() {
-        failOver("240 HOUR");
-        long job = heldRefund();
-        store.cancels.cancel(store.rows.key(job));
-        assertThat(store.claim(job).result()).isEqualTo(ClaimAnswer.Result.HELD);
-
-        report("270-180");
-        closeIfCovered();
-        holds.liftLeftOver(10);
-        store.claim(job);
-
-        assertThat(store.rows.job(job).getState()).isEqualTo("cancelled");
+        
     }
 
     @Test
@@ -177,6 +120,17 @@ class WebhookGapTest {
         assertThat(send(store.accepted())).isEqualTo("begun");
     }
 
+    @Test
+    void a_provider_without_keys_waits_because_its_callers_reports_of_chargebacks_may_be_lost() {
+        contract = Contracts.BY_DIFFERENCE;
+        failOver("31 DAY");
+        assertThat(send(store.accepted())).isEqualTo("webhook_gap");
+
+        store.acceptGaps();
+
+        assertThat(send(store.accepted())).isEqualTo("read first");
+    }
+
     private void failOver(String ago) {
         watch.check();
         store.rows.execute("UPDATE database_identity SET server = 'the old primary'");
@@ -184,19 +138,6 @@ class WebhookGapTest {
         store.rows.execute(Stream.of("lost_from", "lost_until", "old_before", "doubt_until")
                 .map(column -> column + " = " + column + " - INTERVAL " + ago)
                 .collect(Collectors.joining(", ", "UPDATE database_identity SET ", "")));
-    }
-
-    private void report(String period) {
-        String[] hours = period.split("-");
-        store.rows.execute("""
-                INSERT INTO settlement_files (provider, provider_account, sha256, format, name, refund_lines, period_from,
-                    period_until, brought_by, brought_at, progress_at, stored_at, compared_at)
-                SELECT 'ledger', 'default', UUID(), 'adyen', 'report', 0, t - INTERVAL %s HOUR, t - INTERVAL %s HOUR, 'ann', t, t, t, t
-                FROM (SELECT UTC_TIMESTAMP(6) AS t) clock""".formatted(hours[0], hours[1]));
-    }
-
-    private void closeIfCovered() {
-        gaps.closeIfCovered(LEDGER, ACCOUNT, contract, Duration.ofHours(48));
     }
 
     private long heldRefund() {
