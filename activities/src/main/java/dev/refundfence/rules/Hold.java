@@ -11,8 +11,7 @@ public enum Hold {
     /** Another refund of the payment is in flight at a provider without keys. */
     TURN("it is sent when the payment's other refund has ended, because this provider cannot tell two apart"),
     /** A failover may have lost reports of money that no read of the payment would show. */
-    WEBHOOK_GAP(
-            "reports about its payment may have been lost; it goes on when two operators have accepted that gap");
+    WEBHOOK_GAP("reports about its payment may have been lost; it goes on when two operators have accepted that gap");
 
     private final String explanation;
 

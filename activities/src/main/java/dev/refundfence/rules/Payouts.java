@@ -106,7 +106,8 @@ record Payouts(PaymentBooks books, List<Answer> answers) {
         Outflow outflow = payout.outflow();
         // Money that we heard of only later counts as known if it was old, and would not have stopped that send.
         boolean isKnown = outflow.learntAt().isBefore(suspects.firstAsked())
-                || (outflow.predates(suspects.firstAsked()) && !suspects.ofSend().contains(outflow));
+                || (outflow.predates(suspects.firstAsked())
+                        && !suspects.ofSend().contains(outflow));
         return isKnown
                 && payout.refunds().stream()
                         .filter(refund -> refund.mayBeRepeatedBy(sent))

@@ -238,7 +238,8 @@ public final class RefundPolicy {
         Wait before = facts.waiting();
         Wait wait = before == null ? new Wait(reason, now) : before.after(reason, now);
         // If a lesser fault hides whether the wait's cause is still there, that fault is retried first.
-        Duration grace = reason == wait.cause() ? Duration.ZERO : contract.timeLimits().unknownFor();
+        Duration grace =
+                reason == wait.cause() ? Duration.ZERO : contract.timeLimits().unknownFor();
         // One decision closes a webhook gap for all refunds, so no refund goes to review for it.
         if (reason != StopReason.WEBHOOK_GAP && !timeLeft(wait).plus(grace).isPositive()) {
             return giveUp(wait, why);

@@ -150,7 +150,7 @@ public final class SendRules {
 
             case LOCKED_OUT, DAILY_BATCH, TURN_TAKEN -> Effect.WAIT.then(ReviewReason.PROVIDER_UNREACHABLE);
             // Held without a limit, until two operators accept the gap. So no review follows.
-case WEBHOOK_GAP -> Effect.WAIT.then(ReviewReason.LOST_COMMITS);
+            case WEBHOOK_GAP -> Effect.WAIT.then(ReviewReason.LOST_COMMITS);
             case NOT_CAPTURED -> Effect.WAIT.then(ReviewReason.NOT_CAPTURED);
             case OTHER_REFUND_PENDING -> Effect.WAIT.then(ReviewReason.TOTAL_DIFFERS);
 
@@ -241,7 +241,10 @@ case WEBHOOK_GAP -> Effect.WAIT.then(ReviewReason.LOST_COMMITS);
         if (history.doubt() != null) {
             return null;
         }
-        if ((lacksApproval || disputed) && history.openSends().isEmpty() && !books.suspects(refund).hasLostDispute()) { return lacksApproval ? Hold.APPROVAL : Hold.DISPUTED;
+        if ((lacksApproval || disputed)
+                && history.openSends().isEmpty()
+                && !books.suspects(refund).hasLostDispute()) {
+            return lacksApproval ? Hold.APPROVAL : Hold.DISPUTED;
         }
         return books.isTurnTakenFrom(refund) ? Hold.TURN : null;
     }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Wait(StopReason cause, Instant since) {
 
- private static final int SHOWN_BY_A_READ = 2;
+    private static final int SHOWN_BY_A_READ = 2;
 
     /**
      * The wait after a claim; null if there is none.

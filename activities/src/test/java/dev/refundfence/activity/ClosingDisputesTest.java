@@ -57,7 +57,9 @@ class ClosingDisputesTest extends ReadablePayment {
 
     @Test
     void a_loss_counts_as_decided_although_a_file_and_an_event_have_shown_it_as_open() {
-        books.inbox.storeChargeback(books.source(), new ReportedRefund("dp", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
+        books.inbox.storeChargeback(
+                books.source(),
+                new ReportedRefund("dp", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
         report(Dispute.Status.OPEN, 1);
 
         store.decide(closing("dp", 3_000L));

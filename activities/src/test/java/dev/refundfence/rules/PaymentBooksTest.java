@@ -65,16 +65,59 @@ class PaymentBooksTest {
         var paid = new OutflowStatus(Outflow.State.CONFIRMED, ReportedRefund.Status.SUCCEEDED, false, null);
         var booking = new PaymentBooks.Booking("ours", thirty, asked);
         var refund = new PaymentBooks.Refund(
-                7, "return", 3_000, asked, null, RefundState.SUCCEEDED, false, true, false, false, null, false, false, false, booking);
-        var ours = new Outflow(1, Outflow.Kind.REFUND, "ours", 7L, false, thirty, paid, Outflow.Source.SEND, false, null, asked, asked);
+                7,
+                "return",
+                3_000,
+                asked,
+                null,
+                RefundState.SUCCEEDED,
+                false,
+                true,
+                false,
+                false,
+                null,
+                false,
+                false,
+                false,
+                booking);
+        var ours = new Outflow(
+                1,
+                Outflow.Kind.REFUND,
+                "ours",
+                7L,
+                false,
+                thirty,
+                paid,
+                Outflow.Source.SEND,
+                false,
+                null,
+                asked,
+                asked);
         var theirs = new Outflow(
-                2, Outflow.Kind.REFUND, "theirs", null, false, new Money(minor, "EUR"), paid, Outflow.Source.EVENT, false,
-                asked.minus(Duration.ofDays(2)), later, later);
+                2,
+                Outflow.Kind.REFUND,
+                "theirs",
+                null,
+                false,
+                new Money(minor, "EUR"),
+                paid,
+                Outflow.Source.EVENT,
+                false,
+                asked.minus(Duration.ofDays(2)),
+                later,
+                later);
 
         var books = new PaymentBooks(
-                new Money(10_000, "EUR"), null, List.of(refund), List.of(ours, theirs), List.of(), PaymentBooks.Summed.NONE);
+                new Money(10_000, "EUR"),
+                null,
+                List.of(refund),
+                List.of(ours, theirs),
+                List.of(),
+                PaymentBooks.Summed.NONE);
 
-        assertThat(books.cases()).extracting(PaymentBooks.Case::reason).isEqualTo(isCase ? List.of(CaseReason.PAID_TWICE) : List.of());
+        assertThat(books.cases())
+                .extracting(PaymentBooks.Case::reason)
+                .isEqualTo(isCase ? List.of(CaseReason.PAID_TWICE) : List.of());
     }
 
     private static boolean isPlainAfterHint(Money amount, RefundState state, PaymentBooks.Booking booking) {

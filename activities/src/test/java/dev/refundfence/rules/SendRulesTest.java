@@ -82,10 +82,26 @@ class SendRulesTest {
     @Test
     void a_refund_with_a_declined_send_is_held_for_the_turn_during_a_dispute_too() {
         var inFlight = new PaymentBooks.Refund(
-                OTHER, "other", 30, BEFORE, null, RefundState.RUNNING, false, true, false, true, null, false, false, false, null);
-        RefundFacts sentBefore = facts(List.of("old key"), PaymentRead.NONE, Set.of()).refund().history();
+                OTHER,
+                "other",
+                30,
+                BEFORE,
+                null,
+                RefundState.RUNNING,
+                false,
+                true,
+                false,
+                true,
+                null,
+                false,
+                false,
+                false,
+                null);
+        RefundFacts sentBefore =
+                facts(List.of("old key"), PaymentRead.NONE, Set.of()).refund().history();
 
-        assertThat(SendRules.hold(books(List.of()).with(inFlight), REFUND, sentBefore, false, true)).isEqualTo(Hold.TURN);
+        assertThat(SendRules.hold(books(List.of()).with(inFlight), REFUND, sentBefore, false, true))
+                .isEqualTo(Hold.TURN);
     }
 
     /** The payment is registered with 100 minor units of EUR. An empty amount means that the provider gave no answer. */

@@ -52,7 +52,6 @@ class AuditLogController {
             "unwedge",
             "adopt_database",
             "confirm_not_restored",
-            
             "export",
             "log_in");
 

@@ -29,12 +29,10 @@ final class Sweep {
     private final OrphanMatcher orphans;
     private final RefundQueries refunds;
     private final WorkflowClient client;
-    
+
     private volatile long lastReview;
 
-    Sweep(
-            Transactions transactions,
-            WorkflowClient client) {
+    Sweep(Transactions transactions, WorkflowClient client) {
         this.holds = new Holds(transactions);
         this.lowBalances = new LowBalances(transactions);
         this.orphans = new OrphanMatcher(transactions);
@@ -47,7 +45,7 @@ final class Sweep {
     @Scheduled(fixedDelayString = "${refunds.sweep-every:5s}", initialDelayString = "${refunds.sweep-every:5s}")
     void pass() {
         try {
-            
+
             while (holds.liftLeftOver(PAGE).size() >= PAGE
                     || lowBalances.releaseToppedUp(PAGE).size() >= PAGE) {
                 LOG.debug("a whole page of refunds is no longer held, so the next page follows at once");

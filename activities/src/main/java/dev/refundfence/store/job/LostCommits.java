@@ -29,7 +29,7 @@ public record LostCommits(
         boolean unadopted,
         long epoch,
         long closedEpoch,
-        
+
         @Nullable Instant lostFrom,
         @Nullable Instant lostUntil,
         @Nullable Instant oldBefore,
@@ -45,14 +45,18 @@ public record LostCommits(
     static final Condition IS_IN_DOUBT = DSL.exists(DSL.selectOne()
             .from(DATABASE_IDENTITY)
             .where(DATABASE_IDENTITY.EPOCH.gt(REFUND_JOBS.CLEARED_EPOCH))
-            
             .and(DATABASE_IDENTITY.DOUBT_UNTIL.gt(REFUND_JOBS.CREATED_AT)));
 
     /** Whether that provider's webhook gap is open. */
     public static Condition hasWebhookGap(Field<String> provider) {
-        Field<Long> closed = DSL.field(DSL.select(CLOSED_GAPS.CLOSED_EPOCH).from(CLOSED_GAPS).where(CLOSED_GAPS.PROVIDER.eq(provider)));
-return DSL.exists(DSL.selectOne().from(DATABASE_IDENTITY).where(DATABASE_IDENTITY.LOST_UNTIL.isNotNull(), DATABASE_IDENTITY.EPOCH.gt(DSL.coalesce(closed, DSL.inline(0L)))));
-}
+        Field<Long> closed = DSL.field(
+                DSL.select(CLOSED_GAPS.CLOSED_EPOCH).from(CLOSED_GAPS).where(CLOSED_GAPS.PROVIDER.eq(provider)));
+        return DSL.exists(DSL.selectOne()
+                .from(DATABASE_IDENTITY)
+                .where(
+                        DATABASE_IDENTITY.LOST_UNTIL.isNotNull(),
+                        DATABASE_IDENTITY.EPOCH.gt(DSL.coalesce(closed, DSL.inline(0L)))));
+    }
 
     /** Whether a request that arrives at this time may repeat one that the database has lost. Takes one statement. */
     public static boolean mayHaveLostRequest(DSLContext sql, Instant now) {
@@ -70,7 +74,6 @@ return DSL.exists(DSL.selectOne().from(DATABASE_IDENTITY).where(DATABASE_IDENTIT
                 row.getBoolean("unadopted"),
                 row.getLong("epoch"),
                 row.getLong("closed_epoch"),
-                
                 RefundHistory.timeOrNull(row, "lost_from"),
                 RefundHistory.timeOrNull(row, "lost_until"),
                 RefundHistory.timeOrNull(row, "old_before"),
@@ -98,7 +101,7 @@ return DSL.exists(DSL.selectOne().from(DATABASE_IDENTITY).where(DATABASE_IDENTIT
         }
         DatabaseTrust.LostKeys keys = null;
         Instant firstSentAt = job.getFirstSentAt();
-        if (firstSentAt != null && (doubt != null || job.getClearedEpoch() > 0) ) {
+        if (firstSentAt != null && (doubt != null || job.getClearedEpoch() > 0)) {
             // lostFrom may not cover an earlier loss, whose keys can be as old as the refund's first send.
             boolean hasEarlierLoss = epoch > 1 || unadopted;
             keys = new DatabaseTrust.LostKeys(

@@ -66,13 +66,15 @@ public final class Outflows {
                 .orElse(null);
     }
 
-    private static @Nullable OutflowsRecord newest(DSLContext sql, String provider, String account, Condition which, Instant since) {
+    private static @Nullable OutflowsRecord newest(
+            DSLContext sql, String provider, String account, Condition which, Instant since) {
         return sql.select(OUTFLOWS.fields())
                 .from(OUTFLOWS.forceIndex("ix_outflows_outside"))
                 .where(
                         ofAccount(provider, account, Outflow.Kind.REFUND),
                         OUTFLOWS.STATE.eq(Outflow.State.CONFIRMED.word()))
-                .and(which).and(OUTFLOWS.CONFIRMED_AT.ge(since))
+                .and(which)
+                .and(OUTFLOWS.CONFIRMED_AT.ge(since))
                 .and(OUTFLOWS.SCOPE.isNotNull())
                 .orderBy(OUTFLOWS.CONFIRMED_AT.desc())
                 .limit(1)

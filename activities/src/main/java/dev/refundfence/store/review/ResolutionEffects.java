@@ -92,11 +92,11 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
             LockedOutflow loss = LockedOutflow.lockOrAdd(sql(), origin(), Outflow.Kind.DISPUTE, disputeId);
             loss.belongTo(payment.row);
             loss.setAmount(new Money(lostMinor, payment.row.getCurrency()));
-loss.set(loss.outflow().status().noLongerPending());
+            loss.set(loss.outflow().status().noLongerPending());
             overrule(loss, Outflow.State.CONFIRMED);
         }
         Disputes.close(payment, disputeId);
-Outflows.doubtCallersLosses(payment);
+        Outflows.doubtCallersLosses(payment);
         Holds.update(payment);
     }
 

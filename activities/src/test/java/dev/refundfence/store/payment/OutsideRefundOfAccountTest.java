@@ -23,17 +23,22 @@ class OutsideRefundOfAccountTest {
     @Test
     void it_still_counts_after_operators_have_booked_a_refund_of_ours_as_it() {
         long job = store.accepted();
-        var origin = new Origin(StoreFixture.LEDGER, StoreFixture.ACCOUNT, Outflow.Source.TOTAL, Origin.Grade.CURRENT, true);
+        var origin =
+                new Origin(StoreFixture.LEDGER, StoreFixture.ACCOUNT, Outflow.Source.TOTAL, Origin.Grade.CURRENT, true);
 
         String newest = store.transactions.read(sql -> {
             LockedRefund refund = LockedRefund.lock(sql, job);
             var byHand = new ReportedRefund(
-                    "by-hand", List.of(refund.payment.row.getProviderPaymentId()), new Money(1_500, "EUR"), ReportedRefund.Status.SUCCEEDED);
+                    "by-hand",
+                    List.of(refund.payment.row.getProviderPaymentId()),
+                    new Money(1_500, "EUR"),
+                    ReportedRefund.Status.SUCCEEDED);
             LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.REFUND, "by-hand");
             outflow.learn(byHand, origin, null);
             outflow.bookAs(refund.row, refund.now());
             outflow.save();
-            return Outflows.newestFromOutside(sql, StoreFixture.LEDGER, StoreFixture.ACCOUNT, Instant.EPOCH).getReference();
+            return Outflows.newestFromOutside(sql, StoreFixture.LEDGER, StoreFixture.ACCOUNT, Instant.EPOCH)
+                    .getReference();
         });
 
         assertThat(newest).isEqualTo("by-hand");

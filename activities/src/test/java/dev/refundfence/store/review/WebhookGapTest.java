@@ -106,8 +106,6 @@ class WebhookGapTest {
         failOver("240 HOUR");
         store.acceptGaps();
         assertThat(send(store.accepted())).isEqualTo("lost_commits");
-
-        
     }
 
     @Test
