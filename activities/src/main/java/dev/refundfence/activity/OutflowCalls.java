@@ -2,12 +2,10 @@ package dev.refundfence.activity;
 
 import static dev.refundfence.provider.ProviderOutcome.Unknown.NO_WAY;
 
-import dev.refundfence.core.Money;
 import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.Listing;
 import dev.refundfence.provider.PaymentHint;
-import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.Way;
@@ -56,7 +54,7 @@ public final class OutflowCalls {
             return Duration.ZERO;
         }
         PaymentRead read =
-                new PaymentReader(providers, inbox).read(query(claim.payment())).read();
+                new PaymentReader(providers, inbox).read(claim.payment().query(0, null, null)).read();
         reads.conclude(claim, read, contract);
         return read instanceof PaymentRead.NoAnswer missing ? restAfter(missing.notSent()) : Duration.ZERO;
     }
@@ -120,7 +118,7 @@ public final class OutflowCalls {
 
     private Duration readTotal(Claim claim, Payment payment, ProviderContract contract) {
         PaymentRead read =
-                new PaymentReader(providers, inbox).read(query(payment)).read();
+                new PaymentReader(providers, inbox).read(payment.query(0, null, null)).read();
         if (read instanceof PaymentRead.NoAnswer missing) {
             return unshown(claim, missing.notSent(), contract);
         }
@@ -154,7 +152,7 @@ public final class OutflowCalls {
                     : gateway.find(id, payment.at().providerPaymentId());
         }
         if (ways.contains(Way.LIST_BY_PAYMENT) && payment != null) {
-            return Listing.upTo(gateway, query(payment), id);
+            return Listing.upTo(gateway, payment.query(0, null, null), id);
         }
         if (!ways.contains(Way.MERCHANT_REFERENCE) || order == null) {
             return new ProviderResult(NO_WAY, null);
@@ -174,7 +172,7 @@ public final class OutflowCalls {
     /** Reads the payment, which shows its disputes and explains its total. */
     private Duration read(ProviderGateway gateway, Claim claim, Payment payment) {
         ProviderContract contract = gateway.contract();
-        PaymentResult result = new PaymentReader(providers, inbox).read(query(payment));
+        PaymentResult result = new PaymentReader(providers, inbox).read(payment.query(0, null, null));
         if (!(result.read() instanceof PaymentRead.Shown shown)) {
             return unshown(claim, ((PaymentRead.NoAnswer) result.read()).notSent(), contract);
         }
@@ -213,17 +211,5 @@ public final class OutflowCalls {
 
     private static boolean mayHavePaid(ProviderEvent listed) {
         return listed.refund() == null || listed.refund().status() != ReportedRefund.Status.FAILED;
-    }
-
-    private static PaymentQuery query(Payment payment) {
-        Payment.At at = payment.at();
-        return new PaymentQuery(
-                at.provider(),
-                at.account(),
-                at.providerPaymentId(),
-                new Money(0, payment.captured().currency()),
-                null,
-                null,
-                payment.captured());
     }
 }

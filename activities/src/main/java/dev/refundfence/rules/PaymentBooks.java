@@ -488,6 +488,11 @@ public final class PaymentBooks {
                         - sum(outflow -> outflow.kind() == Kind.REFUND && outflow.counts()));
     }
 
+    /** Whether a provider's refunded total has money that our records lack, and that operators have not decided on. False for null. */
+    public boolean hasUndecidedExcess(@Nullable Money total) {
+        return total != null && unexplained(total.minor()) > 0 && !isDecided(total);
+    }
+
     /** Whether operators have confirmed or dismissed all that is unexplained in a provider's refunded total. False for null. */
     public boolean isDecided(@Nullable Money total) {
         return total != null

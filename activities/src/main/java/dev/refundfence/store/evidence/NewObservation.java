@@ -30,11 +30,5 @@ public record NewObservation(Source source, About about, ProviderOutcome outcome
             @Nullable Long jobId,
             @Nullable Long attempt,
             @Nullable String providerKey,
-            @Nullable String providerRefundId) {
-
-        /** For a known refund. */
-        public static About job(long jobId, @Nullable Long attempt, @Nullable String providerKey) {
-            return new About(jobId, attempt, providerKey, null);
-        }
-    }
+            @Nullable String providerRefundId) {}
 }

@@ -124,7 +124,7 @@ public final class EvidenceInbox {
 
     /** Stores a line of a settlement file, as a hint. One that an earlier file had is only looked up again. */
     public InboxAnswer store(EvidenceSource source, SettlementLine line) {
-        Origin origin = source.origin(Outflow.Source.SETTLEMENT).asHint();
+        Origin origin = source.origin(Outflow.Source.SETTLEMENT).as(Origin.Grade.HINT);
         InboxAnswer answer = store(origin, dedupKey(source, line), line.event());
         if (answer instanceof InboxAnswer.SeenBefore) {
             countAgain(origin, line.event().about(), line.reported());
@@ -174,7 +174,7 @@ public final class EvidenceInbox {
         for (int i = 0; i < stored; i++) {
             Transactions.reportAfterCommit(sql, new MetricEvent.Observed("settlement", false));
         }
-        Origin origin = source.origin(Outflow.Source.SETTLEMENT).asHint();
+        Origin origin = source.origin(Outflow.Source.SETTLEMENT).as(Origin.Grade.HINT);
 
         for (ReportedRefund line : UnmatchedLines.add(
                 sql, origin, lines.stream().map(SettlementLine::reported).toList())) {
@@ -283,7 +283,7 @@ public final class EvidenceInbox {
     /** Counts a payment that was never collected as unexplained money, now or once it is registered, until operators decide. */
     public void store(EvidenceSource source, WebhookMessage.Uncollected event) {
         transactions.write(sql -> {
-            Outflows.uncollected(sql, source.origin(Outflow.Source.EVENT).asHint(), event);
+            Outflows.uncollected(sql, source.origin(Outflow.Source.EVENT).as(Origin.Grade.HINT), event);
             return true;
         });
     }
@@ -320,7 +320,7 @@ public final class EvidenceInbox {
      * is {@code FAILED} if the file shows that the money came back. Idempotent.
      */
     public void storeChargeback(EvidenceSource source, ReportedRefund chargeback) {
-        Origin origin = source.origin(Outflow.Source.SETTLEMENT).asHint();
+        Origin origin = source.origin(Outflow.Source.SETTLEMENT).as(Origin.Grade.HINT);
         transactions.write(sql -> DisputeInbox.storeLine(sql, origin, chargeback));
     }
 
@@ -363,7 +363,7 @@ public final class EvidenceInbox {
         ReportedRefund told = event.refund();
         InboxAnswer answer;
         if (refund == null) {
-            long id = appendUnmatched(sql, source(origin, dedupKey, false), event);
+            long id = appendUnmatched(sql, origin.logged(dedupKey, false), event);
             boolean ours = told != null
                     && EvidenceRule.count(sql, null, told, origin, told.outcome())
                                     .row()
@@ -372,7 +372,7 @@ public final class EvidenceInbox {
             answer = ours ? new InboxAnswer.Outside(id) : new InboxAnswer.Unmatched(id);
         } else {
             ProviderOutcome outcome = event.meaning().apply(refund.order());
-            answer = apply(refund, source(origin, dedupKey, origin.grade() != Origin.Grade.HINT), event);
+            answer = apply(refund, origin.logged(dedupKey, origin.grade() != Origin.Grade.HINT), event);
             if (told == null) {
                 EvidenceRule.count(refund, outcome, event.reply(), origin);
             } else {
@@ -393,11 +393,6 @@ public final class EvidenceInbox {
             count(sql, origin, event.reply().hint());
         }
         return answer;
-    }
-
-    static NewObservation.Source source(Origin origin, String dedupKey, boolean verified) {
-        return new NewObservation.Source(
-                origin.provider(), origin.account(), origin.source().word(), dedupKey, verified);
     }
 
     /** The event keeps what it reports, for the refund that it may be matched to later. */

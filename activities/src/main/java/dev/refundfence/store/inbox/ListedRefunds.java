@@ -112,7 +112,7 @@ final class ListedRefunds {
             outflow.learn(told, origin, null);
             outflow.save();
             EvidenceInbox.appendUnmatched(
-                    sql, EvidenceInbox.source(origin, "outflow/" + UUID.randomUUID(), false), event);
+                    sql, origin.logged("outflow/" + UUID.randomUUID(), false), event);
         }
     }
 }

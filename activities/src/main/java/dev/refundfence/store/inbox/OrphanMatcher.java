@@ -114,12 +114,7 @@ public final class OrphanMatcher {
         RefundJobsRecord job = refund.row;
         OutflowsRecord outflow = Outflows.findRefund(refund.sql, job.getProvider(), job.getProviderAccount(), id);
         if (outflow == null || !job.getId().equals(outflow.getJobId())) {
-            var origin = new Origin(
-                    job.getProvider(),
-                    job.getProviderAccount(),
-                    Outflow.Source.of(orphan.kind()),
-                    Origin.Grade.HINT,
-                    true);
+            Origin origin = refund.payment.origin(Outflow.Source.of(orphan.kind()), Origin.Grade.HINT, true);
             var changed = new ReportedRefund(id, List.of(), null, ReportedRefund.Status.UNKNOWN);
             EvidenceRule.count(refund.sql, refund, changed, origin, changed.outcome());
         }

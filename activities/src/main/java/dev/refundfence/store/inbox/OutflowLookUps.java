@@ -158,7 +158,7 @@ public final class OutflowLookUps {
                 lookForHiddenMoney(sql, outflow.row(), changed && refund == null, hint);
             }
             // A poll that shows nothing new is not kept: it would reopen a review each time.
-            var source = EvidenceInbox.source(origin, "outflow/" + UUID.randomUUID(), refund != null);
+            var source = origin.logged("outflow/" + UUID.randomUUID(), refund != null);
             if (refund != null && changed) {
                 EvidenceInbox.apply(refund, source, shown);
                 if (told.status() == ReportedRefund.Status.FAILED

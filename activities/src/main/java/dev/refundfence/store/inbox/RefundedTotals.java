@@ -9,10 +9,8 @@ import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.rules.DifferenceRules;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.PaymentBooks;
-import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.database.Transactions;
-import dev.refundfence.store.evidence.NewObservation;
 import dev.refundfence.store.job.EvidenceRule;
 import dev.refundfence.store.job.LockOuts;
 import dev.refundfence.store.payment.LockedPayment;
@@ -20,7 +18,6 @@ import dev.refundfence.store.payment.Origin;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.jooq.DSLContext;
 
 /** Brings a payment's books up to the total that a provider without keys has shown. Thread-safe. */
 public final class RefundedTotals {
@@ -52,8 +49,8 @@ public final class RefundedTotals {
             if (found.isEmpty() || !found.getFirst().row.getCurrency().equals(captured.currency())) {
                 return TransactionResult.rollBack(false);
             }
-            PaymentsRecord payment = found.getFirst().row;
-            PaymentBooks books = found.getFirst().allBooks();
+            LockedPayment payment = found.getFirst();
+            PaymentBooks books = payment.allBooks();
             long rise = total.minor() - DifferenceRules.booked(books);
             if (rise <= 0 || total.pending() || books.isTurnTaken()) {
                 return TransactionResult.rollBack(rise == 0 && !total.pending());
@@ -63,10 +60,10 @@ public final class RefundedTotals {
                     named.values().stream().mapToLong(Long::longValue).sum() == rise
                             && named.keySet().stream().noneMatch(id -> isDismissed(books, id));
             if (namesAll) {
-                named.forEach((id, minor) -> add(sql, payment, Outflow.Source.LOOKUP, id, minor, total));
+                named.forEach((id, minor) -> add(payment, Outflow.Source.LOOKUP, id, minor, total));
             } else {
                 String name = "difference-" + UUID.randomUUID().toString().substring(0, NAME_LENGTH);
-                add(sql, payment, Outflow.Source.TOTAL, name, rise, total);
+                add(payment, Outflow.Source.TOTAL, name, rise, total);
             }
             return TransactionResult.commit(true);
         });
@@ -78,26 +75,13 @@ public final class RefundedTotals {
     }
 
     private static void add(
-            DSLContext sql, PaymentsRecord payment, Outflow.Source source, String id, long minor, RefundedTotal total) {
-        var amount = new Money(minor, payment.getCurrency());
-        var told = new ReportedRefund(
-                id, List.of(payment.getProviderPaymentId()), amount, ReportedRefund.Status.SUCCEEDED);
-        var origin =
-                new Origin(payment.getProvider(), payment.getProviderAccount(), source, Origin.Grade.CURRENT, true);
-        EvidenceRule.count(sql, null, told, origin, told.outcome());
-        EvidenceInbox.appendUnmatched(
-                sql,
-                new NewObservation.Source(
-                        origin.provider(),
-                        origin.account(),
-                        Outflow.Source.LOOKUP.word(),
-                        "outflow/" + UUID.randomUUID(),
-                        false),
-                new ProviderEvent(
-                        id,
-                        new ProviderEvent.About(null, id),
-                        order -> told.outcome(),
-                        new Reply("total", amount, total.evidence()),
-                        told));
+            LockedPayment payment, Outflow.Source source, String id, long minor, RefundedTotal total) {
+        var amount = new Money(minor, payment.row.getCurrency());
+        var told = new ReportedRefund(id, List.of(payment.row.getProviderPaymentId()), amount, ReportedRefund.Status.SUCCEEDED);
+        EvidenceRule.count(payment.sql, null, told, payment.origin(source, Origin.Grade.CURRENT, true), told.outcome());
+        var reply = new Reply("total", amount, total.evidence());
+        EvidenceInbox.appendUnmatched(payment.sql,
+                payment.origin(Outflow.Source.LOOKUP, Origin.Grade.CURRENT, true).logged("outflow/" + UUID.randomUUID(), false),
+                new ProviderEvent(id, new ProviderEvent.About(null, id), order -> told.outcome(), reply, told));
     }
 }

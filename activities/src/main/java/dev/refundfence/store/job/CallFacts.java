@@ -3,7 +3,6 @@ package dev.refundfence.store.job;
 import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
-import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
@@ -13,8 +12,8 @@ import dev.refundfence.provider.StopReason;
 import dev.refundfence.rules.Cause;
 import dev.refundfence.rules.RefundFacts;
 import dev.refundfence.rules.SendFacts;
-import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.payment.Disputes;
 import java.time.Duration;
 import java.util.Set;
@@ -87,14 +86,7 @@ final class CallFacts {
 
     /** What to ask the provider. While a refund is unplaced the refunds are listed, because an unreported return could hide it in the total. */
     static PaymentQuery query(LockedRefund refund, SendFacts.Unplaced unplaced) {
-        PaymentsRecord payment = refund.payment.row;
-        return new PaymentQuery(
-                payment.getProvider(),
-                payment.getProviderAccount(),
-                payment.getProviderPaymentId(),
-                Jobs.amount(refund.row),
-                refund.order().providerKey(),
-                unplaced == SendFacts.Unplaced.NONE ? refund.books().refundedAtProvider() : null,
-                new Money(payment.getCapturedMinor(), payment.getCurrency()));
+        Long known = unplaced == SendFacts.Unplaced.NONE ? refund.books().refundedAtProvider() : null;
+        return Balances.payment(refund.payment.row).query(refund.row.getAmountMinor(), refund.order().providerKey(), known);
     }
 }

@@ -2,10 +2,12 @@ package dev.refundfence.store.job;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ShownRefund;
 import dev.refundfence.rules.Backoff;
 import dev.refundfence.rules.CallResult;
@@ -25,6 +27,7 @@ import dev.refundfence.store.payment.Outflows;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
@@ -117,29 +120,35 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
                 : Collections.min(List.of(requested, Backoff.LONGEST_ASKED_FOR)).toMillis();
     }
 
-    static NewObservation.Source source(String provider, String account, CallResult result, boolean proof) {
-        String kind = result.kind() == NextAction.SEND ? "send" : "lookup";
-        return new NewObservation.Source(
-                provider,
-                account,
-                kind,
-                ObservationLog.replyKey(kind, result.fence().claimId().toString()),
-                proof);
+    private static Outflow.Source source(CallResult result) {
+        return result.kind() == NextAction.SEND ? Outflow.Source.SEND : Outflow.Source.LOOKUP;
+    }
+
+    /** Appends the call's reply to the evidence log, as a proof unless its origin is a hint. Returns its id. */
+    private static long log(DSLContext sql, Origin origin, NewObservation.About about, CallResult result) {
+        String key = ObservationLog.replyKey(origin.source().word(), result.fence().claimId().toString());
+        var source = origin.logged(key, origin.grade() != Origin.Grade.HINT);
+        return ObservationLog.append(sql, new NewObservation(source, about, result.outcome(), Objects.requireNonNull(result.reply())));
+    }
+
+    /** Stores the reply for a refund that the database has lost, as a hint about its payment. Returns the observation's id. */
+    static long storeOrphan(DSLContext sql, String account, CallOrder order, CallResult result) {
+        var origin = new Origin(order.provider(), account, source(result), Origin.Grade.HINT, true);
+        ReportedRefund told = ReportedRefund.of(result.outcome(), order.amount());
+        if (told != null) {
+            var placed = new ReportedRefund(told.providerRefundId(), List.of(order.providerPaymentId()), told.amount(), told.status());
+            EvidenceRule.count(sql, null, placed, origin, result.outcome());
+        }
+        return log(sql, origin, new NewObservation.About(null, null, order.providerKey().value(), null), result);
     }
 
     private void observe(LockedRefund refund, CallResult result, Reply reply, boolean late) {
         RefundJobsRecord row = refund.row;
         long attempt = result.fence().attempt().number();
-        // The reply to our own call is a proof.
-        var source = source(row.getProvider(), row.getProviderAccount(), result, true);
-        long id = ObservationLog.append(
-                refund.sql,
-                new NewObservation(
-                        source,
-                        NewObservation.About.job(row.getId(), attempt, row.getProviderKey()),
-                        result.outcome(),
-                        reply));
-        Transactions.reportAfterCommit(refund.sql, new MetricEvent.Observed(source.kind(), true));
+        ProviderContract contract = contracts.apply(row.getProvider());
+        Origin origin = refund.payment.origin(source(result), late ? Origin.Grade.PROOF : Origin.Grade.CURRENT, contract == null || contract.isFailureFinal());
+        long id = log(refund.sql, origin, new NewObservation.About(row.getId(), attempt, row.getProviderKey(), null), result);
+        Transactions.reportAfterCommit(refund.sql, new MetricEvent.Observed(origin.source().word(), true));
         if (late) {
             Transactions.reportAfterCommit(refund.sql, new MetricEvent.LateReply());
         }
@@ -148,13 +157,6 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
         if (late) {
             EvidenceRule.arrived(refund, refund.history().observation(id));
         }
-        ProviderContract contract = contracts.apply(row.getProvider());
-        var origin = new Origin(
-                row.getProvider(),
-                row.getProviderAccount(),
-                Outflow.Source.of(source.kind()),
-                late ? Origin.Grade.PROOF : Origin.Grade.CURRENT,
-                contract == null || contract.isFailureFinal());
         PaymentHint hint = reply.hint();
         boolean succeeded = result.outcome() instanceof ProviderOutcome.Succeeded;
         // The holder's own success is counted by its fenced write, and until then the reservation stands for it. But

@@ -1,6 +1,5 @@
 package dev.refundfence.store.job;
 
-import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.UNREAD_EVIDENCE;
 
 import dev.refundfence.core.Money;
@@ -152,7 +151,7 @@ public final class EvidenceRule {
             List<String> payment = List.of(refund.payment.row.getProviderPaymentId());
             for (String candidate : candidates) {
                 var maybe = new ReportedRefund(candidate, payment, null, ReportedRefund.Status.PENDING);
-                count(refund.sql, null, maybe, origin.asHint(), outcome);
+                count(refund.sql, null, maybe, origin.as(Origin.Grade.HINT), outcome);
             }
         } else if (id != null && (outcome instanceof ProviderOutcome.Mismatch || outcome instanceof Unknown)) {
             // Neither outcome says what became of the money, so a look-up must.
@@ -162,7 +161,7 @@ public final class EvidenceRule {
                     reply.amount(),
                     outcome instanceof Unknown ? ReportedRefund.Status.UNKNOWN : ReportedRefund.Status.PENDING);
             // It does not revive a proven failure, because a reply about that very failure reads the same.
-            var hint = new Origin(origin.provider(), origin.account(), origin.source(), Origin.Grade.HINT, true);
+            Origin hint = refund.payment.origin(origin.source(), Origin.Grade.HINT, true);
             count(refund.sql, refund, unclear, hint, outcome);
         }
     }
@@ -205,14 +204,10 @@ public final class EvidenceRule {
         }
     }
 
-    /** An id that only operators have given may be another refund's, whose reports and lines it would go on attracting. */
+    /** Operators may have typed the id of another refund, whose webhooks and settlement lines must not be matched to this one. */
     private static void releaseUnprovenId(LockedRefund refund) {
         RefundJobsRecord row = refund.row;
-        if (refund.sql.fetchExists(
-                OUTFLOWS,
-                OUTFLOWS.JOB_ID.eq(row.getId()),
-                OUTFLOWS.REFERENCE.eq(row.getProviderRefundId()),
-                OUTFLOWS.PROVEN.isNull())) {
+        if (refund.outflows().stream().anyMatch(own -> own.reference().equals(row.getProviderRefundId()) && own.status().proven() == null)) {
             row.setProviderRefundId(ShownRefund.localId(refund.order().providerKey()));
         }
     }

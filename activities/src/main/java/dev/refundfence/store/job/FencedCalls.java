@@ -8,8 +8,6 @@ import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.RefundedTotal;
-import dev.refundfence.provider.Reply;
-import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.Sending;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Fence;
@@ -17,7 +15,6 @@ import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.rules.BeginAnswer.Begun;
 import dev.refundfence.rules.BeginAnswer.Refused;
 import dev.refundfence.rules.CallResult;
-import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.RefundFacts;
 import dev.refundfence.rules.SendFacts;
 import dev.refundfence.rules.SendRules;
@@ -28,12 +25,8 @@ import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.database.Witnesses;
-import dev.refundfence.store.evidence.NewObservation;
-import dev.refundfence.store.evidence.ObservationLog;
 import dev.refundfence.store.evidence.OutcomeColumns;
-import dev.refundfence.store.payment.Origin;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -241,29 +234,12 @@ public final class FencedCalls {
      * Stores the reply for a lost refund as an orphan, which is matched if the caller repeats its request. Idempotent.
      */
     public void storeOrphan(CallOrder order, CallResult result) {
-        Reply reply = result.reply();
-        if (reply == null) {
+        if (result.reply() == null) {
             return;
         }
-        var source = CallResults.source(
-                order.provider(), Objects.requireNonNull(accounts.apply(order.provider())), result, false);
-        var about = new NewObservation.About(null, null, order.providerKey().value(), null);
+        String account = Objects.requireNonNull(accounts.apply(order.provider()));
         try {
-            transactions.write(sql -> {
-                ReportedRefund told = ReportedRefund.of(result.outcome(), order.amount());
-                if (told != null) {
-                    var origin = new Origin(
-                            source.provider(),
-                            source.account(),
-                            Outflow.Source.of(source.kind()),
-                            Origin.Grade.HINT,
-                            true);
-                    var placed = new ReportedRefund(
-                            told.providerRefundId(), List.of(order.providerPaymentId()), told.amount(), told.status());
-                    EvidenceRule.count(sql, null, placed, origin, result.outcome());
-                }
-                return ObservationLog.append(sql, new NewObservation(source, about, result.outcome(), reply));
-            });
+            transactions.write(sql -> CallResults.storeOrphan(sql, account, order, result));
         } catch (DuplicateKeyException duplicate) {
             LOG.debug("the call result of {} was already stored", result.key());
         }

@@ -156,10 +156,8 @@ public final class FencedWrites {
         }
         ProviderOutcome current = history.lastOutcome();
         // For example, a worker stalled before its send, and the look-up gets no answer or finds a dashboard refund of
-        // the same
-        // amount. The fence keeps that worker from sending, so our own records are the answer, unless a report names a
-        // refund
-        // under this key. Begin-call then judges the dashboard's refund like any other.
+        // the same amount. The fence keeps that worker from sending, so our own records are the answer, unless a report
+        // names a refund under this key. Begin-call then judges the dashboard's refund like any other.
         if ((current instanceof Unknown || current instanceof Ambiguous)
                 && history.facts(refund.row).isLookUpOfUnsentRefund()
                 && observations.stream()
@@ -237,7 +235,7 @@ public final class FencedWrites {
         row.setMovedMinor(row.getAmountMinor());
         Origin origin = origin(refund, Origin.Grade.CURRENT, contract.isFailureFinal());
         if (contract.goesByDifference() && !refund.history().hasAnsweredSend()) {
-            origin = new Origin(origin.provider(), origin.account(), Outflow.Source.INFERRED, origin.grade(), true);
+            origin = refund.payment.origin(Outflow.Source.INFERRED, origin.grade(), true);
         }
         // Without keys there are no webhooks either. Only a later read shows a refund that was not visible yet, or one
         // that is cancelled.
@@ -300,12 +298,7 @@ public final class FencedWrites {
 
     private static Origin origin(LockedRefund refund, Origin.Grade grade, boolean failureIsFinal) {
         boolean send = refund.history().claims().getLast().call().kind() == NextAction.SEND;
-        return new Origin(
-                refund.row.getProvider(),
-                refund.row.getProviderAccount(),
-                send ? Outflow.Source.SEND : Outflow.Source.LOOKUP,
-                grade,
-                failureIsFinal);
+        return refund.payment.origin(send ? Outflow.Source.SEND : Outflow.Source.LOOKUP, grade, failureIsFinal);
     }
 
     /** A provider's code as it is stored. Our records and callers read {@code paid_another_way} as our own word. */

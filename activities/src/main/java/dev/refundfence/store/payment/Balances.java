@@ -7,6 +7,7 @@ import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 import static dev.refundfence.schema.Tables.SUSPECT_ANSWERS;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.core.Scope;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Cause;
 import dev.refundfence.rules.Outflow;
@@ -86,7 +87,12 @@ public final class Balances {
                 REFUND_JOBS.ID);
     }
 
-    public static Payment.At at(PaymentsRecord payment) {
+    /** The immutable part of the row. */
+    public static Payment payment(PaymentsRecord row) {
+        return new Payment(new Scope(row.getScope()), row.getPaymentId(), at(row), new Money(row.getCapturedMinor(), row.getCurrency()));
+    }
+
+    static Payment.At at(PaymentsRecord payment) {
         return new Payment.At(payment.getProvider(), payment.getProviderAccount(), payment.getProviderPaymentId());
     }
 

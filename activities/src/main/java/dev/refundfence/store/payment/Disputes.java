@@ -79,7 +79,7 @@ public final class Disputes {
                         == payment.sql
                                 .update(DISPUTE_REPORTS)
                                 .set(DISPUTE_REPORTS.EVENT_AT, event.reportedAt())
-                                .where(DisputeReports.ofStatus(Balances.at(payment.row), event.id(), Status.LOST))
+                                .where(DisputeReports.ofStatus(payment.at(), event.id(), Status.LOST))
                                 .and(DISPUTE_REPORTS
                                         .EVENT_AT
                                         .isNull()
@@ -98,13 +98,13 @@ public final class Disputes {
      * A repeat may be a second loss of the same dispute, so it puts a dismissed loss in doubt.
      */
     public static boolean storeCallersLoss(LockedPayment payment, String disputeId, Money lost) {
-        Payment.At at = Balances.at(payment.row);
+        Payment.At at = payment.at();
         var loss = new Dispute(OF_CALLER + disputeId, List.of(at.providerPaymentId()), Status.LOST, lost, null);
         if (DisputeReports.save(payment.sql, at, loss, false, DisputeReports.of(payment.sql, at, loss.id()))) {
             apply(payment, loss, List.of(), false);
             return true;
         }
-        var origin = new Origin(at.provider(), at.account(), Outflow.Source.CALLER, Origin.Grade.HINT, false);
+        Origin origin = payment.origin(Outflow.Source.CALLER, Origin.Grade.HINT, false);
         LockedOutflow outflow =
                 LockedOutflow.lockOrAdd(payment.sql, origin, Outflow.Kind.DISPUTE, reference(loss.id(), payment.row));
         Money booked = outflow.outflow().amount();
@@ -133,7 +133,7 @@ public final class Disputes {
         payment.sql
                 .update(DISPUTE_REPORTS)
                 .set(DISPUTE_REPORTS.CLOSED, true)
-                .where(DisputeReports.ofStatus(Balances.at(payment.row), disputeId, Status.OPEN))
+                .where(DisputeReports.ofStatus(payment.at(), disputeId, Status.OPEN))
                 .execute();
         updateOpen(payment);
     }
@@ -215,7 +215,7 @@ public final class Disputes {
     /** {@code earlier}: the dispute's reports before this one. */
     private static void apply(
             LockedPayment payment, Dispute dispute, List<DisputeReportsRecord> earlier, boolean shown) {
-        List<DisputeReportsRecord> reports = DisputeReports.of(payment.sql, Balances.at(payment.row), dispute.id());
+        List<DisputeReportsRecord> reports = DisputeReports.of(payment.sql, payment.at(), dispute.id());
         Status status = standing(reports);
         boolean changed = earlier.isEmpty() || standing(earlier) != status;
         boolean isResult = dispute.status() != Status.OPEN && !dispute.id().startsWith(OF_CALLER);
@@ -292,12 +292,7 @@ public final class Disputes {
         if (!is(deciding, Status.LOST) && !sql.fetchExists(OUTFLOWS, itsOutflow)) {
             return false;
         }
-        var origin = new Origin(
-                payment.getProvider(),
-                payment.getProviderAccount(),
-                ofCaller ? Outflow.Source.CALLER : Outflow.Source.EVENT,
-                Origin.Grade.CURRENT,
-                false);
+        Origin origin = locked.origin(ofCaller ? Outflow.Source.CALLER : Outflow.Source.EVENT, Origin.Grade.CURRENT, false);
         Money amount = DisputeReports.amount(deciding);
         LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.DISPUTE, reference);
         Outflow was = outflow.outflow();

@@ -2,6 +2,7 @@ package dev.refundfence.store.payment;
 
 import static dev.refundfence.schema.Tables.PAYMENTS;
 
+import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.store.database.PlainSql;
@@ -164,6 +165,15 @@ public final class LockedPayment {
             Transactions.beforeCommit(sql, payment::write);
             return payment;
         });
+    }
+
+    public Payment.At at() {
+        return Balances.at(row);
+    }
+
+    /** The origin of a report from this payment's account. */
+    public Origin origin(Outflow.Source source, Origin.Grade grade, boolean failureIsFinal) {
+        return new Origin(row.getProvider(), row.getProviderAccount(), source, grade, failureIsFinal);
     }
 
     /** The books as this transaction has left them so far. Those of a plain payment have most refunds only as a sum. */

@@ -2,6 +2,7 @@ package dev.refundfence.store.payment;
 
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.rules.Outflow;
+import dev.refundfence.store.evidence.NewObservation;
 
 /**
  * Where a report about an outflow comes from, and how much it proves.
@@ -20,9 +21,14 @@ public record Origin(String provider, String account, Outflow.Source source, Gra
         CURRENT
     }
 
-    /** The same origin, for something that it does not prove. */
-    public Origin asHint() {
-        return new Origin(provider, account, source, Grade.HINT, failureIsFinal);
+    /** The same origin with another grade. */
+    public Origin as(Grade other) {
+        return new Origin(provider, account, source, other, failureIsFinal);
+    }
+
+    /** How the evidence log stores a report of this origin. {@link NewObservation.Source} explains the parameters. */
+    public NewObservation.Source logged(String dedupKey, boolean verified) {
+        return new NewObservation.Source(provider, account, source.word(), dedupKey, verified);
     }
 
     /** The same origin with a more exact source. */

@@ -244,8 +244,7 @@ public final class Outflows {
      * case at once.
      */
     public static void compareTotal(LockedPayment payment, Origin origin, Money total) {
-        PaymentBooks books = payment.books();
-        if (books.unexplained(total.minor()) > 0 && !books.isDecided(total)) {
+        if (payment.books().hasUndecidedExcess(total)) {
             hint(payment, origin, new PaymentHint(List.of(), total));
             LockedOutflow excess = LockedOutflow.lockOrAdd(
                     payment.sql, origin, Outflow.Kind.UNEXPLAINED, payment.row.getProviderPaymentId());

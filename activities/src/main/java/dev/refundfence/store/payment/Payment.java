@@ -2,7 +2,10 @@ package dev.refundfence.store.payment;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.ProviderKey;
 import dev.refundfence.core.Scope;
+import dev.refundfence.provider.PaymentQuery;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A caller's captured payment. It never changes once registered.
@@ -32,5 +35,11 @@ public record Payment(Scope scope, String paymentId, At at, Money captured) {
             throw new IllegalArgumentException(
                     "captured_minor must be from 1 to " + Money.MAX_MINOR + ", not " + captured.minor());
         }
+    }
+
+    /** What its provider is asked about it. {@link PaymentQuery} explains the parameters. */
+    public PaymentQuery query(long amountMinor, @Nullable ProviderKey key, @Nullable Long knownRefundedMinor) {
+        var amount = new Money(amountMinor, captured.currency());
+        return new PaymentQuery(at.provider(), at.account(), at.providerPaymentId(), amount, key, knownRefundedMinor, captured);
     }
 }

@@ -50,7 +50,7 @@ public final class PaymentReads {
 
     /** Makes a read due. No money leaves the payment until a read has explained it, or operators have accepted its case. */
     public static void request(LockedPayment payment) {
-        insertRequest(payment.sql, Balances.at(payment.row));
+        insertRequest(payment.sql, payment.at());
         outdate(payment);
         schedule(payment);
         payment.recount();
@@ -112,7 +112,7 @@ public final class PaymentReads {
     public static void endRequest(LockedPayment payment) {
         if (payment.sql
                         .deleteFrom(READ_REQUESTS)
-                        .where(isOf(Balances.at(payment.row)))
+                        .where(isOf(payment.at()))
                         .execute()
                 > 0) {
             payment.recount();
@@ -156,7 +156,7 @@ public final class PaymentReads {
         }
         row.setReadDueAt(now.plus(Collections.max(List.of(lease, contract.longestCall()))));
         return Optional.of(
-                new Claim(Payments.StoredPayment.of(row).payment(), row.getReadVersion(), row.getReadDueAt()));
+                new Claim(Balances.payment(row), row.getReadVersion(), row.getReadDueAt()));
     }
 
     /** Ends a read whose refunds and disputes are stored already, and schedules the next one if any is needed. */
@@ -187,21 +187,8 @@ public final class PaymentReads {
 
     /** Counts what the provider's total has beyond our records, although its list does not name that money. */
     private static void countUnlisted(LockedPayment payment, @Nullable PaymentHint seen) {
-        PaymentBooks books = payment.books();
-        if (seen != null
-                && seen.refunded() != null
-                && books.unexplained(seen.refunded().minor()) > 0
-                && !books.isDecided(seen.refunded())) {
-            PaymentsRecord row = payment.row;
-            Outflows.hint(
-                    payment,
-                    new Origin(
-                            row.getProvider(),
-                            row.getProviderAccount(),
-                            Outflow.Source.LOOKUP,
-                            Origin.Grade.HINT,
-                            true),
-                    seen);
+        if (seen != null && payment.books().hasUndecidedExcess(seen.refunded())) {
+            Outflows.hint(payment, payment.origin(Outflow.Source.LOOKUP, Origin.Grade.HINT, true), seen);
         }
     }
 
@@ -257,7 +244,7 @@ public final class PaymentReads {
         int marked = payment.sql
                 .update(READ_REQUESTS)
                 .set(READ_REQUESTS.OVERDUE, true)
-                .where(isOf(Balances.at(payment.row)), READ_REQUESTS.OVERDUE.isFalse())
+                .where(isOf(payment.at()), READ_REQUESTS.OVERDUE.isFalse())
                 .execute();
         if (marked > 0) {
             payment.recount();

@@ -2,7 +2,6 @@ package dev.refundfence.store.payment;
 
 import static dev.refundfence.schema.Tables.PAYMENTS;
 
-import dev.refundfence.core.Money;
 import dev.refundfence.core.Scope;
 import dev.refundfence.refund.PaymentRefusal;
 import dev.refundfence.rules.Outflow;
@@ -53,11 +52,7 @@ public final class Payments {
         /** The payment and its balance as that row has them. */
         public static StoredPayment of(PaymentsRecord row) {
             return new StoredPayment(
-                    new Payment(
-                            new Scope(row.getScope()),
-                            row.getPaymentId(),
-                            new Payment.At(row.getProvider(), row.getProviderAccount(), row.getProviderPaymentId()),
-                            new Money(row.getCapturedMinor(), row.getCurrency())),
+                    Balances.payment(row),
                     row.getReservedMinor(),
                     row.getRefundedMinor(),
                     row.getOutsideMinor(),
@@ -117,9 +112,7 @@ public final class Payments {
                 .read(sql -> sql.select(PAYMENTS.PAYMENT_ID)
                         .from(PAYMENTS)
                         .where(PAYMENTS.SCOPE.eq(payment.scope().value()))
-                        .and(PAYMENTS.PROVIDER.eq(payment.at().provider()))
-                        .and(PAYMENTS.PROVIDER_ACCOUNT.eq(payment.at().account()))
-                        .and(PAYMENTS.PROVIDER_PAYMENT_ID.eq(payment.at().providerPaymentId()))
+                        .and(Balances.is(payment.at()))
                         .fetchOptional(PAYMENTS.PAYMENT_ID))
                 .orElse(null);
     }

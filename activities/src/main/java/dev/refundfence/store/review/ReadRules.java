@@ -2,7 +2,6 @@ package dev.refundfence.store.review;
 
 import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 
-import dev.refundfence.core.Money;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
@@ -11,8 +10,8 @@ import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.rules.DifferenceRules;
 import dev.refundfence.rules.Outflow.Kind;
-import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.store.job.UnplacedRefunds;
+import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
 import dev.refundfence.store.review.ResolutionAnswer.Refused;
 import java.time.Instant;
@@ -31,16 +30,9 @@ record ReadRules(Situation situation, ProviderContract contract) {
     /** What the provider must be asked before this resolution; null if nothing. A send is preceded by its own read. */
     @Nullable
     PaymentQuery query(Resolution resolution, boolean isApproval) {
-        PaymentsRecord payment = situation.payment();
+        long amountMinor = situation.job() == null ? 0 : situation.ordered().minor();
         return needsRead(resolution, isApproval) && contract.showsOutflows()
-                ? new PaymentQuery(
-                        payment.getProvider(),
-                        payment.getProviderAccount(),
-                        payment.getProviderPaymentId(),
-                        situation.job() == null ? new Money(0, payment.getCurrency()) : situation.ordered(),
-                        null,
-                        null,
-                        new Money(payment.getCapturedMinor(), payment.getCurrency()))
+                ? Balances.payment(situation.payment()).query(amountMinor, null, null)
                 : null;
     }
 

@@ -13,7 +13,6 @@ import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.OutflowStatus;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.rules.RefundPolicy;
-import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.schema.tables.records.ReviewResolutionsRecord;
 import dev.refundfence.store.database.DatabaseClock;
@@ -267,9 +266,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
     }
 
     private Origin origin() {
-        PaymentsRecord payment = rules.situation().payment();
-        return new Origin(
-                payment.getProvider(), payment.getProviderAccount(), Outflow.Source.OPERATOR, Origin.Grade.HINT, true);
+        return payment().origin(Outflow.Source.OPERATOR, Origin.Grade.HINT, true);
     }
 
     private LockedPayment payment() {
