@@ -3,9 +3,7 @@ package dev.refundfence.activity;
 import static dev.refundfence.provider.ProviderOutcome.Unknown.NO_WAY;
 
 import dev.refundfence.provider.CallOrder;
-import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.Listing;
-import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.Way;
@@ -25,9 +23,7 @@ import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.PaymentReads;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /** Looks outflows up by any way that the contract has, and makes the due reads of payments. No lock or database connection is held during a call. Thread-safe. */
 public final class OutflowCalls {
@@ -54,7 +50,7 @@ public final class OutflowCalls {
             return Duration.ZERO;
         }
         PaymentRead read =
-                new PaymentReader(providers, inbox).read(claim.payment().query(0, null, null)).read();
+                read(claim.payment()).read();
         reads.conclude(claim, read, contract);
         return read instanceof PaymentRead.NoAnswer missing ? restAfter(missing.notSent()) : Duration.ZERO;
     }
@@ -74,18 +70,8 @@ public final class OutflowCalls {
         ProviderContract contract = gateway.contract();
         Outflow outflow = claim.outflow();
         Payment payment = claim.payment();
-        if (outflow.kind() != Outflow.Kind.REFUND) {
-            // A list explains a total, but shows no dispute, which a hint without an amount may be about.
-            boolean isTotal = outflow.kind() == Outflow.Kind.UNEXPLAINED && outflow.amount() != null;
-            return payment != null
-                            && (isTotal
-                                    ? contract.showsOutflows()
-                                    : contract.terms().readsPayment())
-                    ? read(gateway, claim, payment)
-                    : unshown(claim, NO_WAY, contract);
-        }
-        if (contract.goesByDifference() && payment != null) {
-            return readTotal(claim, payment, contract);
+        if (outflow.kind() != Outflow.Kind.REFUND || (contract.goesByDifference() && payment != null)) {
+            return payment != null && showsOutflow(contract, outflow) ? read(claim, payment, contract) : unshown(claim, NO_WAY, contract);
         }
         ProviderResult result = find(gateway, claim);
         if (payment != null) {
@@ -116,14 +102,26 @@ public final class OutflowCalls {
         return Duration.ZERO;
     }
 
-    private Duration readTotal(Claim claim, Payment payment, ProviderContract contract) {
-        PaymentRead read =
-                new PaymentReader(providers, inbox).read(payment.query(0, null, null)).read();
-        if (read instanceof PaymentRead.NoAnswer missing) {
+    /** Whether a read of its payment can show the outflow. A list of refunds explains a total, but shows no dispute. */
+    private static boolean showsOutflow(ProviderContract contract, Outflow outflow) {
+        return switch (outflow.kind()) {
+            case REFUND -> contract.goesByDifference();
+            case UNEXPLAINED -> outflow.amount() != null ? contract.showsOutflows() : contract.terms().readsPayment();
+            case DISPUTE, TRANSFER -> contract.terms().readsPayment();
+        };
+    }
+
+    private Duration read(Claim claim, Payment payment, ProviderContract contract) {
+        PaymentResult result = read(payment);
+        if (result.read() instanceof PaymentRead.NoAnswer missing) {
             return unshown(claim, missing.notSent(), contract);
         }
-        lookUps.writeTotal(claim, Objects.requireNonNull(((PaymentRead.Shown) read).total()), contract);
+        lookUps.writeRead(claim, result, contract);
         return Duration.ZERO;
+    }
+
+    private PaymentResult read(Payment payment) {
+        return new PaymentReader(providers, inbox).read(payment.query(0, null, null));
     }
 
     private Duration unshown(Claim claim, ProviderOutcome outcome, ProviderContract contract) {
@@ -169,47 +167,7 @@ public final class OutflowCalls {
                 List.of(new ProviderEvent(told.providerRefundId(), about, any -> ours.outcome(), ours.reply(), told)));
     }
 
-    /** Reads the payment, which shows its disputes and explains its total. */
-    private Duration read(ProviderGateway gateway, Claim claim, Payment payment) {
-        ProviderContract contract = gateway.contract();
-        PaymentResult result = new PaymentReader(providers, inbox).read(payment.query(0, null, null));
-        if (!(result.read() instanceof PaymentRead.Shown shown)) {
-            return unshown(claim, ((PaymentRead.NoAnswer) result.read()).notSent(), contract);
-        }
-        Outflow outflow = claim.outflow();
-        boolean explained = shown.refunds() == PaymentRead.Refunds.EXPLAINED
-                && namesItsMoney(result, outflow, payment.at().providerPaymentId());
-        Optional<ReportedRefund.Status> status = outflow.kind() == Outflow.Kind.UNEXPLAINED
-                ? Optional.of(ReportedRefund.Status.FAILED).filter(noMoreMoney -> explained)
-                : result.disputes().stream()
-                        .filter(dispute -> dispute.id().equals(outflow.reference()))
-                        .map(dispute -> dispute.status().ofMoney())
-                        .findFirst();
-        status.ifPresentOrElse(
-                found -> lookUps.writeStatus(claim, found, contract),
-                () -> lookUps.writeUnshown(claim, new ProviderOutcome.NotFound("in the payment"), contract));
-        return Duration.ZERO;
-    }
-
-    /** A provider that says "the customer has it", and then shows nothing or only something else, has not explained itself. */
-    private static boolean namesItsMoney(PaymentResult read, Outflow unexplained, String providerPaymentId) {
-        if (unexplained.source() != Outflow.Source.BANK) {
-            return unexplained.amount() != null
-                    || read.refunds().stream().anyMatch(OutflowCalls::mayHavePaid)
-                    || !read.disputes().isEmpty();
-        }
-        Predicate<String> awaits =
-                id -> unexplained.reference().equals(Outflow.unexplainedReference(providerPaymentId, id));
-        return read.disputes().stream()
-                .anyMatch(dispute -> awaits.test(dispute.id())
-                        || (awaits.test(PaymentHint.ANY_DISPUTE) && dispute.status() != Dispute.Status.WON));
-    }
-
     private static boolean shows(ProviderEvent event, Outflow outflow) {
         return event.refund() != null && event.refund().providerRefundId().equals(outflow.reference());
-    }
-
-    private static boolean mayHavePaid(ProviderEvent listed) {
-        return listed.refund() == null || listed.refund().status() != ReportedRefund.Status.FAILED;
     }
 }

@@ -1,17 +1,19 @@
 package dev.refundfence.store.inbox;
 
-import static dev.refundfence.schema.Tables.OUTFLOWS;
-import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.PaymentHint;
+import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderGateway.PaymentResult;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Backoff;
 import dev.refundfence.rules.DifferenceRules;
@@ -33,7 +35,6 @@ import dev.refundfence.store.payment.Origin;
 import dev.refundfence.store.payment.Outflows;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.PaymentReads;
-import dev.refundfence.store.payment.Payments;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -42,7 +43,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
-import org.jooq.DSLContext;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -73,13 +74,13 @@ public final class OutflowLookUps {
      * The right to look one outflow up and to write the result.
      *
      * @param attempt the fencing token
+     * @param origin of what the look-up shows, while the claim is the newest
      * @param payment null while it is not known or not registered
      * @param order of the refund that it pays; null if it pays none
      */
     public record Claim(
             Outflow outflow,
-            long attempt,
-            @Nullable Payment payment,
+            long attempt, Origin origin, @Nullable Payment payment,
             @Nullable CallOrder order) {}
 
     /** Claims a look-up that the dispatcher has admitted. Empty if it is no longer due, or if an open refund's own claims poll it. */
@@ -103,15 +104,11 @@ public final class OutflowLookUps {
             if (polled) {
                 return TransactionResult.commit(Optional.empty());
             }
-            Payment payment = row.getScope() == null
-                    ? null
-                    : Payments.StoredPayment.of(
-                                    sql.fetchSingle(PAYMENTS, Balances.is(row.getScope(), row.getPaymentId())))
-                            .payment();
-            CallOrder order = job == null || payment == null
-                    ? null
-                    : Jobs.order(job, payment.at().providerPaymentId());
-            return TransactionResult.commit(Optional.of(new Claim(locked.outflow(), row.getAttempt(), payment, order)));
+            LockedPayment owner = locked.payment();
+            Payment payment = owner == null ? null : Balances.payment(owner.row);
+            CallOrder order = job == null || owner == null ? null : Jobs.order(job, owner.row.getProviderPaymentId());
+            var origin = new Origin(row.getProvider(), row.getProviderAccount(), Outflow.Source.LOOKUP, Origin.Grade.CURRENT, contract.isFailureFinal());
+            return TransactionResult.commit(Optional.of(new Claim(locked.outflow(), row.getAttempt(), origin, payment, order)));
         });
     }
 
@@ -123,22 +120,20 @@ public final class OutflowLookUps {
     public void writeShown(Claim claim, ProviderEvent shown, ProviderContract contract) {
         ReportedRefund told = Objects.requireNonNull(shown.refund());
         transactions.write(sql -> {
-            OutflowsRecord seen =
-                    sql.fetchSingle(OUTFLOWS, OUTFLOWS.ID.eq(claim.outflow().id()));
-            LockedRefund refund = EvidenceInbox.lockRefund(sql, origin(seen, true, contract), shown.about());
+            LockedRefund refund = EvidenceInbox.lockRefund(sql, claim.origin(), shown.about());
             if (refund != null) {
                 OrphanMatcher.matchAll(refund, told.providerRefundId());
             }
-            LockedOutflow outflow = LockedOutflow.lock(sql, seen.getId());
+            LockedOutflow outflow = LockedOutflow.lock(sql, claim.outflow().id());
             boolean newest = outflow.row().getAttempt() == claim.attempt();
-            if (told.status() == ReportedRefund.Status.FAILED && refund != null && mayPayAgain(refund, contract)) {
+            if (told.status() == Status.FAILED && refund != null && mayPayAgain(refund, contract)) {
                 if (newest) {
                     conclude(outflow, outflow.outflow().status(), null, contract);
                     outflow.save();
                 }
                 return true;
             }
-            Origin origin = origin(seen, newest, contract);
+            Origin origin = newest ? claim.origin() : claim.origin().as(Origin.Grade.PROOF);
             Outflow before = outflow.outflow();
             outflow.learn(told, origin, refund == null ? null : refund.row);
             if (newest) {
@@ -154,20 +149,21 @@ public final class OutflowLookUps {
             EvidenceRule.save(sql, refund, outflow, code);
             boolean changed = !before.money().equals(outflow.outflow().money());
             PaymentHint hint = shown.reply().hint();
-            if (outflow.row().getScope() != null && contract.terms().readsPayment()) {
-                lookForHiddenMoney(sql, outflow.row(), changed && refund == null, hint);
+            LockedPayment payment = outflow.payment();
+            if (payment != null && contract.terms().readsPayment()) {
+                lookForHiddenMoney(payment, before.id(), changed && refund == null, hint);
             }
             // A poll that shows nothing new is not kept: it would reopen a review each time.
             var source = origin.logged("outflow/" + UUID.randomUUID(), refund != null);
             if (refund != null && changed) {
                 EvidenceInbox.apply(refund, source, shown);
-                if (told.status() == ReportedRefund.Status.FAILED
+                if (told.status() == Status.FAILED
                         && contract.terms().readsPayment()) {
                     // Somebody may now pay it another way, so find out first whether it failed because of other money.
                     var unknown = new PaymentHint(List.of(), new Money(0, refund.row.getCurrency()));
                     Outflows.hint(refund.payment, origin, Objects.requireNonNullElse(hint, unknown));
                 }
-            } else if (changed && outflow.row().getScope() != null) {
+            } else if (changed && payment != null) {
                 // Nothing is kept about other payments' refunds beyond their first report.
                 EvidenceInbox.appendUnmatched(sql, source, shown);
             }
@@ -180,16 +176,15 @@ public final class OutflowLookUps {
      * replace another that has come back, and if only one of the two is reported, the provider's total hides the other.
      */
     private static void lookForHiddenMoney(
-            DSLContext sql, OutflowsRecord row, boolean isNewsFromOutside, @Nullable PaymentHint seen) {
+            LockedPayment payment, long outflowId, boolean isNewsFromOutside, @Nullable PaymentHint seen) {
         Money total = seen == null ? null : seen.refunded();
         if (total == null && !isNewsFromOutside) {
             return;
         }
-        LockedPayment payment = LockedPayment.lockExisting(sql, row.getScope(), row.getPaymentId());
         PaymentBooks books = payment.allBooks();
         boolean mayReplaceAnother = isNewsFromOutside
                 && books.outflows().stream()
-                        .anyMatch(other -> other.id() == row.getId()
+                        .anyMatch(other -> other.id() == outflowId
                                 ? !other.counts()
                                 : other.kind() == Outflow.Kind.REFUND && other.isConfirmed());
         if (mayReplaceAnother
@@ -210,38 +205,57 @@ public final class OutflowLookUps {
                         .isPresent();
     }
 
-    /** Ends a look-up of a dispute or of unexplained money, which has shown this status. */
-    public void writeStatus(Claim claim, ReportedRefund.Status shown, ProviderContract contract) {
-        write(
-                claim,
-                null,
-                contract,
-                outflow -> outflow.outflow().status().shown(shown, false, contract, outflow.now()));
+    /** Ends the look-up of an outflow that only a read of its payment can show. {@code result} must have shown the payment. */
+    public void writeRead(Claim claim, PaymentResult result, ProviderContract contract) {
+        Outflow outflow = claim.outflow();
+        var shown = (PaymentRead.Shown) result.read();
+        write(claim, null, contract, locked -> {
+            LockedPayment payment = Objects.requireNonNull(locked.payment());
+            if (outflow.kind() == Outflow.Kind.REFUND) {
+                return afterTotal(locked, Objects.requireNonNull(shown.total()), payment.books(), contract);
+            }
+            // Money that the read explains counts under its own name now, so the unexplained outflow is reversed.
+            Optional<Status> found = outflow.kind() == Outflow.Kind.UNEXPLAINED
+                    ? Optional.of(Status.FAILED).filter(reversed -> shown.refunds() == PaymentRead.Refunds.EXPLAINED
+                            && namesItsMoney(result, outflow, payment.row.getProviderPaymentId()))
+                    : result.disputes().stream()
+                            .filter(dispute -> dispute.id().equals(outflow.reference()))
+                            .map(dispute -> dispute.status().ofMoney())
+                            .findFirst();
+            OutflowStatus status = locked.outflow().status();
+            return found.map(now -> status.shown(now, false, contract, locked.now()))
+                    .orElseGet(() -> status.notFound(outflow.source().isRefutable(), contract, locked.now()));
+        });
     }
 
-    /** Ends a look-up at a provider without keys. A total that covers our records proves each refund in them, and a lower one doubts each. */
-    public void writeTotal(Claim claim, RefundedTotal total, ProviderContract contract) {
-        Payment of = Objects.requireNonNull(claim.payment());
-        PaymentBooks books = transactions.read(
-                sql -> Objects.requireNonNull(LockedPayment.lock(sql, of.at())).books());
+    /** For example, a send is refused as "already refunded". A read that lists no refund and no dispute does not explain that. */
+    private static boolean namesItsMoney(PaymentResult read, Outflow unexplained, String providerPaymentId) {
+        if (unexplained.source() != Outflow.Source.BANK) {
+            return unexplained.amount() != null
+                    || read.refunds().stream().anyMatch(listed -> listed.refund() == null || listed.refund().status() != Status.FAILED)
+                    || !read.disputes().isEmpty();
+        }
+        Predicate<String> awaits = id -> unexplained.reference().equals(Outflow.unexplainedReference(providerPaymentId, id));
+        return read.disputes().stream()
+                .anyMatch(dispute -> awaits.test(dispute.id())
+                        || (awaits.test(PaymentHint.ANY_DISPUTE) && dispute.status() != Dispute.Status.WON));
+    }
+
+    /** At a provider without keys, a total that covers our records proves each refund in them. A lower total puts each in doubt. */
+    private static OutflowStatus afterTotal(LockedOutflow locked, RefundedTotal total, PaymentBooks books, ProviderContract contract) {
+        Outflow outflow = locked.outflow();
+        OutflowStatus status = outflow.status();
         long booked = DifferenceRules.booked(books);
         boolean isSettled = !books.isTurnTaken() && !total.pending();
-        Outflow outflow = claim.outflow();
-        write(claim, null, contract, locked -> {
-            OutflowStatus status = locked.outflow().status();
-            if (total.listed().containsKey(outflow.reference())
-                    || (isSettled && outflow.isConfirmed() && total.minor() >= booked)) {
-                return status.shown(ReportedRefund.Status.SUCCEEDED, true, contract, locked.now());
-            }
-            // A file's line is no further money if our records account for the whole total.
-            if (isSettled && !outflow.isConfirmed() && total.minor() == booked) {
-                return status.notFound(outflow.source().isRefutable(), contract, locked.now());
-            }
-            return (isSettled && outflow.isConfirmed()
-                            ? status.hinted(ReportedRefund.Status.UNKNOWN, false, true, locked.now())
-                            : status)
-                    .unanswered(contract, locked.now());
-        });
+        if (total.listed().containsKey(outflow.reference()) || (isSettled && outflow.isConfirmed() && total.minor() >= booked)) {
+            return status.shown(Status.SUCCEEDED, true, contract, locked.now());
+        }
+        // A file's line is no further money if our records account for the whole total.
+        if (isSettled && !outflow.isConfirmed() && total.minor() == booked) {
+            return status.notFound(outflow.source().isRefutable(), contract, locked.now());
+        }
+        return (isSettled && outflow.isConfirmed() ? status.hinted(Status.UNKNOWN, false, true, locked.now()) : status)
+                .unanswered(contract, locked.now());
     }
 
     /** Ends a look-up that has shown an entry which is probably no refund. */
@@ -256,7 +270,7 @@ public final class OutflowLookUps {
             // A look-up by our key may have found another refund.
             if (outcome instanceof ProviderOutcome.Failed failed
                     && outflow.reference().equals(failed.providerRefundId())) {
-                return outflow.status().shown(ReportedRefund.Status.FAILED, true, contract, locked.now());
+                return outflow.status().shown(Status.FAILED, true, contract, locked.now());
             }
             return outcome instanceof ProviderOutcome.NotFound
                     ? outflow.status().notFound(outflow.source().isRefutable(), contract, locked.now())
@@ -311,14 +325,5 @@ public final class OutflowLookUps {
                 pointless || staysOrphan || givenUp
                         ? null
                         : Backoff.atLeastAsAsked(status.pause(countedAt, contract, outflow.now()), unshown));
-    }
-
-    private static Origin origin(OutflowsRecord row, boolean current, ProviderContract contract) {
-        return new Origin(
-                row.getProvider(),
-                row.getProviderAccount(),
-                Outflow.Source.LOOKUP,
-                current ? Origin.Grade.CURRENT : Origin.Grade.PROOF,
-                contract.isFailureFinal());
     }
 }
