@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -113,12 +114,12 @@ public record RefundFacts(
         return !calls.isEmpty() && calls.getLast().stopReason() == StopReason.NO_LOOK_UP;
     }
 
-    /** Whether a look-up began at this time or later. */
-    public boolean isLookedUpSince(Instant time) {
-        return calls.stream()
-                .anyMatch(call -> call.kind() == NextAction.RECONCILE
-                        && call.calledAt() != null
-                        && !call.begun().isBefore(time));
+    /** Whether a send got no answer, and no look-up has begun since that send can have arrived. {@code arrivesBy} takes its start. */
+    public boolean lacksLookUp(UnaryOperator<Instant> arrivesBy) {
+        return lastUnansweredSendAt()
+                .map(arrivesBy)
+                .filter(arrived -> calls.stream().noneMatch(call -> call.kind() == NextAction.RECONCILE && call.calledAt() != null && !call.begun().isBefore(arrived)))
+                .isPresent();
     }
 
     /** Whether a look-up that began at this time or later has got an answer. */

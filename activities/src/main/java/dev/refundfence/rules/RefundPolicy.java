@@ -354,9 +354,7 @@ public final class RefundPolicy {
         Duration maxInFlight = contract.timeLimits().maxInFlight();
         boolean mayArriveUnseen = contract.lookup().findsWithoutId()
                 && !facts.hasNoLookUp()
-                && facts.lastUnansweredSendAt()
-                        .filter(sent -> !facts.isLookedUpSince(sent.plus(maxInFlight)))
-                        .isPresent();
+                && facts.lacksLookUp(sent -> sent.plus(maxInFlight));
         return mayArriveUnseen
                 ? reconcile(
                         Backoff.longer(Backoff.FIRST, remainingInFlight()), text + ", but the request may still arrive")

@@ -30,7 +30,7 @@ final class History {
 
     /** An observation with only the fields that the rules read. */
     static Observation observation(ProviderOutcome outcome, boolean verified, Instant at) {
-        return new Observation(0, "lookup", null, outcome, verified, at);
+        return new Observation(0, "lookup", null, outcome, outcome.namedRefundId(), verified);
     }
 
     List<Call> calls() {

@@ -1,7 +1,6 @@
 package dev.refundfence.store.evidence;
 
 import dev.refundfence.provider.ProviderOutcome;
-import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  * @param outcome what it says
  * @param providerRefundId the provider's refund that it is about; null if it names none
  * @param verified whether it is authentic and enough, by the contract, as proof
- * @param receivedAt when it was stored, by the database's clock
  */
 public record Observation(
         long id,
@@ -21,17 +19,4 @@ public record Observation(
         @Nullable Long attempt,
         ProviderOutcome outcome,
         @Nullable String providerRefundId,
-        boolean verified,
-        Instant receivedAt) {
-
-    /** About the refund that its outcome names. */
-    public Observation(
-            long id,
-            String kind,
-            @Nullable Long attempt,
-            ProviderOutcome outcome,
-            boolean verified,
-            Instant receivedAt) {
-        this(id, kind, attempt, outcome, outcome.namedRefundId(), verified, receivedAt);
-    }
-}
+        boolean verified) {}

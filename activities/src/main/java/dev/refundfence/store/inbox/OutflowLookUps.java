@@ -198,8 +198,7 @@ public final class OutflowLookUps {
     private static boolean mayPayAgain(LockedRefund refund, ProviderContract contract) {
         return !contract.isFailureFinal()
                 && refund.state() == RefundState.SUCCEEDED
-                && refund.history()
-                        .facts(refund.row)
+                && refund.facts()
                         .lastUnansweredSendAt()
                         .filter(sent -> refund.now().isBefore(sent.plus(contract.margin())))
                         .isPresent();

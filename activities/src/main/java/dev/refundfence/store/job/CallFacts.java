@@ -37,7 +37,7 @@ final class CallFacts {
             long readVersion) {
         RefundJobsRecord row = refund.row;
         RefundHistory history = refund.history();
-        RefundFacts facts = history.facts(row);
+        RefundFacts facts = history.facts();
         RefundFacts.Call claim = history.claims().getLast().call();
         boolean isSend = claim.kind() == NextAction.SEND;
         return new SendFacts(

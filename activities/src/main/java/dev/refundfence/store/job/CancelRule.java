@@ -17,7 +17,7 @@ public final class CancelRule {
         return refund.state() == RefundState.READY
                 && refund.row.getFirstSentAt() == null
                 && !EvidenceRule.hasUnreadProof(refund)
-                && refund.history().trust(refund.row).allowsCancel();
+                && refund.facts().trust().allowsCancel();
     }
 
     /** Closes a refund that {@link #allows} it. */
@@ -29,7 +29,7 @@ public final class CancelRule {
     public static boolean remember(LockedRefund refund) {
         if (refund.state().isClosed()
                 || refund.row.getFirstSentAt() != null
-                || refund.history().trust(refund.row).allowsCancel()) {
+                || refund.facts().trust().allowsCancel()) {
             return false;
         }
         refund.row.setCancelRequested(true);

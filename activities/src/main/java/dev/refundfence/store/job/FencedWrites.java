@@ -102,7 +102,7 @@ public final class FencedWrites {
         ProviderContract contract = contract(refund);
         refund.row.setNotBefore(notBefore(refund, contract));
         Decision decision = policy.decide(refund, contract);
-        if (RefundPolicy.endsDoubt(refund.history().facts(refund.row), contract)) {
+        if (RefundPolicy.endsDoubt(refund.facts(), contract)) {
             refund.history().database().clear(refund.row);
         }
         String decided = apply(refund, decision, contract);
@@ -136,7 +136,7 @@ public final class FencedWrites {
 
     static Decision decide(LockedRefund refund, ProviderContract contract) {
         RefundHistory history = refund.history();
-        return RefundPolicy.decide(history.facts(refund.row), outcome(refund, contract), contract, history.now());
+        return RefundPolicy.decide(history.facts(), outcome(refund, contract), contract, history.now());
     }
 
     /** All evidence in one outcome, without the hints that their outflows' look-ups have refuted. */
@@ -159,7 +159,7 @@ public final class FencedWrites {
         // the same amount. The fence keeps that worker from sending, so our own records are the answer, unless a report
         // names a refund under this key. Begin-call then judges the dashboard's refund like any other.
         if ((current instanceof Unknown || current instanceof Ambiguous)
-                && history.facts(refund.row).isLookUpOfUnsentRefund()
+                && history.facts().isLookUpOfUnsentRefund()
                 && observations.stream()
                         .allMatch(seen -> seen.providerRefundId() == null || seen.outcome() instanceof Ambiguous)) {
             current = new ProviderOutcome.NotFound("our records");
@@ -240,7 +240,7 @@ public final class FencedWrites {
         // Without keys there are no webhooks either. Only a later read shows a refund that was not visible yet, or one
         // that is cancelled.
         boolean watched = contract.goesByDifference();
-        boolean mayBeReplayed = refund.history().facts(row).maySuccessBeReplayed();
+        boolean mayBeReplayed = refund.facts().maySuccessBeReplayed();
         if (!mayBeReplayed
                 && !watched
                 && refund.outflows().isEmpty()

@@ -8,6 +8,7 @@ import dev.refundfence.core.Sha256;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Hold;
 import dev.refundfence.rules.SendRules;
+import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.schema.tables.records.ReviewResolutionsRecord;
 import dev.refundfence.store.database.DatabaseClock;
@@ -41,16 +42,16 @@ public final class Holds {
 
     /** Whether the refund needs an approval and has none for its present {@link #digest}. */
     public static boolean lacksApproval(LockedRefund refund) {
-        return lacksApproval(refund.sql, refund.row, refund.history());
+        return lacksApproval(refund.sql, refund.row, refund.payment.row);
     }
 
     /** The same for a refund that need not be locked. */
-    public static boolean lacksApproval(DSLContext sql, RefundJobsRecord row, RefundHistory history) {
+    public static boolean lacksApproval(DSLContext sql, RefundJobsRecord row, PaymentsRecord payment) {
         return row.getApprovalRequired()
                 && !sql.fetchExists(
                         REVIEW_RESOLUTIONS,
                         REVIEW_RESOLUTIONS.JOB_ID.eq(row.getId()),
-                        REVIEW_RESOLUTIONS.REQUEST_HASH.eq(digest(row, history.providerPaymentId())),
+                        REVIEW_RESOLUTIONS.REQUEST_HASH.eq(digest(row, payment.getProviderPaymentId())),
                         Balances.IS_APPROVED_SEND);
     }
 
@@ -143,7 +144,7 @@ public final class Holds {
         if (NextAction.of(row.getNextAction()) != NextAction.SEND) {
             return null;
         }
-        if (SendRules.isHeldForWebhookGap(refund.history().facts(row))) {
+        if (SendRules.isHeldForWebhookGap(refund.facts())) {
             return Hold.WEBHOOK_GAP;
         }
         // A remembered cancel waits for a claim to carry it out.
@@ -154,7 +155,7 @@ public final class Holds {
         boolean disputed = Disputes.isDisputed(refund.payment.row);
         // Every claim asks, and most are spared the books.
         return lacksApproval || disputed || refund.history().hasOtherRefunds()
-                ? SendRules.hold(refund.books(), row.getId(), refund.history().facts(row), lacksApproval, disputed)
+                ? SendRules.hold(refund.books(), row.getId(), refund.facts(), lacksApproval, disputed)
                 : null;
     }
 

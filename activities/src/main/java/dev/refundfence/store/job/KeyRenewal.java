@@ -32,7 +32,7 @@ final class KeyRenewal {
     private static boolean isUsedUp(LockedRefund refund) {
         RefundHistory history = refund.history();
         return history.hasFailedForNow()
-                || (history.facts(refund.row).everySendWasDeclined()
+                || (history.facts().everySendWasDeclined()
                         && history.ofPresentKey().stream()
                                 .anyMatch(reply -> reply.outcome() instanceof ProviderOutcome.Declined declined
                                         && declined.replayed()));
@@ -40,7 +40,7 @@ final class KeyRenewal {
 
     private static boolean mayBePaid(LockedRefund refund) {
         RefundJobsRecord row = refund.row;
-        return refund.history().trust(row).mayHaveLostSend()
+        return refund.facts().trust().mayHaveLostSend()
                 || !refund.history().unread().isEmpty()
                 || refund.outflows().stream().anyMatch(Outflow::counts);
     }

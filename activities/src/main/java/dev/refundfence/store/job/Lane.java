@@ -55,7 +55,7 @@ public enum Lane {
             return LOOK_UP;
         }
         if (NextAction.of(row.getNextAction()) == NextAction.SEND) {
-            if (refund.history().mayPresentKeyHavePaid(row)) {
+            if (refund.history().mayPresentKeyHavePaid()) {
                 return RESEND;
             }
             return row.getBulk() && !row.getCancelRequested() ? BULK : SINGLE;

@@ -11,6 +11,7 @@ import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.PaymentBooks;
+import dev.refundfence.rules.RefundFacts;
 import dev.refundfence.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.PausePoint;
@@ -137,6 +138,11 @@ public final class LockedRefund {
             }
         }
         return history;
+    }
+
+    /** What the rules know about its claims, with the row as it is now. */
+    public RefundFacts facts() {
+        return history().facts();
     }
 
     /** Its payment's books, which have this refund by itself. */

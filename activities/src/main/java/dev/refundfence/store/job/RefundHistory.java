@@ -6,7 +6,6 @@ import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Attempt;
 import dev.refundfence.rules.Cause;
-import dev.refundfence.rules.DatabaseTrust;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.rules.RefundFacts;
 import dev.refundfence.rules.SendRules;
@@ -39,8 +38,9 @@ import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that a decision needs besides the refund's row, read in one statement after the row is locked.
+ * A refund with all else that a decision about it needs, read in one statement after the row is locked.
  *
+ * @param row the refund. If it is locked, its changes in this transaction show here
  * @param now the database's time
  * @param hasOtherRefunds whether the payment has other refunds that are not {@code summed}
  * @param hasOutflows whether the payment has an outflow that pays this refund or none
@@ -55,8 +55,7 @@ import org.jspecify.annotations.Nullable;
  *     {@link EvidenceRule}
  */
 public record RefundHistory(
-        Instant now,
-        String providerPaymentId,
+        RefundJobsRecord row, Instant now,
         boolean hasOtherRefunds,
         boolean hasOutflows,
         boolean hasUnplacedAlike,
@@ -72,7 +71,7 @@ public record RefundHistory(
 
     // One row for each claim and each observation.
     private static final String QUERY = "SELECT " + LostCommits.COLUMNS + """
-            UTC_TIMESTAMP(6) AS db_now, p.provider_payment_id,
+            UTC_TIMESTAMP(6) AS db_now,
                 EXISTS (SELECT 1 FROM refund_jobs j FORCE INDEX (ix_refund_jobs_payment)
                     WHERE j.scope = p.scope AND j.payment_id = p.payment_id AND j.summed = FALSE AND j.id <> ?) AS other_refunds,
                 EXISTS (SELECT 1 FROM outflows f FORCE INDEX (ix_outflows_payment)
@@ -85,7 +84,7 @@ public record RefundHistory(
                 IF(s.sends_paused, COALESCE(s.pause_reason, 'sends_paused'), NULL) AS pause,
                 a.attempt, a.claim_id, a.kind, a.claimed_at, a.called_at, a.stop_reason, a.detail, a.retry_after_ms,
                 a.outcome AS call_outcome, a.refunded_minor, a.ended_as, o.id, o.dedup_key, o.kind AS source, o.attempt AS reply_to, o.outcome, o.provider_refund_id, o.detail AS words,
-                o.provider_key, o.review_reason, o.replayed, o.verified, o.received_at, u.since
+                o.provider_key, o.review_reason, o.replayed, o.verified, u.since
             FROM payments p
             LEFT JOIN provider_controls s ON s.provider = p.provider
             LEFT JOIN database_identity i ON i.id = 1
@@ -139,8 +138,7 @@ public record RefundHistory(
 
     private static RefundHistory of(ResultSet rows, Witnesses witnesses, RefundJobsRecord job) throws SQLException {
         RefundHistory history = new RefundHistory(
-                rows.getTimestamp("db_now").toInstant(),
-                rows.getString("provider_payment_id"),
+                job, rows.getTimestamp("db_now").toInstant(),
                 rows.getBoolean("other_refunds"),
                 rows.getBoolean("outflows"),
                 rows.getBoolean("unplaced"),
@@ -206,8 +204,7 @@ public record RefundHistory(
                         row.getString("review_reason"),
                         row.getBoolean("replayed")),
                 row.getString("provider_refund_id"),
-                row.getBoolean("verified"),
-                row.getTimestamp("received_at").toInstant());
+                row.getBoolean("verified"));
     }
 
     /** The observation with this id. It must have been stored before this history was read. */
@@ -224,27 +221,27 @@ public record RefundHistory(
     }
 
     /** The claims under the refund's present provider key. Its time limits, and the key's life, begin anew with each key. */
-    public RefundFacts facts(RefundJobsRecord job) {
+    public RefundFacts facts() {
         List<RefundFacts.Call> calls = claims.stream()
                 .map(Claim::call)
-                .filter(call -> call.attempt().number() > job.getKeyRenewedAfter())
+                .filter(call -> call.attempt().number() > row.getKeyRenewedAfter())
                 .toList();
-        Instant firstSentAt = job.getKeyRenewedAfter() == 0
-                ? job.getFirstSentAt()
+        Instant firstSentAt = row.getKeyRenewedAfter() == 0
+                ? row.getFirstSentAt()
                 : calls.stream()
                         .filter(call -> call.kind() == NextAction.SEND)
                         .flatMap(call -> Stream.ofNullable(call.calledAt()))
                         .findFirst()
                         .orElse(null);
         return new RefundFacts(
-                NextAction.of(job.getNextAction()),
+                NextAction.of(row.getNextAction()),
                 firstSentAt,
                 calls,
                 pauseChangedAt,
                 // The next send replaces a key whose refund has failed.
-                database.trust(job, () -> hasFailedForNow() ? null : firstSentAt, now),
+                database.trust(row, () -> hasFailedForNow() ? null : firstSentAt, now),
                 lockedUntil,
-                Waits.ofStoppedCalls(job));
+                Waits.ofStoppedCalls(row));
     }
 
     /** The refund as the books of a plain payment have it. No rule reads there what an approver was shown, or the refund's own unanswered sends. */
@@ -312,19 +309,14 @@ public record RefundHistory(
         return DatabaseClock.between(now, lockedUntil);
     }
 
-    /** How far the database can be trusted about this refund. */
-    public DatabaseTrust trust(RefundJobsRecord job) {
-        return facts(job).trust();
-    }
-
     /** Whether the provider may have carried out one of our sends. */
     boolean maySendHavePaid() {
         return claims.stream().map(Claim::call).anyMatch(call -> call.isOpenSend() && !call.isDeclined());
     }
 
     /** Whether a send under the refund's present key is neither declined nor proven failed. */
-    boolean mayPresentKeyHavePaid(RefundJobsRecord job) {
-        return facts(job).openSends().stream().anyMatch(send -> !send.isDeclined()) && !hasFailedForNow();
+    boolean mayPresentKeyHavePaid() {
+        return facts().openSends().stream().anyMatch(send -> !send.isDeclined()) && !hasFailedForNow();
     }
 
     /** Whether the provider has replied to a send that it has made or accepted the refund. */

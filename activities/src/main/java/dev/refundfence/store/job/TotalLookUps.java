@@ -44,7 +44,7 @@ final class TotalLookUps {
     static CallResult judge(LockedRefund refund, long capturedMinor, RefundedTotal total, ProviderContract contract) {
         RefundJobsRecord row = refund.row;
         RefundHistory history = refund.history();
-        RefundFacts facts = history.facts(row);
+        RefundFacts facts = history.facts();
         PaymentBooks books = refund.payment.allBooks();
         RefundFacts.Call send = facts.openSends().stream()
                 .filter(call -> !call.isDeclined())
@@ -91,7 +91,7 @@ final class TotalLookUps {
         return terms.onlyRefunder()
                 && send.getOnlyRefunder()
                 && send.getCalledAt().isAfter(terms.onlyRefunderSince())
-                && refund.history().facts(row).doubt() == null
+                && refund.facts().doubt() == null
                 && DifferenceRules.hasOnlyOurRefunds(books)
                 && Outflows.newestFromOutside(
                                 refund.sql, row.getProvider(), row.getProviderAccount(), terms.onlyRefunderSince())
@@ -114,7 +114,7 @@ final class TotalLookUps {
 
     /** A send that a failover has lost left no baseline. It counts as a refund made outside, which may have paid this debt. */
     private static ProviderOutcome withoutSend(LockedRefund refund, RefundedTotal total, PaymentBooks books) {
-        if (refund.history().trust(refund.row).mayHaveLostSend()) {
+        if (refund.facts().trust().mayHaveLostSend()) {
             if (total.pending() || total.minor() != DifferenceRules.booked(books)) {
                 return new ProviderOutcome.Unknown("the payment's total is not that of our records");
             }

@@ -31,7 +31,7 @@ public final class Waits {
     /** Stores the wait that the refund's newest claim has left. A refund that is queued for a top-up goes on waiting for that. */
     static void afterClaim(LockedRefund refund) {
         if (!isForTopUp(refund.row)) {
-            Wait wait = refund.history().facts(refund.row).waiting();
+            Wait wait = refund.facts().waiting();
             if (wait == null) {
                 end(refund.row);
             } else {

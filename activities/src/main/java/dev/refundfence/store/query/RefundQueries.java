@@ -167,7 +167,7 @@ public final class RefundQueries {
     public boolean mayHaveLostSend(RefundKey key) {
         return transactions.read(sql -> {
             RefundJobsRecord job = Objects.requireNonNull(Jobs.find(sql, key));
-            return RefundHistory.read(sql, job).trust(job).mayHaveLostSend();
+            return RefundHistory.read(sql, job).facts().trust().mayHaveLostSend();
         });
     }
 

@@ -35,7 +35,7 @@ record BookingRules(Situation situation) {
                 || situation.books().paying(situation.refund()).stream().anyMatch(other -> other.id() != row.getId())
                 || situation.refund().refused()
                 || Outflows.of(row).status().proven() == ReportedRefund.Status.PENDING
-                || Holds.lacksApproval(situation.sql(), situation.row(), situation.history())
+                || Holds.lacksApproval(situation.sql(), situation.row(), situation.payment())
                 || !moved.currency().equals(situation.ordered().currency())
                 || !staff.mayDecideAlone(situation.ordered())
                 || !staff.mayDecideAlone(moved);

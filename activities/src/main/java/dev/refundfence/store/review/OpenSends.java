@@ -14,7 +14,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /** What a refund's sends, including those that the database may have lost, allow operators to decide. A refusal is null if nothing stops it. */
-record OpenSends(Situation situation, ProviderContract contract) {
+record OpenSends(RefundHistory history, ProviderContract contract) {
 
     private static final Refused UNADOPTED = new Refused(
             Obstacle.LOOK_UP_FIRST,
@@ -68,7 +68,7 @@ record OpenSends(Situation situation, ProviderContract contract) {
                     "the database has just restarted, and is checked for lost sends; decide in a minute");
         }
         Duration untilArrived = DatabaseClock.between(
-                situation.history().now(),
+                history.now(),
                 facts().lastSendBegunAt().map(this::arrivesBy).orElse(null));
         return untilArrived.isPositive() && !isEverySendDeclined() && !waitsAfterFailure()
                 ? new Refused(
@@ -80,23 +80,13 @@ record OpenSends(Situation situation, ProviderContract contract) {
 
     // Only a refund in review can be looked up again.
     private @Nullable Refused unasked() {
-        if (situation.refund().state() != RefundState.MANUAL_REVIEW) {
-            return null;
-        }
-        boolean unasked = contract.lookup().findsWithoutId()
-                && !situation.history().isAccountGone()
-                && facts().lastUnansweredSendAt()
-                        .filter(sent -> !facts().isLookedUpSince(arrivesBy(sent)))
-                        .isPresent();
-        return unasked
-                ? new Refused(
+        return isInReview() && contract.lookup().findsWithoutId() && !history.isAccountGone() && facts().lacksLookUp(this::arrivesBy) ? new Refused(
                         Obstacle.LOOK_UP_FIRST,
                         "a send may have been carried out after the last look-up: use look_up_again first")
                 : null;
     }
 
     private boolean isKeyTooOld() {
-        RefundHistory history = situation.history();
         // The age of a key whose refund has failed does not matter, because the next send replaces that key.
         return (!history.hasFailedForNow() && facts().isKeyTooOld(contract, history.now()))
                 || facts().trust().mayLostKeyHaveExpired(contract, history.now());
@@ -104,9 +94,9 @@ record OpenSends(Situation situation, ProviderContract contract) {
 
     // RefundPolicy opens such a review only when no recorded send can be carried out any more.
     private boolean waitsAfterFailure() {
-        return situation.refund().state() == RefundState.MANUAL_REVIEW
+        return isInReview()
                 && facts().doubt() == null
-                && situation.history().hasFailedForNow();
+                && history.hasFailedForNow();
     }
 
     private boolean isEverySendDeclined() {
@@ -121,7 +111,11 @@ record OpenSends(Situation situation, ProviderContract contract) {
                         .plus(contract.lookup().visibilityDelay());
     }
 
+    private boolean isInReview() {
+        return RefundState.of(history.row().getState()) == RefundState.MANUAL_REVIEW;
+    }
+
     private RefundFacts facts() {
-        return situation.history().facts(situation.row());
+        return history.facts();
     }
 }

@@ -11,6 +11,7 @@ import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.database.OperatorActions.About;
 import dev.refundfence.store.database.OperatorActions.Action;
 import dev.refundfence.store.job.Jobs;
+import dev.refundfence.store.job.RefundHistory;
 import dev.refundfence.store.review.Proposal.Details;
 import java.time.Instant;
 import org.jooq.DSLContext;
@@ -21,7 +22,7 @@ record ProposedResolution(ReviewResolutionsRecord row) {
 
     static ProposedResolution add(Situation situation, Proposal proposal, String requestHash, String effect) {
         ReviewResolutionsRecord row = situation.sql().newRecord(REVIEW_RESOLUTIONS);
-        Situation.Job job = situation.job();
+        RefundHistory job = situation.job();
         Details details = proposal.details();
         row.setScope(situation.payment().getScope());
         row.setPaymentId(situation.payment().getPaymentId());
@@ -103,7 +104,7 @@ record ProposedResolution(ReviewResolutionsRecord row) {
 
     /** Writes to the audit log what the operator has done with this proposal. */
     void record(Situation situation, OperatorActions.Kind kind, String operator, String reason) {
-        Situation.Job job = situation.job();
+        RefundHistory job = situation.job();
         Money amount = situation.amount(details());
         About about = job == null
                 ? new About(row.getScope(), null, row.getPaymentId(), amount)

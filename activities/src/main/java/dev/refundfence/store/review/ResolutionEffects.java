@@ -20,6 +20,7 @@ import dev.refundfence.store.job.EvidenceRule;
 import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.LockedRefund;
+import dev.refundfence.store.job.RefundHistory;
 import dev.refundfence.store.job.Transitions;
 import dev.refundfence.store.payment.Cases;
 import dev.refundfence.store.payment.Disputes;
@@ -152,7 +153,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
                 // A send overrules no cause that the operators were not shown. The review may be from an earlier loss.
                 if (cause == Cause.SEND_AGAIN
                         && ReviewReason.LOST_COMMITS.word().equals(row.getReviewReason())
-                        && RefundPolicy.hasAskedEnough(refund.history().facts(row), rules.contract())) {
+                        && RefundPolicy.hasAskedEnough(refund.facts(), rules.contract())) {
                     refund.history().database().clear(row);
                 }
                 row.setNextAction((cause == Cause.LOOK_UP_AGAIN ? NextAction.RECONCILE : NextAction.SEND).word());
@@ -238,7 +239,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
     /** The transfer that counts for the refund already, or else this proposal's own. */
     private LockedOutflow transfer() {
         Situation situation = rules.situation();
-        Situation.Job job = situation.job();
+        RefundHistory job = situation.job();
         Optional<Outflow> made = job == null
                 ? Optional.empty()
                 : situation.books().paying(situation.refund()).stream()

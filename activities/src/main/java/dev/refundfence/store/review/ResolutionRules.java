@@ -1,5 +1,7 @@
 package dev.refundfence.store.review;
 
+import static dev.refundfence.schema.Tables.REFUND_JOBS;
+
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
@@ -10,7 +12,9 @@ import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.Outflow.Kind;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.schema.tables.records.CasesRecord;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.evidence.Observation;
+import dev.refundfence.store.job.RefundHistory;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
 import dev.refundfence.store.review.ResolutionAnswer.Refused;
@@ -161,13 +165,18 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
                                         () -> sends().beforeEnd(),
                                         this::doubtfulDebt));
             case BOTH_OWED -> unpaid(situation.books().paying(situation.refund()));
-            case DISMISS_OUTFLOW -> {
-                Situation paid = situation.ofRefundPaidBy(details.outflow());
-                yield paid == null ? null : new OpenSends(paid, contract).beforeDismissal();
-            }
+            case DISMISS_OUTFLOW -> obstacleToDismissing(situation.outflow(details.outflow()));
             case ACCEPT_DIFFERENCE -> obstacleToAccepting(situation.storedCase(details.caseId()));
             case SEND, LOOK_UP_AGAIN, CONFIRM_OUTFLOW, CLOSE_DISPUTE, RECORD_TRANSFER -> null;
         };
+    }
+
+    private @Nullable Refused obstacleToDismissing(@Nullable Outflow named) {
+        if (named == null || named.pays() == null) {
+            return null;
+        }
+        RefundJobsRecord paid = situation.sql().fetchSingle(REFUND_JOBS, REFUND_JOBS.ID.eq(named.pays()));
+        return new OpenSends(RefundHistory.read(situation.sql(), paid), contract).beforeDismissal();
     }
 
     /** Only money in our records can stand in for a refund that is not paid, because only its return would open the case again. */
@@ -229,7 +238,7 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
     }
 
     private @Nullable Refused webhookGap() {
-        return situation.history().trust(situation.row()).waitsForLostWebhooks(contract)
+        return situation.history().facts().trust().waitsForLostWebhooks(contract)
                 ? new Refused(
                         Obstacle.WEBHOOK_GAP,
                         "a failover may have lost webhooks about this payment: close that gap first, see ./refunds webhook-gap")
@@ -402,6 +411,6 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
     }
 
     private OpenSends sends() {
-        return new OpenSends(situation, contract);
+        return new OpenSends(situation.history(), contract);
     }
 }

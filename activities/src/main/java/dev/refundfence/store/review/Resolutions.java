@@ -377,7 +377,7 @@ public final class Resolutions {
         if (refund == null) {
             return null;
         }
-        return new Locked(refund, Situation.of(refund.payment, new Situation.Job(refund.row, refund.history())), read);
+        return new Locked(refund, Situation.of(refund.payment, refund.history()), read);
     }
 
     private static @Nullable Situation peek(DSLContext sql, Subject subject) {
@@ -389,6 +389,6 @@ public final class Resolutions {
         PaymentsRecord payment = row == null ? null : Balances.find(sql, row.getScope(), row.getPaymentId());
         return row == null || payment == null
                 ? null
-                : Situation.peek(sql, payment, new Situation.Job(row, RefundHistory.read(sql, row)));
+                : Situation.peek(sql, payment, RefundHistory.read(sql, row));
     }
 }

@@ -40,40 +40,35 @@ import org.jspecify.annotations.Nullable;
 /**
  * The facts that a decision rests on. They are consistent if the payment was locked before they were read.
  *
- * @param disputed as {@link Disputes#isDisputed}
  * @param job null for a decision about the payment
  * @param newest the newest resolution that an operator chose for the same refund or payment; null if there is none
  */
 record Situation(
         DSLContext sql,
         PaymentsRecord payment,
-        boolean disputed,
         PaymentBooks books,
         List<CasesRecord> cases,
-        @Nullable Job job,
+        @Nullable RefundHistory job,
         @Nullable ReviewResolutionsRecord newest) {
 
     private static final int VERSION_LENGTH = 32;
 
-    /** A refund's row and its history. */
-    record Job(RefundJobsRecord row, RefundHistory history) {}
-
-    static Situation of(LockedPayment payment, @Nullable Job job) {
+    static Situation of(LockedPayment payment, @Nullable RefundHistory job) {
         return read(payment.sql, payment.row, payment.allBooks(), job);
     }
 
     /** Without a lock, for display. */
-    static Situation peek(DSLContext sql, PaymentsRecord payment, @Nullable Job job) {
+    static Situation peek(DSLContext sql, PaymentsRecord payment, @Nullable RefundHistory job) {
         return read(sql, payment, Balances.books(sql, payment), job);
     }
 
-    private static Situation read(DSLContext sql, PaymentsRecord payment, PaymentBooks books, @Nullable Job job) {
+    private static Situation read(DSLContext sql, PaymentsRecord payment, PaymentBooks books, @Nullable RefundHistory job) {
         ReviewResolutionsRecord newest = sql.selectFrom(REVIEW_RESOLUTIONS)
                 .where(isAbout(payment, job), REVIEW_RESOLUTIONS.RESOLUTION.ne(Resolution.SEND_WORD))
                 .orderBy(REVIEW_RESOLUTIONS.ID.desc())
                 .limit(1)
                 .fetchOne();
-        return new Situation(sql, payment, Disputes.isDisputed(payment), books, Cases.of(sql, payment), job, newest);
+        return new Situation(sql, payment, books, Cases.of(sql, payment), job, newest);
     }
 
     /** The same, after this transaction has changed something. */
@@ -87,15 +82,8 @@ record Situation(
         return LockedPayment.lockExisting(sql, payment.getScope(), payment.getPaymentId());
     }
 
-    /** The same facts, for the refund that this outflow pays; null if it pays none or is not of this payment. */
-    @Nullable
-    Situation ofRefundPaidBy(@Nullable Long outflowId) {
-        Outflow outflow = outflow(outflowId);
-        if (outflow == null || outflow.pays() == null) {
-            return null;
-        }
-        RefundJobsRecord row = sql.fetchSingle(REFUND_JOBS, REFUND_JOBS.ID.eq(outflow.pays()));
-        return new Situation(sql, payment, disputed, books, cases, new Job(row, RefundHistory.read(sql, row)), null);
+    boolean disputed() {
+        return Disputes.isDisputed(payment);
     }
 
     /** Selects the resolutions about the same refund or payment. */
@@ -103,7 +91,7 @@ record Situation(
         return isAbout(payment, job);
     }
 
-    private static Condition isAbout(PaymentsRecord payment, @Nullable Job job) {
+    private static Condition isAbout(PaymentsRecord payment, @Nullable RefundHistory job) {
         return REVIEW_RESOLUTIONS
                 .SCOPE
                 .eq(payment.getScope())
@@ -120,7 +108,7 @@ record Situation(
     }
 
     RefundHistory history() {
-        return Objects.requireNonNull(job).history();
+        return Objects.requireNonNull(job);
     }
 
     Money ordered() {
@@ -140,7 +128,7 @@ record Situation(
     }
 
     PaymentBooks.Refund refund() {
-        return books.refund(Objects.requireNonNull(job).row().getId());
+        return books.refund(row().getId());
     }
 
     Suspects suspects() {
@@ -247,7 +235,7 @@ record Situation(
                 facts,
                 payment.getScope(),
                 payment.getPaymentId(),
-                disputed,
+                disputed(),
                 payment.getReadVersion(),
                 DisputeReports.eventDates(sql, payment),
                 newest == null ? null : newest.getId(),
@@ -265,7 +253,7 @@ record Situation(
                     row.getId(),
                     row.getState(),
                     row.getAttempt(),
-                    job.history().observations().size());
+                    job.observations().size());
         } else {
             Collections.addAll(facts, eventsAboutOutflows(), linesAboutDisputes());
         }
@@ -334,7 +322,7 @@ record Situation(
                 outflows().stream().map(books::entry).toList(),
                 shownSuspects().stream().map(books::entry).toList(),
                 laterRefunds(),
-                disputed,
+                disputed(),
                 openDisputes(),
                 ownCases().stream().map(this::shown).toList(),
                 proposal == null ? null : proposal.getId(),

@@ -13,7 +13,6 @@ import dev.refundfence.provider.ProviderOutcome.Pending;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.ReviewReason;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -177,7 +176,7 @@ class EvidenceFoldTest {
     }
 
     private static Observation observation(ProviderOutcome outcome, boolean verified) {
-        return new Observation(1, "event", null, outcome, verified, Instant.EPOCH);
+        return new Observation(1, "event", null, outcome, outcome.namedRefundId(), verified);
     }
 
     /** Every way to choose so many outcomes, each at most once. */
@@ -216,7 +215,7 @@ class EvidenceFoldTest {
     @Test
     void a_temporary_refusal_does_not_end_a_later_send_that_did_not_leave() {
         Declined noMoney = new Declined("low", ReviewReason.INSUFFICIENT_BALANCE, false);
-        assertThat(fold(List.of(new Observation(1, "send", 1L, noMoney, true, Instant.EPOCH)), NOT_SENT))
+        assertThat(fold(List.of(new Observation(1, "send", 1L, noMoney, noMoney.namedRefundId(), true)), NOT_SENT))
                 .isEqualTo(NOT_SENT);
     }
 

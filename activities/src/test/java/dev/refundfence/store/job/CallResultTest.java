@@ -112,7 +112,7 @@ class CallResultTest {
         long hint = store.evidenceArrived(fence.jobId(), ProviderEvent.CHANGED, false);
 
         RefundHistory history = store.rows.history(fence.jobId());
-        RefundFacts facts = history.facts(store.rows.job(fence.jobId()));
+        RefundFacts facts = history.facts();
         assertThat(facts.action()).isEqualTo(RECONCILE);
         assertThat(facts.calls()).extracting(RefundFacts.Call::isOpenSend).containsExactly(true, false);
         assertThat(facts.firstSentAt()).isEqualTo(facts.calls().getFirst().calledAt());
