@@ -1,8 +1,6 @@
 package dev.refundfence.rules;
 
-import dev.refundfence.core.Money;
 import dev.refundfence.rules.Outflow.Kind;
-import dev.refundfence.rules.PaymentBooks.Answer;
 import dev.refundfence.rules.PaymentBooks.Booking;
 import dev.refundfence.rules.PaymentBooks.Case;
 import dev.refundfence.rules.PaymentBooks.Refund;
@@ -18,11 +16,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the cases of one payment. Pure. */
-record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<Answer> answers) {
+record CaseRules(PaymentBooks books) {
 
     List<Case> cases() {
         List<Case> cases = new ArrayList<>();
-        for (Refund refund : refunds) {
+        for (Refund refund : books.refunds()) {
             CaseReason reason = difference(refund);
             if (reason != null) {
                 String facts = refund.state() + " " + refund.booking() + " " + money(refund) + unpaid();
@@ -37,13 +35,13 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
             }
         }
         if (books.read() == PaymentBooks.Read.OVERDUE) {
-            cases.add(new Case(CaseReason.PAYMENT_UNREAD, null, null, captured.minor(), ""));
+            cases.add(new Case(CaseReason.PAYMENT_UNREAD, null, null, books.captured().minor(), ""));
         }
-        long excess = books.summed().refunded() + books.sum(Outflow::isConfirmed) - captured.minor();
+        long excess = books.summed().refunded() + books.sum(Outflow::isConfirmed) - books.captured().minor();
         if (excess > 0) {
             cases.add(new Case(CaseReason.EXCEEDS_CAPTURED, null, null, excess, excess + " " + money(null)));
         } else {
-            new Payouts(books, answers).repeats(payouts()).forEach(repeat -> cases.add(paidTwice(repeat)));
+            new Payouts(books).repeats(payouts()).forEach(repeat -> cases.add(paidTwice(repeat)));
         }
         return cases;
     }
@@ -74,7 +72,7 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
                         .map(outflow -> outflow.id() + " " + outflow.status().proven())
                         .toList()
                 + " "
-                + refunds.stream()
+                + books.refunds().stream()
                         .filter(refund -> refund.byOperator() && refund.endedUnpaid())
                         .map(Refund::id)
                         .toList();
@@ -83,7 +81,7 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
     /** An open dispute may still be won, and the money of an open refund is compared when that has ended. */
     private List<Payout> payouts() {
         Map<Long, List<Refund>> paid = new HashMap<>();
-        for (Refund refund : refunds) {
+        for (Refund refund : books.refunds()) {
             confirmedFor(refund)
                     .forEach(outflow -> paid.computeIfAbsent(outflow.id(), id -> new ArrayList<>())
                             .add(refund));
@@ -146,7 +144,7 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
             return 0;
         }
         Booking booking = refund.booking();
-        long told = booking != null && booking.moved().currency().equals(captured.currency())
+        long told = booking != null && booking.moved().currency().equals(books.captured().currency())
                 ? booking.moved().minor()
                 : refund.amountMinor();
         long paid = Stream.concat(
@@ -183,7 +181,7 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
     }
 
     private long debtsClosedBy(Outflow outflow) {
-        long debts = answers.stream()
+        long debts = books.answers().stream()
                 .filter(answer -> answer.paid() && Objects.equals(answer.outflowId(), outflow.id()))
                 .map(answer -> books.refund(answer.refundId()))
                 .filter(Refund::paidAnotherWay)
@@ -196,7 +194,7 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
         }
         // Its own refund is a further debt, unless operators have taken that for the one that they closed.
         boolean isFurtherDebt = (outflow.kind() == Kind.REFUND && !own.wasSentAs(outflow, books.counted(outflow)))
-                || answers.stream()
+                || books.answers().stream()
                         .anyMatch(answer -> answer.paid()
                                 && Objects.equals(answer.outflowId(), outflow.id())
                                 && answer.refundId() != own.id()
@@ -206,7 +204,7 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
 
     /** Its own confirmed outflows, and those that have paid its debt according to two operators. */
     private List<Outflow> confirmedFor(Refund refund) {
-        Stream<Outflow> others = answers.stream()
+        Stream<Outflow> others = books.answers().stream()
                 .filter(answer -> refund.isToldPaid() && answer.paid() && answer.refundId() == refund.id())
                 .flatMap(answer ->
                         books.outflows().stream().filter(outflow -> Objects.equals(answer.outflowId(), outflow.id())));

@@ -8,12 +8,14 @@ import dev.refundfence.rules.Outflow.Kind;
 import dev.refundfence.rules.Outflow.State;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -201,20 +203,7 @@ public final class PaymentBooks {
      *
      * @param firstRefusedAt when a request of the caller was first refused, stored or not; null if none was
      */
-    public PaymentBooks(
-            Money captured,
-            @Nullable Instant firstRefusedAt,
-            List<Refund> refunds,
-            List<Outflow> outflows,
-            List<Answer> answers,
-            Summed summed) {
-        this(captured, firstRefusedAt, refunds, outflows, answers, summed, Read.NOT_NEEDED);
-    }
-
-    private PaymentBooks(
-            Money captured,
-            @Nullable Instant firstRefusedAt,
-            List<Refund> refunds,
+    public PaymentBooks(Money captured, @Nullable Instant firstRefusedAt, Collection<Refund> refunds,
             List<Outflow> outflows,
             List<Answer> answers,
             Summed summed,
@@ -240,7 +229,7 @@ public final class PaymentBooks {
         Map<Long, Refund> changed = new LinkedHashMap<>(refunds);
         changed.put(refund.id(), refund);
         return new PaymentBooks(
-                captured, firstRefusedAt, List.copyOf(changed.values()), outflows, answers, summed, read);
+                captured, firstRefusedAt, changed.values(), outflows, answers, summed, read);
     }
 
     /** A copy in which this outflow is new or changed. */
@@ -257,11 +246,6 @@ public final class PaymentBooks {
         Sums own = sums();
         var rest = new Summed(reserved - own.reserved(), refunded - own.refunded());
         return new PaymentBooks(captured, firstRefusedAt, refunds(), outflows, answers, rest, read);
-    }
-
-    /** A copy that waits for this read. */
-    public PaymentBooks with(Read needed) {
-        return new PaymentBooks(captured, firstRefusedAt, refunds(), outflows, answers, summed, needed);
     }
 
     public Read read() {
@@ -285,8 +269,25 @@ public final class PaymentBooks {
         return Objects.requireNonNull(find(id), "the refund is not of this payment");
     }
 
-    List<Refund> refunds() {
-        return List.copyOf(refunds.values());
+    Collection<Refund> refunds() {
+        return refunds.values();
+    }
+
+    List<Answer> answers() {
+        return answers;
+    }
+
+    /** When this refund's debt may first have been asked for: with an earlier request that was not paid, or else with this one. */
+    Instant firstAsked(Refund refund) {
+        return Stream.concat(
+                        Stream.ofNullable(firstRefusedAt),
+                        refunds.values().stream().filter(other -> other.mayBeAskedAgain() || other.refused()).map(Refund::acceptedAt))
+                .reduce(refund.acceptedAt(), BinaryOperator.minBy(Comparator.naturalOrder()));
+    }
+
+    /** Whether two operators have answered "both are owed" about this refund and the suspect that {@code about} selects. */
+    boolean isAlsoOwed(Refund refund, Predicate<Answer> about) {
+        return answers.stream().anyMatch(answer -> !answer.paid() && answer.refundId() == refund.id() && about.test(answer));
     }
 
     /** Null if the refund is summed, or of another payment. */
@@ -519,29 +520,22 @@ public final class PaymentBooks {
 
     /** The other money that may have paid this refund's debt, or may be about to. */
     public Suspects suspects(Refund refund) {
-        List<Answer> owed = answers.stream()
-                .filter(answer -> answer.refundId() == refund.id() && !answer.paid())
-                .toList();
-        return new Suspects(this, refunds(), refund, owed, firstRefusedAt);
+        return new Suspects(this, refund);
     }
 
     /** All that a person must decide, except refunds in review. */
     public List<Case> cases() {
-        return caseRules().cases();
+        return new CaseRules(this).cases();
     }
 
     /** How the confirmed outflows of a closed refund differ from what its caller heard; null if they do not, or it is open. */
     public @Nullable CaseReason difference(Refund refund) {
-        return caseRules().difference(refund);
+        return new CaseRules(this).difference(refund);
     }
 
     /** By how much the caller has heard more than the refund's confirmed outflows have paid, with the confirmed {@code others}; at least 0. */
     public long shortfall(Refund refund, List<Outflow> others) {
-        return caseRules().shortfall(refund, others);
-    }
-
-    private CaseRules caseRules() {
-        return new CaseRules(this, captured, refunds(), answers);
+        return new CaseRules(this).shortfall(refund, others);
     }
 
     /** Those that count and are not plain, would cease to be if a request were refused, or rest on operators. */

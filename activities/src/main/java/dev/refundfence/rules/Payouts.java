@@ -2,8 +2,8 @@ package dev.refundfence.rules;
 
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.rules.Outflow.Kind;
-import dev.refundfence.rules.PaymentBooks.Answer;
 import dev.refundfence.rules.PaymentBooks.Refund;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -15,7 +15,7 @@ import java.util.function.Predicate;
  * Compares the payouts of one payment in pairs. Any two may have paid the same debt, unless {@link #areTwoDebts} has a reason why not.
  * So a story that nobody has thought of ends in a case. The reasons are listed under "Paid twice" in docs/explanation/outflows.md. Pure.
  */
-record Payouts(PaymentBooks books, List<Answer> answers) {
+record Payouts(PaymentBooks books) {
 
     /**
      * A confirmed outflow, with what it is said to be for.
@@ -81,8 +81,8 @@ record Payouts(PaymentBooks books, List<Answer> answers) {
     private boolean isOwedBeside(Payout payout, Payout other) {
         return isOnlyFor(
                 payout,
-                refund -> isAlsoOwed(refund, answer -> answer.knew(other.outflow()))
-                        || isOnlyFor(other, its -> isAlsoOwed(refund, answer -> answer.names(its))));
+                refund -> books.isAlsoOwed(refund, answer -> answer.knew(other.outflow()))
+                        || isOnlyFor(other, its -> books.isAlsoOwed(refund, answer -> answer.names(its))));
     }
 
     /** Whether all of its money is for refunds that pass the test. What exceeds their orders may be for any debt. */
@@ -94,20 +94,15 @@ record Payouts(PaymentBooks books, List<Answer> answers) {
                 && refunds.stream().allMatch(test);
     }
 
-    private boolean isAlsoOwed(Refund refund, Predicate<Answer> about) {
-        return answers.stream()
-                .anyMatch(answer -> !answer.paid() && answer.refundId() == refund.id() && about.test(answer));
-    }
-
     /** Whether the rules of that send have seen it, and knew which refunds the two would be used for. */
     private boolean wasKnownToSend(Payout payout, Payout send) {
         Refund sent = owner(send);
-        Suspects suspects = books.suspects(sent);
+        Instant firstAsked = books.firstAsked(sent);
         Outflow outflow = payout.outflow();
         // Money that we heard of only later counts as known if it was old, and would not have stopped that send.
-        boolean isKnown = outflow.learntAt().isBefore(suspects.firstAsked())
-                || (outflow.predates(suspects.firstAsked())
-                        && !suspects.ofSend().contains(outflow));
+        boolean isKnown = outflow.learntAt().isBefore(firstAsked)
+                || (outflow.predates(firstAsked)
+                        && !books.suspects(sent).ofSend().contains(outflow));
         return isKnown
                 && payout.refunds().stream()
                         .filter(refund -> refund.mayBeRepeatedBy(sent))

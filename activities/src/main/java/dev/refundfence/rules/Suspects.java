@@ -1,44 +1,21 @@
 package dev.refundfence.rules;
 
-import dev.refundfence.rules.PaymentBooks.Answer;
 import dev.refundfence.rules.PaymentBooks.Refund;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The outflows and the other refunds of a payment that may pay the same debt as one refund (docs/explanation/outflows.md). Pure and immutable. */
-public final class Suspects {
-
-    private final PaymentBooks books;
-    private final List<Refund> refunds;
-    private final Refund refund;
-    private final List<Answer> owed;
-    private final @Nullable Instant firstRefusedAt;
-
-    /** {@code owed}: this refund's answers "both are owed". */
-    Suspects(
-            PaymentBooks books,
-            List<Refund> refunds,
-            Refund refund,
-            List<Answer> owed,
-            @Nullable Instant firstRefusedAt) {
-        this.books = books;
-        this.refunds = refunds;
-        this.refund = refund;
-        this.owed = owed;
-        this.firstRefusedAt = firstRefusedAt;
-    }
+public record Suspects(PaymentBooks books, Refund refund) {
 
     /** The outflows that may have paid this refund's debt, so that a person must look before it is sent. */
     public List<Outflow> ofSend() {
         // After a refund has ended unpaid, this one may be the caller's second request, for any amount.
-        boolean mayBeRepeated = refunds.stream().anyMatch(Refund::endedUnpaid);
+        boolean mayBeRepeated = books.refunds().stream().anyMatch(Refund::endedUnpaid);
         // A refusal at acceptance is often caused by money that was known by then.
-        Instant firstAsked = firstAsked();
+        Instant firstAsked = books.firstAsked(refund);
         // The amount of a dispute is the bank's: it can be converted, or returned in part.
         return ofTransfer().stream()
                 // While an outflow may have been paid, a resend has the same key, so it cannot repeat this refund's own
@@ -52,16 +29,6 @@ public final class Suspects {
                         || books.paying(refund).stream().anyMatch(own -> books.counted(own) == books.counted(outflow))
                         || !outflow.predates(firstAsked))
                 .toList();
-    }
-
-    /** When this refund's debt may first have been asked for. */
-    Instant firstAsked() {
-        return Stream.concat(
-                        Stream.ofNullable(firstRefusedAt),
-                        refunds.stream()
-                                .filter(other -> other.mayBeAskedAgain() || other.refused())
-                                .map(Refund::acceptedAt))
-                .reduce(refund.acceptedAt(), BinaryOperator.minBy(Comparator.naturalOrder()));
     }
 
     /** The outflows that may have paid the debt of a refund that the provider has not paid. */
@@ -88,7 +55,7 @@ public final class Suspects {
 
     /** The refunds that are paid or may be, and with which somebody may have asked for the same debt again. Most are later than this one. */
     public List<Refund> laterRefunds() {
-        return refunds.stream()
+        return books.refunds().stream()
                 .filter(refund::mayBeRepeatedBy)
                 .filter(other -> !other.state().isClosed() || other.isToldPaid())
                 .filter(other -> !isAlsoOwed(other))
@@ -110,7 +77,7 @@ public final class Suspects {
      */
     public List<Refund> openReplacements() {
 
-        return refunds.stream()
+        return books.refunds().stream()
                 .filter(other -> !other.state().isClosed())
                 .filter(other -> other.id() != refund.id()
                         && books.mayReplaceAnother(other)
@@ -138,7 +105,7 @@ public final class Suspects {
     PaymentBooks.@Nullable Refund replacementSince(Instant since) {
         return refund.sent() || refund.byOperator()
                 ? null
-                : refunds.stream()
+                : books.refunds().stream()
                         .filter(other ->
                                 other.id() != refund.id() && !other.acceptedAt().isBefore(since))
                         .filter(other -> mayReplaceLostRefusal(other) && !isAlsoOwed(other))
@@ -177,14 +144,14 @@ public final class Suspects {
     /** Whether it is still open, or succeeded only after this refund's debt may first have been asked for. */
     private boolean wasUnderWay(Refund other) {
         PaymentBooks.Booking booking = other.booking();
-        return !other.state().isClosed() || (booking != null && booking.at().isAfter(firstAsked()));
+        return !other.state().isClosed() || (booking != null && booking.at().isAfter(books.firstAsked(refund)));
     }
 
     private boolean isAlsoOwed(Outflow outflow) {
-        return owed.stream().anyMatch(answer -> answer.knew(outflow));
+        return books.isAlsoOwed(refund, answer -> answer.knew(outflow));
     }
 
     private boolean isAlsoOwed(Refund other) {
-        return owed.stream().anyMatch(answer -> answer.names(other));
+        return books.isAlsoOwed(refund, answer -> answer.names(other));
     }
 }

@@ -40,7 +40,7 @@ class PaymentBooksTest {
                 List.of(),
                 Collections.nCopies(10_000, line),
                 List.of(),
-                PaymentBooks.Summed.NONE);
+                PaymentBooks.Summed.NONE, PaymentBooks.Read.NOT_NEEDED);
 
         assertThat(books.sums().outside()).isEqualTo(1_000 * Money.MAX_MINOR);
     }
@@ -158,7 +158,7 @@ class PaymentBooksTest {
                         List.of(refund),
                         List.of(outflow),
                         List.of(),
-                        PaymentBooks.Summed.NONE)
+                        PaymentBooks.Summed.NONE, PaymentBooks.Read.NOT_NEEDED)
                 .isPlain();
     }
 }

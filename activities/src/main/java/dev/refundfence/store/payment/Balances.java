@@ -175,22 +175,21 @@ public final class Balances {
 
     // Operators' answers are about suspects, and a plain payment has none.
     static PaymentBooks summedBooks(PaymentsRecord payment, List<PaymentBooks.Refund> refunds, List<Outflow> outflows) {
-        return books(payment, refunds, outflows, List.of())
-                .completedTo(payment.getReservedMinor(), payment.getRefundedMinor());
+        return books(payment, refunds, outflows, List.of(), PaymentBooks.Read.NOT_NEEDED).completedTo(payment.getReservedMinor(), payment.getRefundedMinor());
     }
 
     private static PaymentBooks books(
             PaymentsRecord payment,
             List<PaymentBooks.Refund> refunds,
             List<Outflow> outflows,
-            List<PaymentBooks.Answer> answers) {
+            List<PaymentBooks.Answer> answers, PaymentBooks.Read read) {
         return new PaymentBooks(
                 new Money(payment.getCapturedMinor(), payment.getCurrency()),
                 payment.getFirstRefusedAt(),
                 refunds,
                 outflows,
                 answers,
-                PaymentBooks.Summed.NONE);
+                PaymentBooks.Summed.NONE, read);
     }
 
     /** Reads all of the payment's books. They are consistent if the payment is locked. */
@@ -225,8 +224,7 @@ public final class Balances {
                                         payment,
                                         refunds.getOrDefault(payment.getPaymentId(), List.of()),
                                         outflows.getOrDefault(payment.getPaymentId(), List.of()),
-                                        answers.getOrDefault(payment.getPaymentId(), List.of()))
-                                .with(PaymentReads.needed(sql, payment))));
+                                        answers.getOrDefault(payment.getPaymentId(), List.of()), PaymentReads.needed(sql, payment))));
     }
 
     /** What the refund's caller last heard that the provider has paid, even if it came back; null if nothing. */
