@@ -173,7 +173,7 @@ class LateMoneyTest extends ReadablePayment {
                     payment,
                     store.resolutions.standing(payment).version(),
                     Resolution.RECORD_TRANSFER,
-                    new Details(null, 3_000L, null, null, null),
+                    new Details(null, 3_000L, null, null, null, null),
                     new Proposal.Grounds(receipt, "paid by bank"),
                     "ann"));
         }

@@ -20,6 +20,7 @@ import dev.refundfence.standin.StandInStripe;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.inbox.OutflowLookUps;
+import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
@@ -380,7 +381,7 @@ class LostKeyRenewalTest {
 
     private ResolutionAnswer decide(Resolution resolution) {
         var resolutions =
-                new Resolutions(store.transactions, any -> contract(), query -> PaymentRead.NONE, StoreFixture.STAFF);
+                new Resolutions(store.transactions, any -> contract(), query -> PaymentRead.NONE, StoreFixture.STAFF, new DailyLimits(Map.of()));
         ResolutionAnswer answer =
                 resolutions.propose(store.proposal(job, resolution, Details.NONE), Resolutions.Manner.SINGLY);
         return answer instanceof ResolutionAnswer.AwaitingApproval(long proposal)

@@ -17,6 +17,7 @@ import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.inbox.EvidenceInbox.EvidenceSource;
 import dev.refundfence.store.inbox.OutflowLookUps;
+import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
@@ -65,7 +66,7 @@ final class OnePayment {
         outflowCalls = new OutflowCalls(lookUps, inbox, providers);
         var reader = new PaymentReader(providers, inbox);
         resolutions =
-                new Resolutions(transactions, any -> provider.contract(), reader::readBeforePaying, StoreFixture.STAFF);
+                new Resolutions(transactions, any -> provider.contract(), reader::readBeforePaying, StoreFixture.STAFF, new DailyLimits(Map.of()));
     }
 
     OnePayment register() {

@@ -147,7 +147,7 @@ class ArchetypePropertyTest {
             boolean reported = !(outcome instanceof Unknown) || random.nextBoolean();
             history.called(action, now, reported ? outcome.word() : null);
             if (!(outcome instanceof Unknown || outcome instanceof ProviderOutcome.NotSent)) {
-                heard.add(History.observation(outcome, true, now));
+                heard.add(History.observation(outcome, true));
             }
             return outcome;
         }

@@ -29,7 +29,7 @@ final class History {
     }
 
     /** An observation with only the fields that the rules read. */
-    static Observation observation(ProviderOutcome outcome, boolean verified, Instant at) {
+    static Observation observation(ProviderOutcome outcome, boolean verified) {
         return new Observation(0, "lookup", null, outcome, outcome.namedRefundId(), verified);
     }
 

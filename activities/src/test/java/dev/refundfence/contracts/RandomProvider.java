@@ -89,23 +89,23 @@ final class RandomProvider {
         arrivals(now);
         if (!made.isEmpty() && random.nextInt(4) == 0) {
             Made refund = made.get(random.nextInt(made.size()));
-            events.add(History.observation(status(refund, now), contract.terms().webhookIsProof(), now));
+            events.add(History.observation(status(refund, now), contract.terms().webhookIsProof()));
         }
         if (random.nextInt(8) == 0) {
-            events.add(falseHint(now));
+            events.add(falseHint());
         }
         return List.copyOf(events);
     }
 
     // An authentic but false hint.
-    private Observation falseHint(Instant now) {
+    private Observation falseHint() {
         ProviderOutcome falseHint = switch (random.nextInt(4)) {
             case 0 -> new ProviderOutcome.Succeeded("re_lie");
             case 1 -> new ProviderOutcome.Failed("re_lie", "card_gone");
             case 2 -> new ProviderOutcome.Declined("card_gone");
             default -> new ProviderOutcome.Mismatch("amount_minor");
         };
-        return History.observation(falseHint, false, now);
+        return History.observation(falseHint, false);
     }
 
     /** Whether a payout remains after all requests have arrived and ended. */

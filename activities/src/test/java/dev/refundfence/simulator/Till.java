@@ -21,6 +21,7 @@ import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.inbox.OutflowLookUps;
+import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedCalls;
@@ -85,7 +86,7 @@ final class Till {
                 transactions,
                 any -> line.contract(),
                 new PaymentReader(providers, inbox)::readBeforePaying,
-                StoreFixture.STAFF);
+                StoreFixture.STAFF, new DailyLimits(Map.of()));
         payment = account.capture(captured);
         assertThat(register(PAYMENT, payment, dollars(captured)))
                 .isInstanceOf(Payments.RegisterAnswer.Registered.class);
@@ -224,7 +225,7 @@ final class Till {
         return decide(
                 new Subject.OfPayment(SHOP, PAYMENT),
                 Resolution.RECORD_TRANSFER,
-                new Proposal.Details(null, whole * 100, null, null, null));
+                new Proposal.Details(null, whole * 100, null, null, null, null));
     }
 
     private Proposal proposal(Subject subject, Resolution resolution, Proposal.Details details) {

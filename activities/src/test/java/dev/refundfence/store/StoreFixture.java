@@ -42,6 +42,7 @@ import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.DisputeInbox;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.intake.Cancellations;
+import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.job.Admissions;
 import dev.refundfence.store.job.Claims;
@@ -127,7 +128,7 @@ public final class StoreFixture implements AutoCloseable {
         calls = new FencedCalls(transactions, StoreFixture::contract, StoreFixture::account, BEGIN_WITHIN);
         writes = new FencedWrites(transactions, "worker-1", StoreFixture::contract);
         cancels = new Cancellations(transactions);
-        resolutions = new Resolutions(transactions, StoreFixture::contract, query -> PaymentRead.NONE, STAFF);
+        resolutions = new Resolutions(transactions, StoreFixture::contract, query -> PaymentRead.NONE, STAFF, new DailyLimits(Map.of()));
     }
 
     /** Over empty tables. A test that changes tables, rights or sessions takes {@link #on} instead: schema and pool are used again after {@link #close}. */

@@ -37,6 +37,7 @@ import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Schema;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
+import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedCalls;
@@ -156,7 +157,7 @@ final class ReviewApiFixture implements AutoCloseable {
                                             null,
                                             false,
                                             PaymentRead.Refunds.EXPLAINED),
-                                    STAFF));
+                                    STAFF, new DailyLimits(Map.of())));
                     beans.registerBean(UndeliveredEvents.class, () -> new UndeliveredEvents(transactions));
                     ProviderControls controls = new ProviderControls(transactions);
                     beans.registerBean(ProviderControls.class, () -> controls);

@@ -67,17 +67,7 @@ public record Proposal(
             @Nullable Long caseId,
             @Nullable String disputeId) {
 
-        public static final Details NONE = new Details(null, null, null, null, null);
-
-        /** For a resolution that names no dispute. */
-        public Details(
-                @Nullable String providerRefundId,
-                @Nullable Long movedMinor,
-                @Nullable String movedCurrency,
-                @Nullable Long outflow,
-                @Nullable Long caseId) {
-            this(providerRefundId, movedMinor, movedCurrency, outflow, caseId, null);
-        }
+        public static final Details NONE = new Details(null, null, null, null, null, null);
 
         /** {@code lostMinor}: what the dispute took, in the payment's currency; null if it was won. */
         public static Details ofDispute(String id, @Nullable Long lostMinor) {
@@ -86,15 +76,15 @@ public record Proposal(
 
         /** For {@code confirm_succeeded} in the ordered currency. */
         public static Details booking(String providerRefundId, @Nullable Long movedMinor) {
-            return new Details(providerRefundId, movedMinor, null, null, null);
+            return new Details(providerRefundId, movedMinor, null, null, null, null);
         }
 
         public static Details ofOutflow(long id) {
-            return new Details(null, null, null, id, null);
+            return new Details(null, null, null, id, null, null);
         }
 
         public static Details ofCase(long id) {
-            return new Details(null, null, null, null, id);
+            return new Details(null, null, null, null, id, null);
         }
 
         Money moved(Money ordered) {

@@ -34,7 +34,6 @@ import dev.refundfence.store.review.ResolutionAnswer.Refused;
 import dev.refundfence.store.review.ResolutionAnswer.Rejected;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -71,15 +70,6 @@ public final class Resolutions {
     private final Function<PaymentQuery, PaymentRead> payments;
     private final Staff staff;
     private final DailyLimits limits;
-
-    /** Without daily limits. */
-    public Resolutions(
-            Transactions transactions,
-            Function<String, @Nullable ProviderContract> contracts,
-            Function<PaymentQuery, PaymentRead> payments,
-            Staff staff) {
-        this(transactions, contracts, payments, staff, new DailyLimits(Map.of()));
-    }
 
     /**
      * {@code contracts}: the contract of a provider by its name; null for one that is not configured here.

@@ -6,8 +6,10 @@ import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.intake.Cancellations;
+import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.review.Resolutions;
 import java.time.Duration;
+import java.util.Map;
 
 /** Everything that one process does with the store, over a connection of its own. */
 final class ScriptSession {
@@ -30,7 +32,7 @@ final class ScriptSession {
         writes = new FencedWrites(transactions, holder.worker(), provider -> contract);
         events = new EvidenceInbox(transactions);
         resolutions =
-                new Resolutions(transactions, provider -> contract, query -> PaymentRead.NONE, StoreFixture.STAFF);
+                new Resolutions(transactions, provider -> contract, query -> PaymentRead.NONE, StoreFixture.STAFF, new DailyLimits(Map.of()));
         cancels = new Cancellations(transactions);
     }
 }

@@ -24,6 +24,7 @@ import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.inbox.OutflowLookUps;
+import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.job.FencedWrites;
 import dev.refundfence.store.payment.Balances;
@@ -37,6 +38,7 @@ import dev.refundfence.store.review.Reviews;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.jooq.DSLContext;
 
@@ -156,7 +158,7 @@ final class OutflowScene {
             }
             case APPROVE ->
                 RaceStep.word(
-                        new Resolutions(over, StoreFixture::contract, query -> PaymentRead.NONE, StoreFixture.STAFF)
+                        new Resolutions(over, StoreFixture::contract, query -> PaymentRead.NONE, StoreFixture.STAFF, new DailyLimits(Map.of()))
                                 .approve(proposal, effect, "bob", Resolutions.Manner.SINGLY));
         };
     }

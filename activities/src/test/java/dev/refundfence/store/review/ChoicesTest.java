@@ -142,7 +142,7 @@ class ChoicesTest {
                                 ? 0
                                 : standing.cases().getFirst().id());
             case CLOSE_DISPUTE -> Details.ofDispute("none", null);
-            case RECORD_TRANSFER -> new Details(null, 700L, null, null, null);
+            case RECORD_TRANSFER -> new Details(null, 700L, null, null, null, null);
             default -> Details.NONE;
         };
         return desk.propose(desk.proposal(subject, resolution, details, "ann"));

@@ -40,7 +40,7 @@ class LostTransfersTest {
     }
 
     private Proposal transfer(String payment) {
-        return review.proposal(payment, Resolution.RECORD_TRANSFER, new Details(null, 1_500L, null, null, null));
+        return review.proposal(payment, Resolution.RECORD_TRANSFER, new Details(null, 1_500L, null, null, null, null));
     }
 
     private void loseATransfer(String payment) {

@@ -145,7 +145,7 @@ class PaymentDecisionsTest {
     }
 
     private Proposal transfer() {
-        return desk.proposal(payment, RECORD_TRANSFER, new Details(null, 700L, null, null, null));
+        return desk.proposal(payment, RECORD_TRANSFER, new Details(null, 700L, null, null, null, null));
     }
 
     private Details firstCase() {

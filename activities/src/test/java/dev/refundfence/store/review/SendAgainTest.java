@@ -13,11 +13,13 @@ import dev.refundfence.refund.Fence;
 import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.store.ExpectedVersion;
 import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.ResolutionAnswer.AwaitingApproval;
 import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
 import dev.refundfence.store.review.Resolutions.Manner;
+import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,7 +41,7 @@ class SendAgainTest {
 
     private ResolutionAnswer decide(ExpectedVersion review, Resolution resolution, ProviderContract contract) {
         var resolutions = new Resolutions(
-                store.transactions, provider -> contract, query -> PaymentRead.NONE, StoreFixture.STAFF);
+                store.transactions, provider -> contract, query -> PaymentRead.NONE, StoreFixture.STAFF, new DailyLimits(Map.of()));
         ResolutionAnswer answer =
                 resolutions.propose(store.proposal(review.jobId(), resolution, Details.NONE), Manner.SINGLY);
         return answer instanceof AwaitingApproval(long id)
