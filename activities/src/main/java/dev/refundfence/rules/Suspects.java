@@ -31,7 +31,7 @@ public record Suspects(PaymentBooks books, Refund refund) {
                 .toList();
     }
 
-    /** The outflows that may have paid the debt of a refund that the provider has not paid. */
+    /** The outflows that may have paid this refund's debt, so that a person must look before it is paid by transfer. */
     public List<Outflow> ofTransfer() {
         Stream<Outflow> dismissed = books.outflows().stream().filter(Outflow::isDismissedAgainstProof);
         return Stream.concat(dismissed, books.irregular().filter(Outflow::isConfirmed))

@@ -132,7 +132,7 @@ public final class EvidenceInbox {
         return answer;
     }
 
-    // It may have been refuted or dismissed then, and be true now.
+    // The earlier report of this refund may have been refuted or dismissed, and the repeat may still be true.
     private void countAgain(Origin origin, ProviderEvent.About about, ReportedRefund told) {
         transactions.write(sql -> {
             LockedRefund refund = lockRefund(sql, origin, about);

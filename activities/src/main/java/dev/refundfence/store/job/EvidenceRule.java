@@ -120,7 +120,7 @@ public final class EvidenceRule {
         return outcome instanceof Failed failed && failed.reviewReason() != null;
     }
 
-    /** A final failure beats a late success. But an event of one that is not known to be the older says that it may not have been final. */
+    /** Whether a webhook reports a success that the provider dates after the failure which we have booked as final. */
     private static boolean isPaidAfterItsFailure(OutflowsRecord row, ReportedRefund told) {
         return told.status() == ReportedRefund.Status.SUCCEEDED
                 && Outflows.of(row).status().proven() == ReportedRefund.Status.FAILED
@@ -128,7 +128,7 @@ public final class EvidenceRule {
                 && (row.getReversedAt() == null || told.madeBy().isAfter(row.getReversedAt()));
     }
 
-    /** A file may give a return an id of its own. The refund's key then says which money came back. */
+    /** A settlement file may list a return under a new id and our key. The outflow that the refund is booked as is then in doubt. */
     private static void doubtBooking(LockedRefund refund, String returnId, Origin origin) {
         String booked = refund.row.getProviderRefundId();
         if (refund.state() == RefundState.SUCCEEDED

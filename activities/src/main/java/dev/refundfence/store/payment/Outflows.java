@@ -81,7 +81,7 @@ public final class Outflows {
                 .fetchOneInto(OUTFLOWS);
     }
 
-    /** Whether more than a file says which refund it pays. */
+    /** Whether the outflow's link to its refund rests on the provider or on operators, and not only on a settlement file. */
     public static boolean isLinkTrusted(OutflowsRecord row) {
         return row.getProven() != null
                 || row.getBookedAt() != null
@@ -174,7 +174,10 @@ public final class Outflows {
                 .execute();
     }
 
-    /** After the provider's result of a dispute: a loss that the caller has reported may be that very dispute. No look-up can tell, so it ends as a case. */
+    /**
+     * Puts the losses in doubt that the caller has reported. For example, the shop reports a loss of 40.00, and then so does the provider.
+     * That may be one dispute or two. No look-up can tell, so the doubt ends as a case.
+     */
     public static void doubtCallersLosses(LockedPayment payment) {
         for (Outflow loss : payment.books().outflows()) {
             if (loss.source() == Outflow.Source.CALLER && loss.counts()) {
@@ -186,8 +189,9 @@ public final class Outflows {
         }
     }
 
-    /** Counts the part of a provider's word about a payment that our records lack. If they lack nothing, the payment is only read.
-     * Returns false if nothing was stored but the time of a read.
+    /**
+     * Counts the money of a hint that our records lack. For example, a refunded total of 50.00 against our 30.00 counts 20.00 as
+     * unexplained. If our records lack nothing, the payment is only read. Returns false if nothing was stored but the time of a read.
      */
     public static boolean hint(LockedPayment locked, Origin origin, PaymentHint hint) {
         PaymentsRecord payment = locked.row;
@@ -206,12 +210,7 @@ public final class Outflows {
             return true;
         }
         String reference = Outflow.unexplainedReference(payment.getProviderPaymentId(), hint.disputeId());
-        count(
-                locked.sql,
-                hint.disputeId() == null ? origin : origin.as(Outflow.Source.BANK),
-                payment,
-                reference,
-                unexplained);
+        count(locked, hint.disputeId() == null ? origin : origin.as(Outflow.Source.BANK), reference, unexplained);
         return true;
     }
 
@@ -260,7 +259,7 @@ public final class Outflows {
         String reference = Outflow.unexplainedReference(id, event.eventType());
         LockedPayment payment = LockedPayment.lock(sql, new Payment.At(origin.provider(), origin.account(), id));
         if (payment != null && !isOnlyTheRest(event.amount(), payment.row)) {
-            count(sql, origin, payment.row, reference, null);
+            count(payment, origin, reference, null);
         } else if (payment == null && event.wasAuthorised()) {
             LockedOutflow orphan = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.UNEXPLAINED, reference);
             orphan.learn(new ReportedRefund(reference, List.of(id), event.amount(), Status.UNKNOWN), origin, null);
@@ -290,10 +289,10 @@ public final class Outflows {
     }
 
     private static void count(
-            DSLContext sql, Origin origin, PaymentsRecord payment, String reference, @Nullable Money unexplained) {
-        LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.UNEXPLAINED, reference);
+            LockedPayment payment, Origin origin, String reference, @Nullable Money unexplained) {
+        LockedOutflow outflow = LockedOutflow.lockOrAdd(payment.sql, origin, Outflow.Kind.UNEXPLAINED, reference);
         Outflow was = outflow.outflow();
-        outflow.belongTo(payment);
+        outflow.belongTo(payment.row);
         if (!was.counts()
                 || unexplained == null
                 || (was.amount() != null && was.amount().minor() < unexplained.minor())) {

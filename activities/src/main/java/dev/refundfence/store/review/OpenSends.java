@@ -103,7 +103,7 @@ record OpenSends(RefundHistory history, ProviderContract contract) {
         return facts().doubt() == null && !facts().hasSendInDoubt(contract) && facts().hasDeclinedSend();
     }
 
-    // No row would show a lost send to the reads that come before later money, so it must have become visible too.
+    // Our records lack a lost send, so only a read can show it. That takes the visibility delay on top of its flight.
     private Instant arrivesBy(Instant sent) {
         return facts().doubt() == null
                 ? sent.plus(contract.timeLimits().maxInFlight())

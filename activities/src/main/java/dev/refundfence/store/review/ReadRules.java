@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 /** Says before which resolutions the provider is asked about the payment, and what its answer has against them. */
 record ReadRules(Situation situation, ProviderContract contract) {
 
-    // Money on a wrong registration would stop no refund of the right one, and the provider's reports would never reach
-    // it.
+    // A transfer that is recorded under a wrong provider_payment_id would not stop a refund of the correctly
+    // registered payment, and no report of the provider would reach it.
     private static final Refused WRONG_ID = new Refused(
             Obstacle.PAYMENT_UNREAD,
             "the provider shows nothing as captured under this payment's provider_payment_id: have the shop register the payment"

@@ -203,8 +203,8 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
     }
 
     /**
-     * The refund that it pays, if closing another refund with it says that the two are one debt. It does not where a debt may have been
-     * paid twice: the operators may then be setting the surplus off against a second debt.
+     * The id of the refund that this outflow pays, if {@code already_paid} declares the two refunds to be one debt; else null. It does
+     * not where a debt may have been paid twice, because operators may then be setting the surplus off against a second debt.
      */
     private @Nullable Long sameDebt(Outflow outflow) {
         PaymentBooks books = rules.situation().books();
