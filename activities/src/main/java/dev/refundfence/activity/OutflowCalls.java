@@ -49,8 +49,7 @@ public final class OutflowCalls {
         if (claim == null) {
             return Duration.ZERO;
         }
-        PaymentRead read =
-                read(claim.payment()).read();
+        PaymentRead read = read(claim.payment()).read();
         reads.conclude(claim, read, contract);
         return read instanceof PaymentRead.NoAnswer missing ? restAfter(missing.notSent()) : Duration.ZERO;
     }
@@ -71,7 +70,9 @@ public final class OutflowCalls {
         Outflow outflow = claim.outflow();
         Payment payment = claim.payment();
         if (outflow.kind() != Outflow.Kind.REFUND || (contract.goesByDifference() && payment != null)) {
-            return payment != null && showsOutflow(contract, outflow) ? read(claim, payment, contract) : unshown(claim, NO_WAY, contract);
+            return payment != null && showsOutflow(contract, outflow)
+                    ? read(claim, payment, contract)
+                    : unshown(claim, NO_WAY, contract);
         }
         ProviderResult result = find(gateway, claim);
         if (payment != null) {
@@ -106,7 +107,10 @@ public final class OutflowCalls {
     private static boolean showsOutflow(ProviderContract contract, Outflow outflow) {
         return switch (outflow.kind()) {
             case REFUND -> contract.goesByDifference();
-            case UNEXPLAINED -> outflow.amount() != null ? contract.showsOutflows() : contract.terms().readsPayment();
+            case UNEXPLAINED ->
+                outflow.amount() != null
+                        ? contract.showsOutflows()
+                        : contract.terms().readsPayment();
             case DISPUTE, TRANSFER -> contract.terms().readsPayment();
         };
     }

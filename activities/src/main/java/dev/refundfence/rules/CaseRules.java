@@ -35,9 +35,12 @@ record CaseRules(PaymentBooks books) {
             }
         }
         if (books.read() == PaymentBooks.Read.OVERDUE) {
-            cases.add(new Case(CaseReason.PAYMENT_UNREAD, null, null, books.captured().minor(), ""));
+            cases.add(new Case(
+                    CaseReason.PAYMENT_UNREAD, null, null, books.captured().minor(), ""));
         }
-        long excess = books.summed().refunded() + books.sum(Outflow::isConfirmed) - books.captured().minor();
+        long excess = books.summed().refunded()
+                + books.sum(Outflow::isConfirmed)
+                - books.captured().minor();
         if (excess > 0) {
             cases.add(new Case(CaseReason.EXCEEDS_CAPTURED, null, null, excess, excess + " " + money(null)));
         } else {
@@ -144,7 +147,8 @@ record CaseRules(PaymentBooks books) {
             return 0;
         }
         Booking booking = refund.booking();
-        long told = booking != null && booking.moved().currency().equals(books.captured().currency())
+        long told = booking != null
+                        && booking.moved().currency().equals(books.captured().currency())
                 ? booking.moved().minor()
                 : refund.amountMinor();
         long paid = Stream.concat(

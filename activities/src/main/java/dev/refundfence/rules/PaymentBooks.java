@@ -203,7 +203,10 @@ public final class PaymentBooks {
      *
      * @param firstRefusedAt when a request of the caller was first refused, stored or not; null if none was
      */
-    public PaymentBooks(Money captured, @Nullable Instant firstRefusedAt, Collection<Refund> refunds,
+    public PaymentBooks(
+            Money captured,
+            @Nullable Instant firstRefusedAt,
+            Collection<Refund> refunds,
             List<Outflow> outflows,
             List<Answer> answers,
             Summed summed,
@@ -228,8 +231,7 @@ public final class PaymentBooks {
     public PaymentBooks with(Refund refund) {
         Map<Long, Refund> changed = new LinkedHashMap<>(refunds);
         changed.put(refund.id(), refund);
-        return new PaymentBooks(
-                captured, firstRefusedAt, changed.values(), outflows, answers, summed, read);
+        return new PaymentBooks(captured, firstRefusedAt, changed.values(), outflows, answers, summed, read);
     }
 
     /** A copy in which this outflow is new or changed. */
@@ -281,13 +283,16 @@ public final class PaymentBooks {
     Instant firstAsked(Refund refund) {
         return Stream.concat(
                         Stream.ofNullable(firstRefusedAt),
-                        refunds.values().stream().filter(other -> other.mayBeAskedAgain() || other.refused()).map(Refund::acceptedAt))
+                        refunds.values().stream()
+                                .filter(other -> other.mayBeAskedAgain() || other.refused())
+                                .map(Refund::acceptedAt))
                 .reduce(refund.acceptedAt(), BinaryOperator.minBy(Comparator.naturalOrder()));
     }
 
     /** Whether two operators have answered "both are owed" about this refund and the suspect that {@code about} selects. */
     boolean isAlsoOwed(Refund refund, Predicate<Answer> about) {
-        return answers.stream().anyMatch(answer -> !answer.paid() && answer.refundId() == refund.id() && about.test(answer));
+        return answers.stream()
+                .anyMatch(answer -> !answer.paid() && answer.refundId() == refund.id() && about.test(answer));
     }
 
     /** Null if the refund is summed, or of another payment. */

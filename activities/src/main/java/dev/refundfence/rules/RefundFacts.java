@@ -118,7 +118,10 @@ public record RefundFacts(
     public boolean lacksLookUp(UnaryOperator<Instant> arrivesBy) {
         return lastUnansweredSendAt()
                 .map(arrivesBy)
-                .filter(arrived -> calls.stream().noneMatch(call -> call.kind() == NextAction.RECONCILE && call.calledAt() != null && !call.begun().isBefore(arrived)))
+                .filter(arrived -> calls.stream()
+                        .noneMatch(call -> call.kind() == NextAction.RECONCILE
+                                && call.calledAt() != null
+                                && !call.begun().isBefore(arrived)))
                 .isPresent();
     }
 

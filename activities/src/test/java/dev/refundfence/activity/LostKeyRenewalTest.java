@@ -380,8 +380,12 @@ class LostKeyRenewalTest {
     }
 
     private ResolutionAnswer decide(Resolution resolution) {
-        var resolutions =
-                new Resolutions(store.transactions, any -> contract(), query -> PaymentRead.NONE, StoreFixture.STAFF, new DailyLimits(Map.of()));
+        var resolutions = new Resolutions(
+                store.transactions,
+                any -> contract(),
+                query -> PaymentRead.NONE,
+                StoreFixture.STAFF,
+                new DailyLimits(Map.of()));
         ResolutionAnswer answer =
                 resolutions.propose(store.proposal(job, resolution, Details.NONE), Resolutions.Manner.SINGLY);
         return answer instanceof ResolutionAnswer.AwaitingApproval(long proposal)

@@ -65,8 +65,12 @@ final class OnePayment {
         lookUps = new OutflowLookUps(transactions, Duration.ofHours(1));
         outflowCalls = new OutflowCalls(lookUps, inbox, providers);
         var reader = new PaymentReader(providers, inbox);
-        resolutions =
-                new Resolutions(transactions, any -> provider.contract(), reader::readBeforePaying, StoreFixture.STAFF, new DailyLimits(Map.of()));
+        resolutions = new Resolutions(
+                transactions,
+                any -> provider.contract(),
+                reader::readBeforePaying,
+                StoreFixture.STAFF,
+                new DailyLimits(Map.of()));
     }
 
     OnePayment register() {

@@ -55,7 +55,8 @@ public final class ClaimFacts {
                 List.of(unsent(1, 1, now)),
                 List.of(),
                 List.of(),
-                new PaymentBooks.Summed(0, bookedMinor), PaymentBooks.Read.NOT_NEEDED);
+                new PaymentBooks.Summed(0, bookedMinor),
+                PaymentBooks.Read.NOT_NEEDED);
         var history = new RefundFacts(NextAction.SEND, null, List.of(), null, DatabaseTrust.FULL, null, null);
         return SendRules.stop(new SendFacts(
                 now,

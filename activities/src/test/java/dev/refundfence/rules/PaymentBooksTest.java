@@ -40,7 +40,8 @@ class PaymentBooksTest {
                 List.of(),
                 Collections.nCopies(10_000, line),
                 List.of(),
-                PaymentBooks.Summed.NONE, PaymentBooks.Read.NOT_NEEDED);
+                PaymentBooks.Summed.NONE,
+                PaymentBooks.Read.NOT_NEEDED);
 
         assertThat(books.sums().outside()).isEqualTo(1_000 * Money.MAX_MINOR);
     }
@@ -113,7 +114,8 @@ class PaymentBooksTest {
                 List.of(refund),
                 List.of(ours, theirs),
                 List.of(),
-                PaymentBooks.Summed.NONE);
+                PaymentBooks.Summed.NONE,
+                PaymentBooks.Read.NOT_NEEDED);
 
         assertThat(books.cases())
                 .extracting(PaymentBooks.Case::reason)
@@ -158,7 +160,8 @@ class PaymentBooksTest {
                         List.of(refund),
                         List.of(outflow),
                         List.of(),
-                        PaymentBooks.Summed.NONE, PaymentBooks.Read.NOT_NEEDED)
+                        PaymentBooks.Summed.NONE,
+                        PaymentBooks.Read.NOT_NEEDED)
                 .isPlain();
     }
 }

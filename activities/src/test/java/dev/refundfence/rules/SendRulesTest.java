@@ -205,7 +205,8 @@ class SendRulesTest {
                 facts.contains("both owed")
                         ? List.of(new PaymentBooks.Answer(REFUND, 1L, null, false, ACCEPTED))
                         : List.of(),
-                PaymentBooks.Summed.NONE, PaymentBooks.Read.NOT_NEEDED);
+                PaymentBooks.Summed.NONE,
+                PaymentBooks.Read.NOT_NEEDED);
     }
 
     /** From a fact such as "30 before", null, "hint of 5 after" or "lost after". */

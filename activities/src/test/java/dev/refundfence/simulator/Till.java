@@ -86,7 +86,8 @@ final class Till {
                 transactions,
                 any -> line.contract(),
                 new PaymentReader(providers, inbox)::readBeforePaying,
-                StoreFixture.STAFF, new DailyLimits(Map.of()));
+                StoreFixture.STAFF,
+                new DailyLimits(Map.of()));
         payment = account.capture(captured);
         assertThat(register(PAYMENT, payment, dollars(captured)))
                 .isInstanceOf(Payments.RegisterAnswer.Registered.class);

@@ -128,7 +128,8 @@ public final class StoreFixture implements AutoCloseable {
         calls = new FencedCalls(transactions, StoreFixture::contract, StoreFixture::account, BEGIN_WITHIN);
         writes = new FencedWrites(transactions, "worker-1", StoreFixture::contract);
         cancels = new Cancellations(transactions);
-        resolutions = new Resolutions(transactions, StoreFixture::contract, query -> PaymentRead.NONE, STAFF, new DailyLimits(Map.of()));
+        resolutions = new Resolutions(
+                transactions, StoreFixture::contract, query -> PaymentRead.NONE, STAFF, new DailyLimits(Map.of()));
     }
 
     /** Over empty tables. A test that changes tables, rights or sessions takes {@link #on} instead: schema and pool are used again after {@link #close}. */

@@ -110,7 +110,8 @@ class ApprovalsApiTest {
                 fixture.bean(Transactions.class),
                 ReviewApiFixture::contract,
                 query -> PaymentRead.NONE,
-                new Staff(Map.of(author, Set.of(Staff.Role.REVIEWER)), Map.of()), new DailyLimits(Map.of()));
+                new Staff(Map.of(author, Set.of(Staff.Role.REVIEWER)), Map.of()),
+                new DailyLimits(Map.of()));
         var body = new ResolutionBody(
                 "confirm_nothing_moved", fixture.as("bob").version(key), "e", "r", null, null, null, null, null, null);
         var stuck = new Subject.OfRefund(ReviewController.key("desk-shop", key));

@@ -157,7 +157,8 @@ final class ReviewApiFixture implements AutoCloseable {
                                             null,
                                             false,
                                             PaymentRead.Refunds.EXPLAINED),
-                                    STAFF, new DailyLimits(Map.of())));
+                                    STAFF,
+                                    new DailyLimits(Map.of())));
                     beans.registerBean(UndeliveredEvents.class, () -> new UndeliveredEvents(transactions));
                     ProviderControls controls = new ProviderControls(transactions);
                     beans.registerBean(ProviderControls.class, () -> controls);

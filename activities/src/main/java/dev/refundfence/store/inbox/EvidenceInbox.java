@@ -407,7 +407,8 @@ public final class EvidenceInbox {
         long id = append(refund.sql, origin, event, refund.row.getId(), refund.row.getProviderKey(), outcome);
         if (!refund.state().isClosed()) {
             EvidenceRule.arrived(
-                    refund, new Observation(id, origin.kind(), null, outcome, outcome.namedRefundId(), origin.verified()));
+                    refund,
+                    new Observation(id, origin.kind(), null, outcome, outcome.namedRefundId(), origin.verified()));
         }
         return new InboxAnswer.Matched(id, Jobs.request(refund.row));
     }

@@ -111,8 +111,7 @@ final class ListedRefunds {
         if (known.status().proven() == null && !known.watched() && known.pays() == null && !mayHaveFailed) {
             outflow.learn(told, origin, null);
             outflow.save();
-            EvidenceInbox.appendUnmatched(
-                    sql, origin.logged("outflow/" + UUID.randomUUID(), false), event);
+            EvidenceInbox.appendUnmatched(sql, origin.logged("outflow/" + UUID.randomUUID(), false), event);
         }
     }
 }

@@ -80,7 +80,9 @@ public final class OutflowLookUps {
      */
     public record Claim(
             Outflow outflow,
-            long attempt, Origin origin, @Nullable Payment payment,
+            long attempt,
+            Origin origin,
+            @Nullable Payment payment,
             @Nullable CallOrder order) {}
 
     /** Claims a look-up that the dispatcher has admitted. Empty if it is no longer due, or if an open refund's own claims poll it. */
@@ -107,8 +109,14 @@ public final class OutflowLookUps {
             LockedPayment owner = locked.payment();
             Payment payment = owner == null ? null : Balances.payment(owner.row);
             CallOrder order = job == null || owner == null ? null : Jobs.order(job, owner.row.getProviderPaymentId());
-            var origin = new Origin(row.getProvider(), row.getProviderAccount(), Outflow.Source.LOOKUP, Origin.Grade.CURRENT, contract.isFailureFinal());
-            return TransactionResult.commit(Optional.of(new Claim(locked.outflow(), row.getAttempt(), origin, payment, order)));
+            var origin = new Origin(
+                    row.getProvider(),
+                    row.getProviderAccount(),
+                    Outflow.Source.LOOKUP,
+                    Origin.Grade.CURRENT,
+                    contract.isFailureFinal());
+            return TransactionResult.commit(
+                    Optional.of(new Claim(locked.outflow(), row.getAttempt(), origin, payment, order)));
         });
     }
 
@@ -157,8 +165,7 @@ public final class OutflowLookUps {
             var source = origin.logged("outflow/" + UUID.randomUUID(), refund != null);
             if (refund != null && changed) {
                 EvidenceInbox.apply(refund, source, shown);
-                if (told.status() == Status.FAILED
-                        && contract.terms().readsPayment()) {
+                if (told.status() == Status.FAILED && contract.terms().readsPayment()) {
                     // Somebody may now pay it another way, so find out first whether it failed because of other money.
                     var unknown = new PaymentHint(List.of(), new Money(0, refund.row.getCurrency()));
                     Outflows.hint(refund.payment, origin, Objects.requireNonNullElse(hint, unknown));
@@ -215,8 +222,9 @@ public final class OutflowLookUps {
             }
             // Money that the read explains counts under its own name now, so the unexplained outflow is reversed.
             Optional<Status> found = outflow.kind() == Outflow.Kind.UNEXPLAINED
-                    ? Optional.of(Status.FAILED).filter(reversed -> shown.refunds() == PaymentRead.Refunds.EXPLAINED
-                            && namesItsMoney(result, outflow, payment.row.getProviderPaymentId()))
+                    ? Optional.of(Status.FAILED)
+                            .filter(reversed -> shown.refunds() == PaymentRead.Refunds.EXPLAINED
+                                    && namesItsMoney(result, outflow, payment.row.getProviderPaymentId()))
                     : result.disputes().stream()
                             .filter(dispute -> dispute.id().equals(outflow.reference()))
                             .map(dispute -> dispute.status().ofMoney())
@@ -231,22 +239,27 @@ public final class OutflowLookUps {
     private static boolean namesItsMoney(PaymentResult read, Outflow unexplained, String providerPaymentId) {
         if (unexplained.source() != Outflow.Source.BANK) {
             return unexplained.amount() != null
-                    || read.refunds().stream().anyMatch(listed -> listed.refund() == null || listed.refund().status() != Status.FAILED)
+                    || read.refunds().stream()
+                            .anyMatch(listed ->
+                                    listed.refund() == null || listed.refund().status() != Status.FAILED)
                     || !read.disputes().isEmpty();
         }
-        Predicate<String> awaits = id -> unexplained.reference().equals(Outflow.unexplainedReference(providerPaymentId, id));
+        Predicate<String> awaits =
+                id -> unexplained.reference().equals(Outflow.unexplainedReference(providerPaymentId, id));
         return read.disputes().stream()
                 .anyMatch(dispute -> awaits.test(dispute.id())
                         || (awaits.test(PaymentHint.ANY_DISPUTE) && dispute.status() != Dispute.Status.WON));
     }
 
     /** At a provider without keys, a total that covers our records proves each refund in them. A lower total puts each in doubt. */
-    private static OutflowStatus afterTotal(LockedOutflow locked, RefundedTotal total, PaymentBooks books, ProviderContract contract) {
+    private static OutflowStatus afterTotal(
+            LockedOutflow locked, RefundedTotal total, PaymentBooks books, ProviderContract contract) {
         Outflow outflow = locked.outflow();
         OutflowStatus status = outflow.status();
         long booked = DifferenceRules.booked(books);
         boolean isSettled = !books.isTurnTaken() && !total.pending();
-        if (total.listed().containsKey(outflow.reference()) || (isSettled && outflow.isConfirmed() && total.minor() >= booked)) {
+        if (total.listed().containsKey(outflow.reference())
+                || (isSettled && outflow.isConfirmed() && total.minor() >= booked)) {
             return status.shown(Status.SUCCEEDED, true, contract, locked.now());
         }
         // A file's line is no further money if our records account for the whole total.

@@ -74,14 +74,16 @@ public final class RefundedTotals {
         return books.outflows().stream().anyMatch(outflow -> outflow.reference().equals(id) && !outflow.counts());
     }
 
-    private static void add(
-            LockedPayment payment, Outflow.Source source, String id, long minor, RefundedTotal total) {
+    private static void add(LockedPayment payment, Outflow.Source source, String id, long minor, RefundedTotal total) {
         var amount = new Money(minor, payment.row.getCurrency());
-        var told = new ReportedRefund(id, List.of(payment.row.getProviderPaymentId()), amount, ReportedRefund.Status.SUCCEEDED);
+        var told = new ReportedRefund(
+                id, List.of(payment.row.getProviderPaymentId()), amount, ReportedRefund.Status.SUCCEEDED);
         EvidenceRule.count(payment.sql, null, told, payment.origin(source, Origin.Grade.CURRENT, true), told.outcome());
         var reply = new Reply("total", amount, total.evidence());
-        EvidenceInbox.appendUnmatched(payment.sql,
-                payment.origin(Outflow.Source.LOOKUP, Origin.Grade.CURRENT, true).logged("outflow/" + UUID.randomUUID(), false),
+        EvidenceInbox.appendUnmatched(
+                payment.sql,
+                payment.origin(Outflow.Source.LOOKUP, Origin.Grade.CURRENT, true)
+                        .logged("outflow/" + UUID.randomUUID(), false),
                 new ProviderEvent(id, new ProviderEvent.About(null, id), order -> told.outcome(), reply, told));
     }
 }

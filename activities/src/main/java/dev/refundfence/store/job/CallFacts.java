@@ -87,6 +87,7 @@ final class CallFacts {
     /** What to ask the provider. While a refund is unplaced the refunds are listed, because an unreported return could hide it in the total. */
     static PaymentQuery query(LockedRefund refund, SendFacts.Unplaced unplaced) {
         Long known = unplaced == SendFacts.Unplaced.NONE ? refund.books().refundedAtProvider() : null;
-        return Balances.payment(refund.payment.row).query(refund.row.getAmountMinor(), refund.order().providerKey(), known);
+        return Balances.payment(refund.payment.row)
+                .query(refund.row.getAmountMinor(), refund.order().providerKey(), known);
     }
 }

@@ -126,9 +126,11 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
 
     /** Appends the call's reply to the evidence log, as a proof unless its origin is a hint. Returns its id. */
     private static long log(DSLContext sql, Origin origin, NewObservation.About about, CallResult result) {
-        String key = ObservationLog.replyKey(origin.source().word(), result.fence().claimId().toString());
+        String key = ObservationLog.replyKey(
+                origin.source().word(), result.fence().claimId().toString());
         var source = origin.logged(key, origin.grade() != Origin.Grade.HINT);
-        return ObservationLog.append(sql, new NewObservation(source, about, result.outcome(), Objects.requireNonNull(result.reply())));
+        return ObservationLog.append(
+                sql, new NewObservation(source, about, result.outcome(), Objects.requireNonNull(result.reply())));
     }
 
     /** Stores the reply for a refund that the database has lost, as a hint about its payment. Returns the observation's id. */
@@ -136,19 +138,29 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
         var origin = new Origin(order.provider(), account, source(result), Origin.Grade.HINT, true);
         ReportedRefund told = ReportedRefund.of(result.outcome(), order.amount());
         if (told != null) {
-            var placed = new ReportedRefund(told.providerRefundId(), List.of(order.providerPaymentId()), told.amount(), told.status());
+            var placed = new ReportedRefund(
+                    told.providerRefundId(), List.of(order.providerPaymentId()), told.amount(), told.status());
             EvidenceRule.count(sql, null, placed, origin, result.outcome());
         }
-        return log(sql, origin, new NewObservation.About(null, null, order.providerKey().value(), null), result);
+        return log(
+                sql,
+                origin,
+                new NewObservation.About(null, null, order.providerKey().value(), null),
+                result);
     }
 
     private void observe(LockedRefund refund, CallResult result, Reply reply, boolean late) {
         RefundJobsRecord row = refund.row;
         long attempt = result.fence().attempt().number();
         ProviderContract contract = contracts.apply(row.getProvider());
-        Origin origin = refund.payment.origin(source(result), late ? Origin.Grade.PROOF : Origin.Grade.CURRENT, contract == null || contract.isFailureFinal());
-        long id = log(refund.sql, origin, new NewObservation.About(row.getId(), attempt, row.getProviderKey(), null), result);
-        Transactions.reportAfterCommit(refund.sql, new MetricEvent.Observed(origin.source().word(), true));
+        Origin origin = refund.payment.origin(
+                source(result),
+                late ? Origin.Grade.PROOF : Origin.Grade.CURRENT,
+                contract == null || contract.isFailureFinal());
+        long id = log(
+                refund.sql, origin, new NewObservation.About(row.getId(), attempt, row.getProviderKey(), null), result);
+        Transactions.reportAfterCommit(
+                refund.sql, new MetricEvent.Observed(origin.source().word(), true));
         if (late) {
             Transactions.reportAfterCommit(refund.sql, new MetricEvent.LateReply());
         }

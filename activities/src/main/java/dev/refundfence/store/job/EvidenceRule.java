@@ -207,7 +207,9 @@ public final class EvidenceRule {
     /** Operators may have typed the id of another refund, whose webhooks and settlement lines must not be matched to this one. */
     private static void releaseUnprovenId(LockedRefund refund) {
         RefundJobsRecord row = refund.row;
-        if (refund.outflows().stream().anyMatch(own -> own.reference().equals(row.getProviderRefundId()) && own.status().proven() == null)) {
+        if (refund.outflows().stream()
+                .anyMatch(own -> own.reference().equals(row.getProviderRefundId())
+                        && own.status().proven() == null)) {
             row.setProviderRefundId(ShownRefund.localId(refund.order().providerKey()));
         }
     }

@@ -55,7 +55,8 @@ import org.jspecify.annotations.Nullable;
  *     {@link EvidenceRule}
  */
 public record RefundHistory(
-        RefundJobsRecord row, Instant now,
+        RefundJobsRecord row,
+        Instant now,
         boolean hasOtherRefunds,
         boolean hasOutflows,
         boolean hasUnplacedAlike,
@@ -138,7 +139,8 @@ public record RefundHistory(
 
     private static RefundHistory of(ResultSet rows, Witnesses witnesses, RefundJobsRecord job) throws SQLException {
         RefundHistory history = new RefundHistory(
-                job, rows.getTimestamp("db_now").toInstant(),
+                job,
+                rows.getTimestamp("db_now").toInstant(),
                 rows.getBoolean("other_refunds"),
                 rows.getBoolean("outflows"),
                 rows.getBoolean("unplaced"),

@@ -89,7 +89,11 @@ public final class Balances {
 
     /** The immutable part of the row. */
     public static Payment payment(PaymentsRecord row) {
-        return new Payment(new Scope(row.getScope()), row.getPaymentId(), at(row), new Money(row.getCapturedMinor(), row.getCurrency()));
+        return new Payment(
+                new Scope(row.getScope()),
+                row.getPaymentId(),
+                at(row),
+                new Money(row.getCapturedMinor(), row.getCurrency()));
     }
 
     static Payment.At at(PaymentsRecord payment) {
@@ -175,21 +179,24 @@ public final class Balances {
 
     // Operators' answers are about suspects, and a plain payment has none.
     static PaymentBooks summedBooks(PaymentsRecord payment, List<PaymentBooks.Refund> refunds, List<Outflow> outflows) {
-        return books(payment, refunds, outflows, List.of(), PaymentBooks.Read.NOT_NEEDED).completedTo(payment.getReservedMinor(), payment.getRefundedMinor());
+        return books(payment, refunds, outflows, List.of(), PaymentBooks.Read.NOT_NEEDED)
+                .completedTo(payment.getReservedMinor(), payment.getRefundedMinor());
     }
 
     private static PaymentBooks books(
             PaymentsRecord payment,
             List<PaymentBooks.Refund> refunds,
             List<Outflow> outflows,
-            List<PaymentBooks.Answer> answers, PaymentBooks.Read read) {
+            List<PaymentBooks.Answer> answers,
+            PaymentBooks.Read read) {
         return new PaymentBooks(
                 new Money(payment.getCapturedMinor(), payment.getCurrency()),
                 payment.getFirstRefusedAt(),
                 refunds,
                 outflows,
                 answers,
-                PaymentBooks.Summed.NONE, read);
+                PaymentBooks.Summed.NONE,
+                read);
     }
 
     /** Reads all of the payment's books. They are consistent if the payment is locked. */
@@ -221,10 +228,11 @@ public final class Balances {
                 .collect(Collectors.toMap(
                         PaymentsRecord::getPaymentId,
                         payment -> books(
-                                        payment,
-                                        refunds.getOrDefault(payment.getPaymentId(), List.of()),
-                                        outflows.getOrDefault(payment.getPaymentId(), List.of()),
-                                        answers.getOrDefault(payment.getPaymentId(), List.of()), PaymentReads.needed(sql, payment))));
+                                payment,
+                                refunds.getOrDefault(payment.getPaymentId(), List.of()),
+                                outflows.getOrDefault(payment.getPaymentId(), List.of()),
+                                answers.getOrDefault(payment.getPaymentId(), List.of()),
+                                PaymentReads.needed(sql, payment))));
     }
 
     /** What the refund's caller last heard that the provider has paid, even if it came back; null if nothing. */

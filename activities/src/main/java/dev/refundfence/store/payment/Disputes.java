@@ -292,7 +292,8 @@ public final class Disputes {
         if (!is(deciding, Status.LOST) && !sql.fetchExists(OUTFLOWS, itsOutflow)) {
             return false;
         }
-        Origin origin = locked.origin(ofCaller ? Outflow.Source.CALLER : Outflow.Source.EVENT, Origin.Grade.CURRENT, false);
+        Origin origin =
+                locked.origin(ofCaller ? Outflow.Source.CALLER : Outflow.Source.EVENT, Origin.Grade.CURRENT, false);
         Money amount = DisputeReports.amount(deciding);
         LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.DISPUTE, reference);
         Outflow was = outflow.outflow();

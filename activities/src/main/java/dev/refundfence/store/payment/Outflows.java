@@ -288,8 +288,7 @@ public final class Outflows {
                 && uncollected.minor() != payment.getCapturedMinor();
     }
 
-    private static void count(
-            LockedPayment payment, Origin origin, String reference, @Nullable Money unexplained) {
+    private static void count(LockedPayment payment, Origin origin, String reference, @Nullable Money unexplained) {
         LockedOutflow outflow = LockedOutflow.lockOrAdd(payment.sql, origin, Outflow.Kind.UNEXPLAINED, reference);
         Outflow was = outflow.outflow();
         outflow.belongTo(payment.row);

@@ -40,6 +40,7 @@ public record Payment(Scope scope, String paymentId, At at, Money captured) {
     /** What its provider is asked about it. {@link PaymentQuery} explains the parameters. */
     public PaymentQuery query(long amountMinor, @Nullable ProviderKey key, @Nullable Long knownRefundedMinor) {
         var amount = new Money(amountMinor, captured.currency());
-        return new PaymentQuery(at.provider(), at.account(), at.providerPaymentId(), amount, key, knownRefundedMinor, captured);
+        return new PaymentQuery(
+                at.provider(), at.account(), at.providerPaymentId(), amount, key, knownRefundedMinor, captured);
     }
 }

@@ -110,11 +110,7 @@ public final class PaymentReads {
 
     /** Lets money leave the payment again. */
     public static void endRequest(LockedPayment payment) {
-        if (payment.sql
-                        .deleteFrom(READ_REQUESTS)
-                        .where(isOf(payment.at()))
-                        .execute()
-                > 0) {
+        if (payment.sql.deleteFrom(READ_REQUESTS).where(isOf(payment.at())).execute() > 0) {
             payment.recount();
         }
     }
@@ -155,8 +151,7 @@ public final class PaymentReads {
             return Optional.empty();
         }
         row.setReadDueAt(now.plus(Collections.max(List.of(lease, contract.longestCall()))));
-        return Optional.of(
-                new Claim(Balances.payment(row), row.getReadVersion(), row.getReadDueAt()));
+        return Optional.of(new Claim(Balances.payment(row), row.getReadVersion(), row.getReadDueAt()));
     }
 
     /** Ends a read whose refunds and disputes are stored already, and schedules the next one if any is needed. */

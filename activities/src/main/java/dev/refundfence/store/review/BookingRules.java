@@ -61,7 +61,8 @@ record BookingRules(Situation situation) {
                                 outflow.amount().minor(),
                                 outflow.amount().currency(),
                                 null,
-                                null, null))
+                                null,
+                                null))
                 .orElse(Details.NONE);
     }
 

@@ -68,8 +68,7 @@ record OpenSends(RefundHistory history, ProviderContract contract) {
                     "the database has just restarted, and is checked for lost sends; decide in a minute");
         }
         Duration untilArrived = DatabaseClock.between(
-                history.now(),
-                facts().lastSendBegunAt().map(this::arrivesBy).orElse(null));
+                history.now(), facts().lastSendBegunAt().map(this::arrivesBy).orElse(null));
         return untilArrived.isPositive() && !isEverySendDeclined() && !waitsAfterFailure()
                 ? new Refused(
                         Obstacle.TOO_EARLY,
@@ -80,7 +79,11 @@ record OpenSends(RefundHistory history, ProviderContract contract) {
 
     // Only a refund in review can be looked up again.
     private @Nullable Refused unasked() {
-        return isInReview() && contract.lookup().findsWithoutId() && !history.isAccountGone() && facts().lacksLookUp(this::arrivesBy) ? new Refused(
+        return isInReview()
+                        && contract.lookup().findsWithoutId()
+                        && !history.isAccountGone()
+                        && facts().lacksLookUp(this::arrivesBy)
+                ? new Refused(
                         Obstacle.LOOK_UP_FIRST,
                         "a send may have been carried out after the last look-up: use look_up_again first")
                 : null;
@@ -94,9 +97,7 @@ record OpenSends(RefundHistory history, ProviderContract contract) {
 
     // RefundPolicy opens such a review only when no recorded send can be carried out any more.
     private boolean waitsAfterFailure() {
-        return isInReview()
-                && facts().doubt() == null
-                && history.hasFailedForNow();
+        return isInReview() && facts().doubt() == null && history.hasFailedForNow();
     }
 
     private boolean isEverySendDeclined() {

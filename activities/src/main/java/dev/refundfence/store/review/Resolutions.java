@@ -377,8 +377,6 @@ public final class Resolutions {
         }
         RefundJobsRecord row = Jobs.find(sql, ((Subject.OfRefund) subject).key());
         PaymentsRecord payment = row == null ? null : Balances.find(sql, row.getScope(), row.getPaymentId());
-        return row == null || payment == null
-                ? null
-                : Situation.peek(sql, payment, RefundHistory.read(sql, row));
+        return row == null || payment == null ? null : Situation.peek(sql, payment, RefundHistory.read(sql, row));
     }
 }

@@ -62,7 +62,8 @@ record Situation(
         return read(sql, payment, Balances.books(sql, payment), job);
     }
 
-    private static Situation read(DSLContext sql, PaymentsRecord payment, PaymentBooks books, @Nullable RefundHistory job) {
+    private static Situation read(
+            DSLContext sql, PaymentsRecord payment, PaymentBooks books, @Nullable RefundHistory job) {
         ReviewResolutionsRecord newest = sql.selectFrom(REVIEW_RESOLUTIONS)
                 .where(isAbout(payment, job), REVIEW_RESOLUTIONS.RESOLUTION.ne(Resolution.SEND_WORD))
                 .orderBy(REVIEW_RESOLUTIONS.ID.desc())

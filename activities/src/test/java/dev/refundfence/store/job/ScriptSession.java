@@ -31,8 +31,12 @@ final class ScriptSession {
         calls = new FencedCalls(transactions, provider -> contract, StoreFixture::account, LEASE);
         writes = new FencedWrites(transactions, holder.worker(), provider -> contract);
         events = new EvidenceInbox(transactions);
-        resolutions =
-                new Resolutions(transactions, provider -> contract, query -> PaymentRead.NONE, StoreFixture.STAFF, new DailyLimits(Map.of()));
+        resolutions = new Resolutions(
+                transactions,
+                provider -> contract,
+                query -> PaymentRead.NONE,
+                StoreFixture.STAFF,
+                new DailyLimits(Map.of()));
         cancels = new Cancellations(transactions);
     }
 }

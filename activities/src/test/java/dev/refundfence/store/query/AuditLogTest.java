@@ -76,7 +76,8 @@ class AuditLogTest {
         store.approve(id, "cleo");
         desk.apply(desk.proposal(desk.inReview(), LOOK_UP_AGAIN));
         transferredFrom = store.payment();
-        Proposal transfer = desk.proposal(transferredFrom, RECORD_TRANSFER, new Details(null, 700L, null, null, null, null));
+        Proposal transfer =
+                desk.proposal(transferredFrom, RECORD_TRANSFER, new Details(null, 700L, null, null, null, null));
         store.resolutions.reject(desk.waiting(transfer), "not made", "bob");
     }
 

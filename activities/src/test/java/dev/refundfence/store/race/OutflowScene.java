@@ -157,9 +157,13 @@ final class OutflowScene {
                 yield "written";
             }
             case APPROVE ->
-                RaceStep.word(
-                        new Resolutions(over, StoreFixture::contract, query -> PaymentRead.NONE, StoreFixture.STAFF, new DailyLimits(Map.of()))
-                                .approve(proposal, effect, "bob", Resolutions.Manner.SINGLY));
+                RaceStep.word(new Resolutions(
+                                over,
+                                StoreFixture::contract,
+                                query -> PaymentRead.NONE,
+                                StoreFixture.STAFF,
+                                new DailyLimits(Map.of()))
+                        .approve(proposal, effect, "bob", Resolutions.Manner.SINGLY));
         };
     }
 

@@ -67,7 +67,8 @@ class ApprovalDecisionsTest {
             case "refund" -> store.accepted(payment);
             case "request" -> asked();
             case "outside refund" -> desk.outside(payment, 100, false);
-            default -> desk.waiting(desk.proposal(payment, RECORD_TRANSFER, new Details(null, 100L, null, null, null, null)));
+            default ->
+                desk.waiting(desk.proposal(payment, RECORD_TRANSFER, new Details(null, 100L, null, null, null, null)));
         }
 
         assertThat(approvals.approve(shown, "bob")).isEqualTo("REVIEW_CHANGED");

@@ -61,7 +61,11 @@ class ProposalsTest {
 
     private Resolutions withStaff(Map<String, Set<Staff.Role>> roles, Map<String, Long> aloneUpTo) {
         return new Resolutions(
-                store.transactions, StoreFixture::contract, query -> PaymentRead.NONE, new Staff(roles, aloneUpTo), new DailyLimits(Map.of()));
+                store.transactions,
+                StoreFixture::contract,
+                query -> PaymentRead.NONE,
+                new Staff(roles, aloneUpTo),
+                new DailyLimits(Map.of()));
     }
 
     @Test
@@ -142,7 +146,8 @@ class ProposalsTest {
                 store.transactions,
                 StoreFixture::contract,
                 query -> PaymentRead.NONE,
-                new Staff(StoreFixture.STAFF.roles(), Map.of(currency, minor)), new DailyLimits(Map.of()));
+                new Staff(StoreFixture.STAFF.roles(), Map.of(currency, minor)),
+                new DailyLimits(Map.of()));
 
         assertThat(List.of(
                         desk.proposal(job, CONFIRM_NOTHING_MOVED),
@@ -180,8 +185,12 @@ class ProposalsTest {
 
     private Standing.Choice releaseWithoutLookUp() {
         ProviderContract blind = StoreFixture.CONTRACT.with(ProviderContract.LookupPromise.NONE);
-        var resolutions =
-                new Resolutions(store.transactions, any -> blind, query -> PaymentRead.NONE, StoreFixture.STAFF, new DailyLimits(Map.of()));
+        var resolutions = new Resolutions(
+                store.transactions,
+                any -> blind,
+                query -> PaymentRead.NONE,
+                StoreFixture.STAFF,
+                new DailyLimits(Map.of()));
         return resolutions.standing(subject).choices().stream()
                 .filter(choice -> choice.resolution() == CONFIRM_NOTHING_MOVED)
                 .findFirst()
@@ -302,8 +311,12 @@ class ProposalsTest {
 
     @Test
     void nothing_is_offered_or_decided_for_a_provider_that_is_not_configured() {
-        Resolutions elsewhere =
-                new Resolutions(store.transactions, provider -> null, query -> PaymentRead.NONE, StoreFixture.STAFF, new DailyLimits(Map.of()));
+        Resolutions elsewhere = new Resolutions(
+                store.transactions,
+                provider -> null,
+                query -> PaymentRead.NONE,
+                StoreFixture.STAFF,
+                new DailyLimits(Map.of()));
 
         assertThat(elsewhere.standing(subject).choices()).isEmpty();
         assertThat(obstacle(elsewhere.propose(desk.proposal(job, LOOK_UP_AGAIN), Manner.SINGLY)))

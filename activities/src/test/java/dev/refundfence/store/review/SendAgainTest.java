@@ -41,7 +41,11 @@ class SendAgainTest {
 
     private ResolutionAnswer decide(ExpectedVersion review, Resolution resolution, ProviderContract contract) {
         var resolutions = new Resolutions(
-                store.transactions, provider -> contract, query -> PaymentRead.NONE, StoreFixture.STAFF, new DailyLimits(Map.of()));
+                store.transactions,
+                provider -> contract,
+                query -> PaymentRead.NONE,
+                StoreFixture.STAFF,
+                new DailyLimits(Map.of()));
         ResolutionAnswer answer =
                 resolutions.propose(store.proposal(review.jobId(), resolution, Details.NONE), Manner.SINGLY);
         return answer instanceof AwaitingApproval(long id)
