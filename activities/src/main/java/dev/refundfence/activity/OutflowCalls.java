@@ -120,7 +120,7 @@ public final class OutflowCalls {
         if (result.read() instanceof PaymentRead.NoAnswer missing) {
             return unshown(claim, missing.notSent(), contract);
         }
-        lookUps.writeRead(claim, result, contract);
+        lookUps.writeRead(claim, (PaymentRead.Shown) result.read(), result.refunds(), result.disputes(), contract);
         return Duration.ZERO;
     }
 
