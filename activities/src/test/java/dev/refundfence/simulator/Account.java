@@ -10,7 +10,6 @@ import dev.refundfence.standin.StandInWithoutKeys;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
-import java.util.ServiceLoader;
 
 /** A merchant's account at the stand-in of a provider without keys, with the real adapter and contract, and a clock that stories move. */
 final class Account implements AutoCloseable {
@@ -33,11 +32,7 @@ final class Account implements AutoCloseable {
             throw new UncheckedIOException(e);
         }
         provider.use(() -> now);
-        ProviderType type = ServiceLoader.load(ProviderType.class).stream()
-                .map(ServiceLoader.Provider::get)
-                .filter(installed -> installed.name().equals(name))
-                .findFirst()
-                .orElseThrow();
+        ProviderType type = Stage.installed(name);
         adapter = new TestAccount(type, provider.address(), provider.settings()).gateway();
         contract = type.contract();
     }

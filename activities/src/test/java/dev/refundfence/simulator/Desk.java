@@ -1,11 +1,13 @@
 package dev.refundfence.simulator;
 
-import static dev.refundfence.simulator.Product.PAYMENT;
 import static dev.refundfence.simulator.Product.PROVIDER;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.Sha256;
+import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.SettlementLine;
+import dev.refundfence.rules.Outflow;
+import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.simulator.Truth.Request;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.operations.ProviderControls;
@@ -29,6 +31,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The product as operators reach it; see {@link Product}. */
 final class Desk {
@@ -37,21 +41,91 @@ final class Desk {
     static final String SECOND = "bob";
 
     private static final Staff STAFF = new Staff(
-            Map.of(FIRST, Set.of(Staff.Role.REVIEWER), SECOND, Set.of(Staff.Role.APPROVER)),
-            Map.of("EUR", Truth.THRESHOLD, "ISK", Truth.THRESHOLD));
+            Map.of(FIRST, Set.of(Staff.Role.REVIEWER), SECOND, Set.of(Staff.Role.APPROVER)), Product.THRESHOLDS);
 
-    /** Something that the product lists for a person to decide. {@code key} is null if it is about the payment. */
-    record Case(String key, String reason, Long proposal) {}
+    /** What the reason of a case tells the person who reads it. */
+    enum Topic {
+        /** A send of the refund may have been carried out. */
+        MAY_BE_SENT,
+        UNREACHABLE,
+        /** Other money may have paid the refund's debt, so it is not sent. */
+        OTHER_MONEY,
+        LOST_COMMITS,
+        /** A report that nothing has confirmed. */
+        UNPROVEN,
+        /** Two payouts may be one debt, or exceed the payment. */
+        TOO_MUCH_PAID,
+        NOT_PAID_AFTER_ALL,
+        BOOKING_DIFFERS,
+        OTHER;
 
-    /** A refund's page, which may be out of date by now. {@code warns}: it shows other money that may have paid the debt. */
-    record Page(Request request, Standing standing) {
-
-        boolean warns() {
-            return standing.disputed()
-                    || !standing.suspects().isEmpty()
-                    || !standing.laterRefunds().isEmpty();
+        static Topic of(String reason) {
+            return switch (reason) {
+                case "outcome_unknown",
+                        "no_resend_guarantee",
+                        "declined_after_unknown",
+                        "ambiguous_lookup",
+                        "difference_unclear",
+                        "pending_too_long" -> MAY_BE_SENT;
+                case "provider_unreachable" -> UNREACHABLE;
+                case "refunded_outside" -> OTHER_MONEY;
+                case "lost_commits" -> LOST_COMMITS;
+                case "hint_unproven" -> UNPROVEN;
+                case "paid_twice", "exceeds_captured" -> TOO_MUCH_PAID;
+                case "not_paid_after_all" -> NOT_PAID_AFTER_ALL;
+                case "booking_differs" -> BOOKING_DIFFERS;
+                default -> OTHER;
+            };
         }
     }
+
+    /** Something that the product lists for a person to decide. {@code key} is null if it is about the payment. */
+    record Case(int payment, String key, String reason, Long proposal) {
+
+        Topic topic() {
+            return Topic.of(reason);
+        }
+    }
+
+    /**
+     * An outflow on a page.
+     *
+     * @param reference the id of its payout, if the product knows that
+     * @param counts whether it lowers the balance
+     * @param key of the refund that it pays; null if none
+     */
+    record Listed(
+            long id,
+            String reference,
+            long cents,
+            boolean isRefund,
+            boolean isTransfer,
+            boolean counts,
+            boolean isConfirmed,
+            boolean isPending,
+            boolean inDoubt,
+            String key) {}
+
+    /** An open case on a page. {@code key} is null if it is about the payment. */
+    record Difference(long id, Topic topic, String key) {}
+
+    /**
+     * The page of a refund, or with a null {@code request} of a payment. It may be out of date by now.
+     *
+     * @param offers the decisions that apply, although the product may still refuse them
+     * @param warns whether it shows other money that may have paid the debt
+     * @param showsCancel whether it shows that the caller has asked to cancel the refund
+     */
+    record Page(
+            int payment,
+            Request request,
+            String version,
+            Set<Verb> offers,
+            List<Listed> outflows,
+            List<Listed> suspects,
+            List<Difference> differences,
+            boolean warns,
+            boolean showsCancel) {}
 
     enum Verb {
         BOOK,
@@ -64,7 +138,9 @@ final class Desk {
         CONFIRM,
         DISMISS,
         ACCEPT,
-        RECORD_TRANSFER
+        RECORD_TRANSFER,
+        CLOSE_DISPUTE,
+        ACCEPT_GAP
     }
 
     /** A decision. Only a booking has an {@code id}. {@code number} is an amount in cents, or the id of an outflow or a case. */
@@ -87,6 +163,8 @@ final class Desk {
                 case DISMISS -> "dismiss " + Objects.requireNonNullElse(id, "its outflow");
                 case ACCEPT -> "accept the difference";
                 case RECORD_TRANSFER -> "record a transfer";
+                case CLOSE_DISPUTE -> "close the dispute " + id;
+                case ACCEPT_GAP -> "nothing is missing since the failover";
             };
         }
     }
@@ -101,7 +179,7 @@ final class Desk {
 
         record LookUpFirst() implements Answer {}
 
-        record Refused() implements Answer {}
+        record Refused(String why) implements Answer {}
     }
 
     enum Entry {
@@ -111,13 +189,13 @@ final class Desk {
         CHARGEBACK
     }
 
-    /** A line of a settlement file. {@code request} is null if it names no key. */
-    record Line(Entry entry, String id, long cents, Request request) {}
+    /** A line of a settlement file. {@code providerKey} is null if it names none. */
+    record Line(Entry entry, String id, long cents, int payment, String providerKey) {}
 
     private final Product product;
     private final Transactions transactions;
     private final Resolutions resolutions;
-    private final Map<Request, Page> pages = new HashMap<>();
+    private final Map<Subject, Page> pages = new HashMap<>();
     private long pagesAsOf;
     private int commands;
 
@@ -128,37 +206,86 @@ final class Desk {
                 new Resolutions(transactions, any -> product.gateway.contract(), product::read, STAFF, Product.LIMITS);
     }
 
-    /** Without returns and holds, which are listed but say of no sum that it is in doubt. */
+    /** The list as people see it, without returns and holds, which say of no sum that it is in doubt. */
     List<Case> cases() {
         return new WorkList(transactions)
                 .page(null, WorkList.Order.AGE, 0, 100).stream()
                         .filter(item -> !item.reason().equals(WorkList.RETURNED)
                                 && !item.reason().startsWith(WorkList.HELD))
-                        .map(item -> new Case(item.operationKey(), item.reason(), item.proposal()))
+                        .map(item -> new Case(
+                                Product.payment(item.paymentId()), item.operationKey(), item.reason(), item.proposal()))
                         .toList();
     }
 
-    /** The page of a refund, or with null that of the payment. */
+    /** Null if the product does not have the refund. */
     Page open(Request request) {
+        return open(request.payment(), request);
+    }
+
+    /** Null if the payment is not registered. */
+    Page open(int payment) {
+        return open(payment, null);
+    }
+
+    private Page open(int payment, Request request) {
         // Most tries of a decision end at the page, so it is kept until anything else uses the database.
         if (pagesAsOf != product.stage.transactions()) {
             pages.clear();
         }
-        Page page = pages.computeIfAbsent(request, any -> new Page(request, resolutions.standing(subject(request))));
+        Page page = pages.computeIfAbsent(subject(payment, request), subject -> {
+            Standing standing = resolutions.standing(subject);
+            return standing == null ? null : page(payment, request, standing);
+        });
         pagesAsOf = product.stage.transactions();
         return page;
     }
 
-    private static Subject subject(Request request) {
+    private static Page page(int payment, Request request, Standing standing) {
+        List<Resolution> choices =
+                standing.choices().stream().map(Standing.Choice::resolution).toList();
+        return new Page(
+                payment,
+                request,
+                standing.version(),
+                Stream.of(Verb.values())
+                        .filter(verb -> resolution(verb) != null && choices.contains(resolution(verb)))
+                        .collect(Collectors.toSet()),
+                standing.outflows().stream().map(Desk::listed).toList(),
+                standing.suspects().stream().map(Desk::listed).toList(),
+                standing.cases().stream()
+                        .filter(stored -> !stored.accepted())
+                        .map(stored -> new Difference(
+                                stored.id(), Topic.of(stored.reason().word()), stored.operationKey()))
+                        .toList(),
+                standing.disputed()
+                        || !standing.suspects().isEmpty()
+                        || !standing.laterRefunds().isEmpty(),
+                false);
+    }
+
+    private static Listed listed(PaymentBooks.Entry outflow) {
+        return new Listed(
+                outflow.id(),
+                outflow.reference().replaceFirst("^caller:(.*)@.*", "$1"),
+                outflow.countedMinor(),
+                outflow.kind() == Outflow.Kind.REFUND,
+                outflow.kind() == Outflow.Kind.TRANSFER,
+                outflow.state() != Outflow.State.REVERSED,
+                outflow.state() == Outflow.State.CONFIRMED,
+                outflow.proven() == ReportedRefund.Status.PENDING,
+                outflow.inDoubt(),
+                outflow.operationKey());
+    }
+
+    private static Subject subject(int payment, Request request) {
         return request == null
-                ? new Subject.OfPayment(Product.SHOP, PAYMENT)
+                ? new Subject.OfPayment(Product.SHOP, Product.paymentId(payment))
                 : new Subject.OfRefund(Product.key(request));
     }
 
-    /** The first operator's decision. */
-    Answer decide(Page page, Command command) {
-        product.tick();
-        Resolution resolution = switch (command.verb()) {
+    /** Null if the product has no such resolution. */
+    private static Resolution resolution(Verb verb) {
+        return switch (verb) {
             case BOOK -> Resolution.CONFIRM_SUCCEEDED;
             case NOTHING_MOVED -> Resolution.CONFIRM_NOTHING_MOVED;
             case TRANSFER -> Resolution.PAID_ANOTHER_WAY;
@@ -170,7 +297,16 @@ final class Desk {
             case DISMISS -> Resolution.DISMISS_OUTFLOW;
             case ACCEPT -> Resolution.ACCEPT_DIFFERENCE;
             case RECORD_TRANSFER -> Resolution.RECORD_TRANSFER;
+            case CLOSE_DISPUTE, ACCEPT_GAP -> null;
         };
+    }
+
+    /** The first operator's decision. */
+    Answer decide(Page page, Command command) {
+        if (!page.offers().contains(command.verb())) {
+            return new Answer.Refused("it does not apply");
+        }
+        product.tick();
         Proposal.Details details = switch (command.verb()) {
             case BOOK, RECORD_TRANSFER -> Proposal.Details.booking(command.id(), command.number());
             case ALREADY_PAID, CONFIRM, DISMISS -> Proposal.Details.ofOutflow(command.number());
@@ -178,9 +314,9 @@ final class Desk {
             default -> Proposal.Details.NONE;
         };
         Proposal proposal = new Proposal(
-                subject(page.request()),
-                page.standing().version(),
-                resolution,
+                subject(page.payment(), page.request()),
+                page.version(),
+                resolution(command.verb()),
                 details,
                 new Proposal.Grounds("the dashboard", "decision " + ++commands),
                 FIRST);
@@ -191,7 +327,8 @@ final class Desk {
             when early.retryAfter() != null -> new Answer.TooEarly(early.retryAfter());
             case ResolutionAnswer.Refused refused
             when refused.obstacle() == ResolutionAnswer.Obstacle.LOOK_UP_FIRST -> new Answer.LookUpFirst();
-            default -> new Answer.Refused();
+            case ResolutionAnswer.Refused refused -> new Answer.Refused(refused.detail());
+            case ResolutionAnswer.Rejected rejected -> new Answer.Refused("it was rejected");
         };
     }
 
@@ -223,6 +360,16 @@ final class Desk {
         return !(answer instanceof ResolutionAnswer.Refused);
     }
 
+    /** Whether sends wait until operators have covered what the product may have missed in a failover. */
+    boolean hasGap() {
+        return false;
+    }
+
+    /** Two operators say that nothing is missing any more. */
+    void acceptGap() {
+        throw new IllegalStateException("the product has no gap");
+    }
+
     void setPause(boolean paused, String reason) {
         product.tick();
         var controls = new ProviderControls(transactions);
@@ -247,7 +394,7 @@ final class Desk {
         String hash = Sha256.hex("file " + ++commands);
         SettlementFile stored = files.begin(
                 new SettlementFile.Content(
-                        PROVIDER, Stage.ACCOUNT, hash, "plain", "file", lines.size(), null, null, null, null),
+                        PROVIDER, product.account(), hash, "plain", "file", lines.size(), null, null, null, null),
                 FIRST);
         files.add(stored.id(), 0, lines);
         files.markStored(stored.id());
@@ -255,22 +402,20 @@ final class Desk {
     }
 
     private SettlementLine line(int number, Line line, SettlementLine.Status status) {
-        String reference = line.request() == null
-                ? null
-                : product.gateway
-                        .contract()
-                        .key()
-                        .keyOf(Product.key(line.request()))
-                        .value();
         return new SettlementLine(
                 number,
-                reference,
+                line.providerKey(),
                 line.id(),
-                new Money(line.cents(), "EUR"),
+                new Money(line.cents(), product.api.currency()),
                 status,
-                List.of(StripeApi.INTENT, StripeApi.CHARGE),
+                product.api.paymentIds(line.payment()),
                 "",
                 false,
                 null);
+    }
+
+    /** The key that the refund's first send has or would have. */
+    String providerKey(Request request) {
+        return product.gateway.contract().key().keyOf(Product.key(request)).value();
     }
 }

@@ -23,26 +23,35 @@ record Move(Kind kind, String how, int which) {
         // The shop, and another caller
         ASK(100, 10, EUROS),
         CANCEL(15, 2, ""),
+        OTHER_PAYMENT(12, 3, ""),
+        MARK(10, 5, "set clear"),
         MISSTATE_CURRENCY(3, 4, ""),
-        STRANGER_ASKS(4, 2, EUROS),
+        STRANGER_ASKS(10, 2, EUROS),
         // The provider, the customer and the bank
         NEXT_SEND(
                 65,
                 8,
-                "pending pending pending reply_lost reply_lost request_lost request_late declined no_funds fails pays_less pays_more"),
+                "pending pending pending reply_lost reply_lost request_lost request_lost request_late rate_limited rate_limited declined no_funds fails pays_less pays_more"),
         LOOK_UPS(15, 2, "silent silent answered"),
-        COMPLETE(40, 3, ""),
-        RETURN(60, 8, ""),
-        DASHBOARD(40, 5, EUROS),
+        COMPLETE(70, 10, ""),
+        RETURN(50, 8, "failed reversed"),
+        TAKE_BACK(15, 10, ""),
+        DASHBOARD(40, 5, EUROS + " 5 5"),
         DISPUTE(25, 5, EUROS),
         END_DISPUTE(60, 5, "lost won"),
+        REOPEN(30, 5, ""),
         PARTIAL_CAPTURE(3, 4, ""),
-        WEBHOOKS(35, 3, "lost late late thin totals prompt"),
-        DELIVER(70, 5, "once twice forged"),
+        WEBHOOKS(35, 3, "lost lost late late thin totals prompt"),
+        DELIVER(70, 10, "once twice forged"),
         // The workers, and time
         STALL(25, 4, "after_claim in_call before_write"),
         WAKE(70, 2, "goes_on dies"),
-        WAIT(60, 5, "2h 10m 2d 2d 61d 61d"),
+        CRASH(15, 4, "after_claim after_claim in_call before_write"),
+        WAIT(60, 5, "2h 10m 2d 2d 30d 61d"),
+        // The database
+        REPLICA_STOPS(4, 5, ""),
+        FAILOVER(100, 3, ""),
+        COVER_GAP(50, 2, ""),
         // The operators
         PAUSE(15, 4, "maintenance dispute_lost exceeds_refundable refunded_outside request_altered"),
         RESUME(70, 3, ""),
@@ -53,16 +62,20 @@ record Move(Kind kind, String how, int which) {
         OPEN_PAGE(25, 6, ""),
         DECIDE(70, 40, DECISIONS),
         PROPOSE(40, 30, DECISIONS),
-        APPROVE(70, 4, ""),
+        APPROVE(70, 15, ""),
         ALONE(50, 25, "nothing_moved nothing_moved book_invented book_too_little book_dashboard dismiss"),
         OVERRULE(30, 6, ""),
         TRANSFER_ANYWAY(10, 10, ""),
-        UPLOAD(30, 4, "true wrong_id says_paid says_paid says_returned wrong_amount invented");
+        UPLOAD(
+                30,
+                4,
+                "true wrong_id says_paid says_paid says_returned wrong_amount wrong_payment invented invented_chargeback early_chargeback");
 
         /** What may happen in a story without a fault. */
         static final Set<Kind> EVERYDAY = EnumSet.of(
                 ASK,
                 CANCEL,
+                OTHER_PAYMENT,
                 WEBHOOKS,
                 DELIVER,
                 STALL,
@@ -92,9 +105,13 @@ record Move(Kind kind, String how, int which) {
             return List.of(options.split(" "));
         }
 
-        Move any(Random random) {
+        /** {@code favourite}: the way to take if this kind has it; null for none. */
+        Move any(Random random, String favourite) {
             List<String> ways = options();
-            return new Move(this, ways.get(random.nextInt(ways.size())), Math.max(0, random.nextInt(9) - 6));
+            String way = ways.get(random.nextInt(ways.size()));
+            // Most moves pick the first candidate. A dashboard refund is often for another debt.
+            int which = Math.max(0, this == DASHBOARD ? random.nextInt(4) - 1 : random.nextInt(9) - 6);
+            return new Move(this, favourite != null && ways.contains(favourite) ? favourite : way, which);
         }
     }
 
@@ -104,12 +121,14 @@ record Move(Kind kind, String how, int which) {
         }
     }
 
+    /** Without a way, the move has its kind's plainest. */
     static Move parse(String text) {
         String[] target = text.split("@");
         String[] words = target[0].split(":");
+        Kind kind = Kind.valueOf(words[0].toUpperCase(Locale.ROOT));
         return new Move(
-                Kind.valueOf(words[0].toUpperCase(Locale.ROOT)),
-                words.length > 1 ? words[1] : "",
+                kind,
+                words.length > 1 ? words[1] : kind.options().getFirst(),
                 target.length > 1 ? Integer.parseInt(target[1]) : 0);
     }
 

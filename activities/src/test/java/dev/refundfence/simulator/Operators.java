@@ -1,12 +1,13 @@
 package dev.refundfence.simulator;
 
-import dev.refundfence.rules.Outflow;
-import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.simulator.Desk.Answer;
 import dev.refundfence.simulator.Desk.Command;
+import dev.refundfence.simulator.Desk.Listed;
 import dev.refundfence.simulator.Desk.Page;
 import dev.refundfence.simulator.Desk.Verb;
 import dev.refundfence.simulator.Truth.Asker;
+import dev.refundfence.simulator.Truth.Decision;
+import dev.refundfence.simulator.Truth.Doubt;
 import dev.refundfence.simulator.Truth.Heard;
 import dev.refundfence.simulator.Truth.Payout;
 import dev.refundfence.simulator.Truth.Request;
@@ -14,13 +15,12 @@ import dev.refundfence.simulator.Truth.Status;
 import dev.refundfence.simulator.Truth.Way;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -29,28 +29,32 @@ import java.util.function.Function;
  */
 final class Operators {
 
-    private static final Answer REFUSED = new Answer.Refused();
+    private static final Answer REFUSED = new Answer.Refused("the operator does not try it");
 
-    private record Proposed(Request request, Command command, long id) {}
+    private record Proposed(Page page, Command command, long id) {}
+
+    /** {@code foundCovered}: what {@link #findsDebtCovered} said when it was opened. The operator does not search again. */
+    private record OpenPage(Page page, boolean foundCovered) {}
 
     private final Truth truth;
     private final Desk desk;
     private final Shop shop;
-    private final Judge judge;
-    private final Consumer<Duration> timePasses;
-    private final Map<Request, Page> openPages = new HashMap<>();
-    /** What {@link #findsDebtCovered} said when each of those pages was opened. The operator does not search again. */
-    private final Map<Page, Boolean> foundCovered = new IdentityHashMap<>();
-
+    private final MoneyJudge money;
+    private final ProgressJudge progress;
+    private final Workers workers;
+    private final boolean refundsHaveIds;
+    private final Map<Request, OpenPage> openPages = new HashMap<>();
     private final List<Proposed> proposals = new ArrayList<>();
-    private List<Request> onDesk;
 
-    Operators(Truth truth, Desk desk, Shop shop, Judge judge, Consumer<Duration> timePasses) {
-        this.timePasses = timePasses;
+    Operators(
+            Truth truth, Story story, Desk desk, Shop shop, MoneyJudge money, ProgressJudge progress, Workers workers) {
         this.truth = truth;
         this.desk = desk;
         this.shop = shop;
-        this.judge = judge;
+        this.money = money;
+        this.progress = progress;
+        this.workers = workers;
+        refundsHaveIds = !story.contract().goesByDifference();
     }
 
     boolean answerRequest(Move move, boolean approve) {
@@ -84,7 +88,7 @@ final class Operators {
         shop.listen();
         Request failed = move.pick(truth.requests(request -> request.asker == Asker.SHOP && request.heard.isUnpaid()));
         // A refusal that is not stored has no page.
-        if (failed == null || desk.open(failed).standing() == null || findsDebtCovered(desk.open(failed))) {
+        if (failed == null || desk.open(failed) == null || findsDebtCovered(desk.open(failed))) {
             return false;
         }
         Request request = shop.replace(failed);
@@ -99,9 +103,8 @@ final class Operators {
         if (request == null || openPages.containsKey(request)) {
             return false;
         }
-        Page page = new Page(request, desk.open(request).standing());
-        openPages.put(request, page);
-        foundCovered.put(page, findsDebtCovered(page));
+        Page page = desk.open(request);
+        openPages.put(request, new OpenPage(page, findsDebtCovered(page)));
         return truth.say("An operator opens the page of " + request.key + " and leaves it open.");
     }
 
@@ -116,7 +119,7 @@ final class Operators {
         Answer answer = request == null ? REFUSED : decision.apply(request);
         if (answer instanceof Answer.TooEarly(Duration retryAfter)) {
             truth.say("The desk tells an operator to decide on " + request.key + " later, and that time passes.");
-            timePasses.accept(retryAfter.plusSeconds(1));
+            workers.pass(retryAfter.plusSeconds(1));
             if (!isTaken(decision.apply(request))) {
                 truth.say("  By then the decision is no longer possible.");
             }
@@ -124,7 +127,7 @@ final class Operators {
         if (answer instanceof Answer.LookUpFirst) {
             return isTaken(submit(desk.open(request), new Command(Verb.LOOK_AGAIN), true));
         }
-        return !answer.equals(REFUSED);
+        return !(answer instanceof Answer.Refused);
     }
 
     private Answer decide(Request request, Move move, boolean atOnce) {
@@ -133,26 +136,32 @@ final class Operators {
             case "book" -> book(own, "");
             case "book_mistyped" -> book(own, "x");
             case "book_dashboard" -> own.isEmpty() ? book(unbookedInDashboard(request), "") : null;
-            case "already_paid" -> alreadyPaid(desk.open(request));
+            case "already_paid" -> alreadyPaid(desk.open(request), true);
             default -> new Command(Verb.valueOf(move.how().toUpperCase(Locale.ROOT)));
         };
         if (command == null) {
             return REFUSED;
         }
-        Page page = openPages.containsKey(request) ? openPages.get(request) : desk.open(request);
-        Answer answer = isHonest(page, command) ? submit(page, command, atOnce) : REFUSED;
+        OpenPage open = openPages.containsKey(request) ? openPages.get(request) : openNow(request);
+        Answer answer = isHonest(open, command) ? submit(open.page(), command, atOnce) : REFUSED;
         if (isTaken(answer)) {
             openPages.remove(request);
         }
         return answer;
     }
 
+    private OpenPage openNow(Request request) {
+        Page page = desk.open(request);
+        return new OpenPage(page, findsDebtCovered(page));
+    }
+
     boolean approve(Move move) {
-        Proposed proposed = move.pick(proposals);
+        Proposed proposed = move.pick(
+                proposals.stream().filter(any -> any.page().request() != null).toList());
         return proposed != null
                 // A transfer is made when it is recorded, so the second operator confirms a fact.
                 && (proposed.command().verb() == Verb.TRANSFER
-                        || isHonest(desk.open(proposed.request()), proposed.command()))
+                        || isHonest(openNow(proposed.page().request()), proposed.command()))
                 && approve(proposed);
     }
 
@@ -167,31 +176,37 @@ final class Operators {
             case "book_invented" -> new Command(Verb.BOOK, "re_invented", request.cents);
             case "book_too_little" -> own.isEmpty() ? null : new Command(Verb.BOOK, own.getFirst().id, 100);
             case "book_dashboard" ->
-                book(truth.live(payout -> payout.way == Way.DASHBOARD && payout.request == null), "");
+                book(
+                        truth.payoutsOf(
+                                request.payment(),
+                                payout -> payout.isLive() && payout.way == Way.DASHBOARD && payout.request == null),
+                        "");
             case "dismiss" ->
-                desk.open(request).standing().outflows().stream()
+                desk.open(request).outflows().stream()
                         .map(outflow -> new Command(Verb.DISMISS, null, outflow.id()))
                         .findFirst()
                         .orElse(null);
             default -> new Command(Verb.valueOf(move.how().toUpperCase(Locale.ROOT)));
         };
-        Answer answer = command == null
-                ? REFUSED
-                : desk.decide(desk.open(command.verb() == Verb.DISMISS ? null : request), command);
+        if (command == null) {
+            return REFUSED;
+        }
+        Page page = command.verb() == Verb.DISMISS ? desk.open(request.payment()) : desk.open(request);
+        Answer answer = desk.decide(page, command);
         if (isTaken(answer)) {
-            truth.fault("One operator, true or not, " + words(answer, request, command));
+            record(page, command, null, "One operator, true or not, " + words(answer, page, command));
         }
         if (answer instanceof Answer.Applied) {
-            applied(request, command);
-            judge.decidedAlone(request, command);
+            applied(page, command);
+            money.decidedAlone(request, command);
         }
         return answer;
     }
 
     /** Two operators who know the truth confirm or dismiss one outflow that our records have wrong or in doubt. */
     boolean overrule(Move move) {
-        Page page = truth.hasFault() ? desk.open(null) : null;
-        Command command = page == null || page.standing() == null ? null : move.pick(corrections(page));
+        Page page = truth.hasFault() ? desk.open(truth.payment) : null;
+        Command command = page == null ? null : move.pick(corrections(page));
         return command != null && isTaken(submit(page, command, true));
     }
 
@@ -203,113 +218,147 @@ final class Operators {
         }
         var record = new Command(Verb.RECORD_TRANSFER, null, request.cents);
         // The read before it may show something new, and then the operator must look again.
-        if (!isTaken(desk.decide(desk.open(null), record))) {
-            desk.decide(desk.open(null), record);
+        if (!isTaken(desk.decide(desk.open(request.payment()), record))) {
+            desk.decide(desk.open(request.payment()), record);
         }
-        truth.tell(truth.pay(Way.TRANSFER, request.debt, request.cents, Status.PAID));
+        truth.transfer(request);
+        truth.doubt(request.payment(), Doubt.OPERATORS_ACT);
         return truth.fault("An operator has paid the debt of " + request.key + " by a transfer, and records that.");
     }
 
     List<Command> corrections(Page page) {
         List<Command> commands = new ArrayList<>();
-        for (PaymentBooks.Entry outflow : page.standing().outflows()) {
-            boolean real = outflow.kind() == Outflow.Kind.TRANSFER
-                    || !payoutsOf(outflow).isEmpty();
-            if (outflow.inDoubt() || outflow.state() != (real ? Outflow.State.CONFIRMED : Outflow.State.REVERSED)) {
+        for (Listed outflow : page.outflows()) {
+            boolean real =
+                    outflow.isTransfer() || !payoutsOf(page.payment(), outflow).isEmpty();
+            if (outflow.inDoubt() || (real ? !outflow.isConfirmed() : outflow.counts())) {
                 commands.add(new Command(real ? Verb.CONFIRM : Verb.DISMISS, outflow.reference(), outflow.id()));
             }
         }
         return commands;
     }
 
-    List<Payout> payoutsOf(PaymentBooks.Entry outflow) {
-        return truth.live(payout -> payout.id.equals(outflow.reference()));
-    }
-
-    boolean close(Request request) {
-        List<Payout> own = truth.live(payout -> payout.isRefund() && payout.request == request);
-        Page page = desk.open(request);
-        Command command = !own.isEmpty()
-                ? book(own, "")
-                : !transfersFor(request).isEmpty()
-                        ? new Command(Verb.TRANSFER)
-                        : Objects.requireNonNullElse(
-                                request.heard == Heard.ACCEPTED ? alreadyPaid(page) : null,
-                                new Command(Verb.NOTHING_MOVED));
-        Answer answer = submit(page, command, true);
-        if (answer.equals(REFUSED) && command.verb() == Verb.NOTHING_MOVED && request.heard == Heard.PAID_ANOTHER_WAY) {
-            // The money that closed it is missing, so it is owed beside any later refund.
-            answer = submit(page, new Command(Verb.BOTH_OWED), true);
+    /** The live payouts that an outflow stands for. Without keys, the product knows some refunds only as a rise of the total. */
+    List<Payout> payoutsOf(int payment, Listed outflow) {
+        if (refundsHaveIds || !outflow.isRefund()) {
+            return truth.payoutsOf(payment, payout -> payout.isLive() && payout.id.equals(outflow.reference()));
         }
-        return answer instanceof Answer.TooEarly
-                || isTaken(
-                        answer instanceof Answer.LookUpFirst
-                                ? submit(page, new Command(Verb.LOOK_AGAIN), true)
-                                : answer);
+        List<Payout> unmatched = new ArrayList<>(truth.payoutsOf(payment, Payout::isRefund));
+        List<Listed> counted = desk.open(payment).outflows().stream()
+                .filter(other -> other.isRefund() && other.counts())
+                .sorted(Comparator.comparing((Listed other) -> !other.isConfirmed())
+                        .thenComparing(
+                                other -> unmatched.stream().noneMatch(payout -> payout.id.equals(other.reference()))))
+                .toList();
+        for (Listed other : counted) {
+            List<Payout> matched = match(other, unmatched);
+            if (other.id() == outflow.id()) {
+                return matched;
+            }
+            unmatched.removeAll(matched);
+        }
+        return List.of();
     }
 
-    /** Names a suspect that has really paid the debt; null if there is none. */
-    private Command alreadyPaid(Page page) {
-        return page.standing().suspects().stream()
-                .filter(suspect -> suspect.state() == Outflow.State.CONFIRMED)
-                .filter(suspect -> payoutsOf(suspect).stream().anyMatch(payout -> payout.debt == page.request().debt))
+    /** Its own payout, or else one of its amount, or else the oldest ones that add up to it. */
+    private static List<Payout> match(Listed outflow, List<Payout> payouts) {
+        List<Payout> equal = payouts.stream()
+                .filter(payout -> payout.cents == outflow.cents())
+                .sorted(Comparator.comparing(payout -> !payout.id.equals(outflow.reference())
+                        && !Objects.equals(outflow.key(), payout.request == null ? null : payout.request.key)))
+                .limit(1)
+                .toList();
+        List<Payout> parts = new ArrayList<>();
+        long sum = 0;
+        for (Payout payout : payouts) {
+            if (sum + payout.cents <= outflow.cents()) {
+                parts.add(payout);
+                sum += payout.cents;
+            }
+        }
+        return !equal.isEmpty() ? equal : sum == outflow.cents() ? parts : List.of();
+    }
+
+    /** Names a suspect that has really paid the debt, wholly or {@code inPart}; null if there is none. */
+    Command alreadyPaid(Page page, boolean inPart) {
+        return page.suspects().stream()
+                .filter(suspect -> suspect.isConfirmed() && (inPart || suspect.cents() >= page.request().cents))
+                .filter(suspect -> payoutsOf(page.payment(), suspect).stream()
+                        .anyMatch(payout -> payout.debt == page.request().debt))
                 .map(suspect -> new Command(Verb.ALREADY_PAID, null, suspect.id()))
                 .findFirst()
                 .orElse(null);
     }
 
-    private boolean isHonest(Page page, Command command) {
-        boolean nothingSent = truth.sentFor(page.request()).isEmpty();
-        boolean noTransfer = transfersFor(page.request()).isEmpty();
+    private boolean isHonest(OpenPage open, Command command) {
+        Request request = open.page().request();
+        boolean unpaid =
+                truth.sentFor(request).isEmpty() && transfersFor(request).isEmpty();
+        // After a failover they ask the caller which refunds it still wants, as the runbook says.
+        boolean unwanted = request.heard == Heard.CANCELLED
+                || open.page().showsCancel()
+                || (request.heard != Heard.ACCEPTED && open.page().offers().contains(Verb.SEND_AGAIN));
         return switch (command.verb()) {
             case BOOK ->
-                !truth.live(payout -> command.id().startsWith(payout.id) && payout.status == Status.PAID)
+                !truth.live(payout -> List.of(payout.id, payout.id + "x").contains(command.id())
+                                && payout.status == Status.PAID)
                         .isEmpty();
             case LOOK_AGAIN -> true;
-            case NOTHING_MOVED -> nothingSent && noTransfer;
-            case SEND_AGAIN, TRANSFER -> nothingSent && noTransfer && !findsDebtCovered(page);
-            case BOTH_OWED -> !findsDebtCovered(page);
-            case ALREADY_PAID -> nothingSent && noTransfer;
-            case CONFIRM, DISMISS, ACCEPT, RECORD_TRANSFER -> false;
+            case NOTHING_MOVED, ALREADY_PAID -> unpaid;
+            case SEND_AGAIN, TRANSFER -> unpaid && !unwanted && !open.foundCovered();
+            case BOTH_OWED -> !unwanted && !open.foundCovered();
+            case CONFIRM, DISMISS, ACCEPT, RECORD_TRANSFER, CLOSE_DISPUTE, ACCEPT_GAP -> false;
         };
     }
 
     private boolean findsDebtCovered(Page page) {
-        Request own = page.request();
-        if (foundCovered.containsKey(page)) {
-            return foundCovered.get(page);
-        }
-        if (!page.warns()) {
-            return false;
-        }
+        return page.warns() && isDebtCovered(page.request());
+    }
+
+    /** Whether the debt is paid, or another request for it is under way. */
+    boolean isDebtCovered(Request own) {
         shop.listen();
         return truth.gone(payout -> payout.debt == own.debt) > 0
                 || !truth.requests(other -> other != own && other.debt == own.debt && !other.heard.isUnpaid())
                         .isEmpty();
     }
 
-    Answer submit(Page page, Command command, boolean atOnce) {
+    private Answer submit(Page page, Command command, boolean atOnce) {
+        return submit(page, command, atOnce, null);
+    }
+
+    /** {@code reason}: that of the case which they work off; null if they act on their own. */
+    Answer submit(Page page, Command command, boolean atOnce, String reason) {
         Request request = page.request();
         Answer answer = desk.decide(page, command);
+        if (answer instanceof Answer.LookUpFirst) {
+            progress.lookUpIsDemanded(request);
+        }
         if (!isTaken(answer)) {
             return answer;
         }
-        truth.fault("An operator " + words(answer, request, command));
+        record(page, command, reason, "An operator " + words(answer, page, command));
         if (command.verb() == Verb.TRANSFER && transfersFor(request).isEmpty()) {
-            judge.transferAccepted(request, page.warns());
-            Payout transfer = truth.pay(Way.TRANSFER, request.debt, request.cents, Status.PAID);
-            transfer.request = request;
-            truth.tell(transfer);
+            money.transferAccepted(request, page.warns());
+            truth.transfer(request).request = request;
         }
         if (answer instanceof Answer.Waits(long proposal)) {
-            proposals.add(new Proposed(request, command, proposal));
+            proposals.add(new Proposed(page, command, proposal));
             if (atOnce) {
                 approve(proposals.getLast());
             }
         } else {
-            applied(request, command);
+            applied(page, command);
         }
         return answer;
+    }
+
+    private void record(Page page, Command command, String reason, String line) {
+        truth.fault(line);
+        truth.decisions.add(new Decision(page.payment(), command.verb(), reason));
+        if (reason == null) {
+            truth.doubt(page.payment(), Doubt.OPERATORS_ACT);
+        }
     }
 
     static boolean isTaken(Answer answer) {
@@ -321,25 +370,29 @@ final class Operators {
             return false;
         }
         proposals.remove(proposed);
-        applied(proposed.request(), proposed.command());
-        return truth.say("A second operator approves that for " + name(proposed.request()) + ".");
+        applied(proposed.page(), proposed.command());
+        return truth.say("A second operator approves that for " + name(proposed.page()) + ".");
     }
 
-    private void applied(Request request, Command command) {
+    private void applied(Page page, Command command) {
+        Request request = page.request();
         if (request == null) {
             truth.live(payout -> payout.id.equals(command.id())).forEach(truth::tell);
             return;
         }
         request.closedByHand |= List.of(Verb.BOOK, Verb.NOTHING_MOVED, Verb.TRANSFER, Verb.ALREADY_PAID)
                 .contains(command.verb());
+        if (command.verb() == Verb.SEND_AGAIN) {
+            request.metSilence = truth.silent;
+        }
         for (Payout booked : truth.payouts(payout -> payout.id.equals(command.id()))) {
             booked.request = request;
             truth.tell(booked);
         }
     }
 
-    private static String name(Request request) {
-        return request == null ? "the payment" : request.key;
+    private static String name(Page page) {
+        return page.request() == null ? "payment " + page.payment() : page.request().key;
     }
 
     private static Command book(List<Payout> payouts, String typo) {
@@ -353,28 +406,24 @@ final class Operators {
                 payout -> payout.way == Way.DASHBOARD && payout.debt == request.debt && payout.request == null);
     }
 
-    private List<Payout> transfersFor(Request request) {
+    List<Payout> transfersFor(Request request) {
         return truth.live(payout -> payout.way == Way.TRANSFER && payout.request == request);
     }
 
-    /** The refunds that are listed as cases, and those that ended unpaid. A story without a fault has none, or breaks M7. */
+    /** The refunds that are listed as cases, and those that ended unpaid. */
     private List<Request> onDesk() {
-        if (onDesk == null && truth.hasFault() && !truth.requests.isEmpty()) {
-            shop.listen();
-            List<String> listed = desk.cases().stream().map(Desk.Case::key).toList();
-            onDesk = truth.requests(request ->
-                    listed.contains(request.key) || request.heard == Heard.FAILED || request.heard == Heard.RETURNED);
+        if (!truth.hasFault() && workers.plan().cases().isEmpty()) {
+            return List.of();
         }
-        return onDesk == null ? List.of() : onDesk;
+        shop.listen();
+        List<String> listed =
+                workers.plan().cases().stream().map(Desk.Case::key).toList();
+        return truth.requests(request -> listed.contains(request.key)
+                || (request.acceptedAt > 0 && (request.heard == Heard.FAILED || request.heard == Heard.RETURNED)));
     }
 
-    /** The list is read again after the workers have run. */
-    void forgetList() {
-        onDesk = null;
-    }
-
-    private static String words(Answer answer, Request request, Command command) {
-        return (answer instanceof Answer.Applied ? "decides" : "proposes") + " for " + name(request) + ": "
+    private static String words(Answer answer, Page page, Command command) {
+        return (answer instanceof Answer.Applied ? "decides" : "proposes") + " for " + name(page) + ": "
                 + command.words() + ".";
     }
 }

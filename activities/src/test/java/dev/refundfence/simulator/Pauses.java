@@ -5,7 +5,6 @@ final class Pauses {
 
     private final Truth truth;
     private final Desk desk;
-    private boolean paused;
 
     Pauses(Truth truth, Desk desk) {
         this.truth = truth;
@@ -13,19 +12,20 @@ final class Pauses {
     }
 
     boolean pause(Move move) {
-        if (paused) {
+        if (truth.paused) {
             return false;
         }
-        paused = true;
+        truth.paused = true;
+        truth.wasHeldUp = true;
         desk.setPause(true, move.how());
         return truth.say("An operator pauses sends, and writes \"" + move.how() + "\" as the reason.");
     }
 
     boolean resume() {
-        if (!paused) {
+        if (!truth.paused) {
             return false;
         }
-        paused = false;
+        truth.paused = false;
         desk.setPause(false, "over");
         return truth.say("An operator resumes sends.");
     }

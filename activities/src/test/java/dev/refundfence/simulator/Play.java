@@ -1,106 +1,91 @@
 package dev.refundfence.simulator;
 
-import dev.refundfence.simulator.Judge.Violation;
-import dev.refundfence.simulator.Provider.Reply;
-import dev.refundfence.simulator.Provider.Webhook;
+import dev.refundfence.simulator.Desk.Case;
 import dev.refundfence.simulator.Truth.Asker;
+import dev.refundfence.simulator.Truth.Doubt;
+import dev.refundfence.simulator.Truth.Way;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 
 /**
- * Plays one story on one thread. After each move the workers do all that is due. A worker stalls by playing the next moves
- * itself, in the middle of its step. After the last move the faults stop, and the judge looks at what is left.
+ * Plays one story on one thread. After each move the workers do all that is due. After the last move the faults stop, operators work
+ * off the list, and the judges look at what is left.
  */
-final class Play {
-
-    /** How a story ended. Its {@code story} has only the moves that did something; {@code violation} is null if it had none. */
-    record Result(Story story, Violation violation, List<String> lines) {
-
-        String symptom() {
-            return violation == null ? "no violation" : violation.symptom();
-        }
-
-        @Override
-        public String toString() {
-            return symptom() + (violation == null ? "" : " (" + violation.detail() + ")") + "\n  -Dsimulator.story="
-                    + story + lines.stream().map(line -> "\n    " + line).collect(Collectors.joining());
-        }
-    }
+final class Play implements Workers.Surroundings {
 
     /** Lets a test put a broken product in the real one's place. */
     interface Wiring {
-        Product wire(Stage stage, Story story, Truth truth, BooleanSupplier replyArrives);
+        Product wire(Stage stage, Story story, Truth truth, Product.Wire wire);
     }
 
-    private static final class WorkerDies extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-    }
-
-    // Short steps first, because a lost request is sent again only after look-ups that are minutes apart.
-    private static final List<Duration> STEPS = List.of(
-            Duration.ofMinutes(2),
-            Duration.ofMinutes(6),
-            Duration.ofMinutes(1),
-            Duration.ofHours(2),
-            Duration.ofHours(2));
     private static final Duration A_DAY = Duration.ofHours(25);
-    private static final int MOST_ROUNDS = 20;
+    private static final int MOST_ROUNDS = 40;
+    private static final int MOST_DECISIONS = 25;
 
-    private final Stage stage;
     private final Story story;
     private final IntFunction<Move> moves;
     private final List<Move> played = new ArrayList<>();
     private final Truth truth = new Truth();
-    private final Judge judge;
+    private final Violations violations = new Violations(truth);
+    private final MoneyJudge money;
+    private final ProgressJudge progress;
     private final Provider provider;
+    private final Workers workers;
     private final Product product;
     private final Desk desk;
     private final Shop shop;
     private final Operators operators;
+    private final CaseClosers closers;
     private final Uploads uploads;
     private final Pauses pauses;
-
-    private String stallAt;
-    private boolean stalled;
-    private boolean dies;
-    private boolean hasTimers;
+    private final Failover failover;
 
     /** {@code moves} is told how many moves were played, and gives the next one to try; null at the end. */
     Play(Stage stage, Wiring wiring, Story story, IntFunction<Move> moves) {
-        this.stage = stage;
         this.story = story;
         this.moves = moves;
-        judge = new Judge(truth, story.contract().terms().readsPayment(), this::callersListen);
-        provider = new Provider(truth, story, judge);
-        stage.api.serve(provider);
-        product = wiring.wire(stage, story, truth, this::replyArrives);
+        money = new MoneyJudge(truth, story, violations, this::callersListen);
+        progress = new ProgressJudge(truth, story, violations, this::callersListen);
+        provider = new Provider(truth, story, money);
+        workers = new Workers(
+                truth,
+                provider,
+                stage.network,
+                violations,
+                progress,
+                this,
+                wire -> wiring.wire(stage, story, truth, wire));
+        product = workers.product;
         desk = new Desk(product);
         pauses = new Pauses(truth, desk);
-        uploads = new Uploads(truth, desk);
-        shop = new Shop(truth, product, judge);
-        operators = new Operators(truth, desk, shop, judge, this::pass);
+        uploads = new Uploads(truth, story, desk);
+        shop = new Shop(truth, product, money);
+        operators = new Operators(truth, story, desk, shop, money, progress, workers);
+        closers = new CaseClosers(truth, story, desk, operators, workers);
+        failover = new Failover(truth, story, provider, workers, shop, desk);
     }
 
     Result play() {
         try {
             playWhile(() -> true);
-            if (judge.violation() == null) {
+            if (!violations.endTheStory()) {
                 end();
             }
         } catch (RuntimeException e) {
-            Violation thrown = new Violation("an exception: " + e.getClass().getSimpleName(), e.getMessage());
-            throw new AssertionError(new Result(story.with(played), thrown, truth.lines).toString(), e);
+            violations.addLast("an exception: " + e.getClass().getSimpleName(), Result.stackTrace(e));
         }
-        return new Result(story.with(played), judge.violation(), judge.lines());
+        callersListen();
+        return new Result(story.with(played), violations.all(), violations.lines(), outcome(), decisions());
     }
 
     private void playWhile(BooleanSupplier goOn) {
-        while (judge.violation() == null && goOn.getAsBoolean()) {
+        while (!violations.endTheStory() && goOn.getAsBoolean()) {
             Move move = moves.apply(played.size());
             if (move == null) {
                 return;
@@ -108,10 +93,11 @@ final class Play {
             // Added first, because the moves of a worker's stall are played inside this one.
             played.add(move);
             Instant before = truth.now;
-            if (!make(move)) {
+            if (!failover.allows(move) || !make(move)) {
                 played.removeLast();
             } else if (goOn.getAsBoolean() && (!truth.now.equals(before) || !provider.prompt.isEmpty())) {
-                work();
+                workers.startAfresh();
+                workers.work();
             }
         }
     }
@@ -121,21 +107,31 @@ final class Play {
         return switch (move.kind()) {
             case ASK -> shop.ask(move);
             case CANCEL -> shop.cancel(move);
-            case MISSTATE_CURRENCY -> provider.ignoresCurrency() && shop.misstateCurrency();
-            case STRANGER_ASKS -> story.provider().equals(Story.STRIPE) && shop.askAs(Asker.STRANGER, move);
+            case OTHER_PAYMENT -> shop.turnToOtherPayment();
+            // At TapPay the same mark reports the bank's disputes.
+            case MARK -> !(story.isAt(Brand.TAPPAY) && provider.wasDisputed(truth.payment)) && shop.mark(move);
+            // Only Stripe's send names no currency, and only its payments have two ids.
+            case MISSTATE_CURRENCY -> story.isAt(Brand.STRIPE) && shop.misstateCurrency();
+            case STRANGER_ASKS -> story.isAt(Brand.STRIPE) && shop.askAs(Asker.STRANGER, move);
             case NEXT_SEND -> provider.spoilNextSend(move);
             case LOOK_UPS -> provider.switchLookUps(move);
             case COMPLETE -> provider.complete(move);
-            case RETURN -> giveBack(move);
+            case RETURN -> provider.giveBack(move);
+            case TAKE_BACK -> provider.takeFailureBack(move);
             case DASHBOARD -> provider.refundInDashboard(move);
             case DISPUTE -> provider.openDispute(move);
             case END_DISPUTE -> provider.endDispute(move);
+            case REOPEN -> provider.reopenDispute(move);
             case PARTIAL_CAPTURE -> provider.captureAPart();
             case WEBHOOKS -> provider.switchWebhooks(move);
-            case DELIVER -> deliverLate(move);
-            case STALL -> planStall(move);
-            case WAKE -> wake(move);
-            case WAIT -> !truth.requests.isEmpty() && waitFor(move.how());
+            case DELIVER -> workers.deliverLate(move);
+            case STALL -> workers.planStall(move);
+            case CRASH -> workers.planCrash(move);
+            case WAKE -> workers.wake(move);
+            case WAIT -> waitFor(move.how());
+            case REPLICA_STOPS -> failover.stopReplica();
+            case FAILOVER -> failover.failOver();
+            case COVER_GAP -> failover.coverGap();
             case PAUSE -> pauses.pause(move);
             case RESUME -> pauses.resume();
             case OPERATOR_ASKS -> shop.askAs(Asker.OPERATOR, move);
@@ -153,197 +149,166 @@ final class Play {
         };
     }
 
-    // A stalled worker may hold the success that this contradicts, and then a person is asked.
-    private boolean giveBack(Move move) {
-        boolean returned = provider.giveBack(move);
-        truth.mayNeedPeople |= returned && stalled;
-        return returned;
+    @Override
+    public void playWhileStalled() {
+        playWhile(() -> truth.workerIsStalled);
+    }
+
+    @Override
+    public void shopReports(Provider.Shown dispute) {
+        shop.report(dispute);
     }
 
     private void callersListen() {
         shop.listen();
     }
 
-    private boolean deliverLate(Move move) {
-        Webhook webhook = move.pick(provider.late);
-        if (webhook == null) {
-            return false;
-        }
-        String about = "about " + webhook.about().payout().id;
-        if (move.how().equals("forged")) {
-            String text = StripeApi.text(webhook);
-            product.webhook(StripeApi.signed(text, "whsec_guessed"), text);
-            return truth.say("A forged webhook " + about + " arrives.");
-        }
-        if (move.how().equals("once")) {
-            provider.late.remove(webhook);
-        }
-        truth.say("A late webhook " + about + " arrives" + (move.how().equals("once") ? "." : ", and will again."));
-        deliver(webhook);
-        return true;
-    }
-
-    private void deliver(Webhook webhook) {
-        String text = StripeApi.text(webhook);
-        product.webhook(StripeApi.signed(text, StripeApi.WEBHOOK_SECRET), text);
-        if (webhook.form() == Provider.Form.WHOLE) {
-            provider.received(webhook.about());
-        }
-    }
-
-    private boolean planStall(Move move) {
-        if (stalled || stallAt != null) {
-            return false;
-        }
-        stallAt = move.how();
-        return truth.say("The next worker will stall: " + stallAt + ".");
-    }
-
-    private boolean wake(Move move) {
-        if (!stalled) {
-            return false;
-        }
-        stalled = false;
-        dies = move.how().equals("dies");
-        return true;
-    }
-
-    private void reached(String point) {
-        if (!point.equals(stallAt)) {
-            return;
-        }
-        stallAt = null;
-        stalled = true;
-        dies = false;
-        truth.say("  A worker stalls.");
-        work();
-        playWhile(() -> stalled);
-        stalled = false;
-        // After a violation nothing more is to be done.
-        if (dies || judge.violation() != null) {
-            truth.fault("The stalled worker dies.");
-            throw new WorkerDies();
-        }
-        product.tick();
-        truth.say("The stalled worker goes on.");
-    }
-
-    private boolean replyArrives() {
-        Reply reply = stage.api.takeReply();
-        reached("in_call");
-        if (reply != null) {
-            reply.shown().forEach(provider::received);
-        }
-        return reply != null;
-    }
-
-    /** Delivers the prompt webhooks and does all that is due, until nothing is. */
-    private void work() {
-        operators.forgetList();
-        for (int round = 0; round < MOST_ROUNDS && judge.violation() == null; round++) {
-            while (!provider.prompt.isEmpty()) {
-                deliver(provider.prompt.removeFirst());
-            }
-            boolean worked = false;
-            try {
-                Product.Plan plan = product.plan();
-                if (plan.lookUpIsDue()) {
-                    product.lookUpOutflows();
-                    plan = product.plan();
-                }
-                hasTimers = plan.hasHint() || !plan.timers().isEmpty();
-                for (Product.Due due : plan.timers()) {
-                    worked |= !due.at().isAfter(truth.now) && product.work(truth.request(due.key()), this::reached);
-                }
-            } catch (WorkerDies died) {
-                worked = true;
-            }
-            if (!worked && provider.prompt.isEmpty()) {
-                return;
-            }
-        }
-        judge.neverRests();
-    }
-
     private boolean waitFor(String time) {
-        truth.mayNeedPeople |= stalled;
-        truth.say("Time passes: " + time + ".");
-        Instant end = truth.now.plus(Duration.parse(time.endsWith("d") ? "P" + time : "PT" + time));
-        for (Duration step : STEPS) {
-            if (hasTimers && truth.now.plus(step).isBefore(end)) {
-                pass(step);
-            }
+        if (truth.requests.isEmpty() && truth.payouts.isEmpty()) {
+            return false;
         }
-        provider.passTimeUntil(end.isAfter(truth.now) ? end : truth.now);
-        product.sweep();
+        truth.hasTrouble |= truth.workerIsStalled;
+        truth.say("Time passes: " + time + ".");
+        workers.startAfresh();
+        workers.pass(Duration.parse(time.endsWith("d") ? "P" + time : "PT" + time));
         return true;
-    }
-
-    private void pass(Duration time) {
-        provider.passTimeUntil(truth.now.plus(time));
-        work();
     }
 
     private void end() {
+        workers.calmDown();
+        failover.failOver();
         truth.say("The faults stop.");
-        stallAt = null;
-        shop.register();
+        truth.paymentsInUse().forEach(shop::register);
         provider.calmDown();
+        workers.work();
+        shop.clearMarks();
         pauses.resume();
         rest();
+        failover.coverGap();
+        settle();
+        closeDisputes();
         if (!truth.requests(request -> request.acceptedAt == 0).isEmpty()) {
-            pass(A_DAY);
-            shop.listen();
             shop.repeatRefused();
-            rest();
+            settle();
         }
-        judge.beforeFile(product::books, this::casesAtRest);
-        if (uploads.uploadTrueFile()) {
-            rest();
-        }
-        List<Desk.Case> cases = casesAtRest();
-        judge.atRest(product.books(), cases);
-        if (cases.isEmpty() || judge.violation() != null) {
+        money.beforeFile(product::books, cases());
+        closeCases();
+        uploadLastFile();
+        if (violations.endTheStory()) {
             return;
         }
-        truth.say("Two operators who know the truth take the cases: " + cases + ".");
-        var closers = new CaseClosers(
-                truth, desk, operators, story.contract().lookup().findsAnyRefund());
-        boolean changed = true;
-        for (int round = 0; round < 12 && changed && !cases.isEmpty(); round++) {
-            changed = closers.closeCases(cases);
-            rest();
-            cases = casesAtRest();
+        product.audit().forEach(money::miscounted);
+        money.atRest(product::books, cases());
+        if (closeCases()) {
+            product.audit().forEach(money::miscounted);
+            money.afterClosing(product::books, cases());
         }
-        judge.afterClosing(product.books(), cases);
+        progress.atEnd();
     }
 
-    /** Lets time pass until no refund has a timer or waits for its approval. */
+    private void uploadLastFile() {
+        List<Integer> upToDate = truth.paymentsInUse().stream()
+                .filter(payment -> progress.isUpToDate(payment, workers.plan()))
+                .toList();
+        if (!violations.endTheStory() && uploads.uploadTrueFile()) {
+            settle();
+            closeDisputes();
+            progress.afterFileWithoutNews(upToDate, workers.plan().cases());
+        }
+    }
+
+    /** Lets time pass until no refund and no hint has a timer, and no refund waits for its approval. */
     private void rest() {
-        work();
-        for (int round = 0; judge.violation() == null; round++) {
-            if (operators.answerAllRequests()) {
-                work();
+        workers.startAfresh();
+        workers.work();
+        for (int round = 0; !violations.endTheStory(); round++) {
+            if (round == MOST_ROUNDS) {
+                progress.neverRests();
             }
-            if (!hasTimers && !provider.hasRequestInFlight()) {
+            if (operators.answerAllRequests()) {
+                workers.startAfresh();
+                workers.work();
+            } else if (!workers.nextRoundIsDone()) {
                 return;
             }
-            if (round == MOST_ROUNDS) {
-                judge.neverRests();
-            }
-            pass(round < STEPS.size() ? STEPS.get(round) : A_DAY.multipliedBy(round < 10 ? 1 : 20));
         }
     }
 
-    // A day passes first, because a pending outflow that no open refund polls shows no timer.
-    private List<Desk.Case> casesAtRest() {
-        provider.passTimeUntil(truth.now.plus(A_DAY));
-        if (truth.hasFault()) {
-            product.sweep();
-        }
+    /** Rests, and lets a further day pass for the polls that nothing waits for. */
+    private void settle() {
+        rest();
+        workers.pass(A_DAY);
         rest();
         shop.listen();
-        product.audit().forEach(judge::miscounted);
-        return desk.cases();
+    }
+
+    /** All disputes have ended by now. Where the product cannot find that out, operators tell it. */
+    private void closeDisputes() {
+        for (int payment : Set.copyOf(workers.plan().disputed())) {
+            if (!story.contract().terms().readsPayment()) {
+                closeDispute(payment);
+            }
+            if (workers.plan().disputed().contains(payment)) {
+                progress.staysDisputed(payment);
+            }
+        }
+    }
+
+    /** Closing a dispute frees its money, so a loss is first recorded from the provider's file. */
+    private void closeDispute(int payment) {
+        if (provider.chargedBack(payment) > 0) {
+            uploads.uploadTrueFile();
+            settle();
+            closeCases();
+        }
+        if (workers.plan().disputed().contains(payment) && closers.closeDispute(payment)) {
+            settle();
+        }
+    }
+
+    /** Returns whether there were any. */
+    private boolean closeCases() {
+        List<Case> cases = cases();
+        if (cases.isEmpty() || violations.endTheStory()) {
+            return false;
+        }
+        truth.say("Two operators who know the truth take the cases: "
+                + cases.stream().map(Case::reason).toList() + ".");
+        for (int step = 0; step < MOST_DECISIONS && !violations.endTheStory() && closers.step(cases); step++) {
+            rest();
+            if (workers.plan().cases().isEmpty()) {
+                settle();
+            }
+            cases = cases();
+        }
+        return true;
+    }
+
+    /** The desk's list. It is slow to read, and empty unless a refund or a payment has a case or somebody has proposed something. */
+    private List<Case> cases() {
+        shop.listen();
+        boolean mayHaveProposal = truth.paymentsInUse().stream()
+                .anyMatch(payment -> truth.doubts(payment).contains(Doubt.OPERATORS_ACT));
+        return workers.plan().cases().isEmpty() && !mayHaveProposal ? List.of() : desk.cases();
+    }
+
+    /** What happened, in a form that is equal for two products that behave alike. */
+    private String outcome() {
+        String refunds = truth.requests.stream()
+                .map(request -> "%s sends=%d %s".formatted(request.key, request.sends, request.events))
+                .collect(Collectors.joining(" "));
+        String balances = truth.paymentsInUse().stream()
+                .map(product::books)
+                .map(books -> "gone=" + Truth.euros(books.gone()) + " reserved=" + Truth.euros(books.reserved()))
+                .collect(Collectors.joining(" "));
+        long paid = truth.gone(payout -> payout.way == Way.SENT);
+        return refunds + " | paid=" + Truth.euros(paid) + " | " + balances;
+    }
+
+    private List<Result.Decided> decisions() {
+        return truth.decisions.stream()
+                .map(decision ->
+                        new Result.Decided(decision.verb(), decision.reason(), progress.doubts(decision.payment())))
+                .toList();
     }
 }

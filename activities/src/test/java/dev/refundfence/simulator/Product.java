@@ -2,8 +2,6 @@ package dev.refundfence.simulator;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.refundfence.activity.OutflowCalls;
 import dev.refundfence.activity.PaymentReader;
 import dev.refundfence.activity.ProviderCall;
@@ -13,13 +11,15 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Scope;
+import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.Json;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.WebhookMessage;
-import dev.refundfence.provider.stripe.StripeWebhooks;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.ClaimAnswer;
@@ -28,9 +28,12 @@ import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.simulator.Desk.Case;
 import dev.refundfence.simulator.Truth.Asker;
 import dev.refundfence.simulator.Truth.Heard;
+import dev.refundfence.simulator.Truth.Payout;
 import dev.refundfence.simulator.Truth.Request;
+import dev.refundfence.store.InMemoryRegistry;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.inbox.OrphanMatcher;
@@ -41,59 +44,106 @@ import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
+import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.operations.BookAudit;
+import dev.refundfence.store.operations.DatabaseWatch;
 import dev.refundfence.store.operations.ProviderControls;
+import dev.refundfence.store.operations.ProviderControls.ProviderControl;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.payment.Registrations;
-import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
-import java.sql.Timestamp;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import org.jooq.Record;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
 
 /**
- * The product as callers, providers and Temporal reach it. This class and {@link Desk} are the only ones that know the store.
- * They translate and wire as the application does, and judge nothing.
+ * The product as callers, providers and Temporal reach it. This class, {@link Desk} and {@link Stage} are the only ones that know the
+ * store. They translate and wire as the application does, and judge nothing.
  */
 class Product {
 
     static final String PROVIDER = "provider";
-    static final String PAYMENT = "payment";
     static final Scope SHOP = new Scope("shop");
 
-    // Krónur have limits of about the same worth as euros have.
-    static final DailyLimits LIMITS =
-            new DailyLimits(Map.of(SHOP.value(), Map.of("EUR", Truth.DAILY_LIMIT, "ISK", Truth.DAILY_LIMIT)));
+    // Every currency has the same limits in minor units.
+    static final Map<String, Long> THRESHOLDS = inEachCurrency(Truth.THRESHOLD);
+    static final DailyLimits LIMITS = new DailyLimits(Map.of(SHOP.value(), inEachCurrency(Truth.DAILY_LIMIT)));
 
     private static final Scope STRANGER = new Scope("stranger");
+    private static final String PAYMENT = "payment-";
     private static final Duration LEASE = Duration.ofSeconds(60);
     private static final Duration BEGIN_WITHIN = Duration.ofSeconds(5);
-    private static final ObjectMapper JSON = new ObjectMapper();
-    private static final StripeWebhooks WEBHOOKS = new StripeWebhooks(Stage.ACCOUNT, List.of(StripeApi.WEBHOOK_SECRET));
+    private static final DatabaseWatch.Settings WATCH =
+            new DatabaseWatch.Settings(Duration.ofSeconds(20), Duration.ofDays(30), Duration.ZERO, false);
 
     private static final String EVENTS = "SELECT id, type, payload FROM outbox_events WHERE id > ? ORDER BY id";
+
+    /** The columns are those of {@link Row}. */
     private static final String PLAN = """
-            SELECT id, operation_key, COALESCE(lease_until, next_run_at), FALSE, IF(due_at IS NULL, state, NULL)
-            FROM refund_jobs WHERE NOT refused
-            UNION ALL SELECT id, NULL, next_look_up_at, hint IS NOT NULL AND NOT overdue, NULL FROM outflows
-            WHERE next_look_up_at IS NOT NULL
-            UNION ALL SELECT 0, NULL, read_due_at, EXISTS (SELECT 1 FROM read_requests WHERE NOT overdue), NULL FROM payments
-            WHERE read_due_at IS NOT NULL""";
+            SELECT 'refund', id, payment_id, operation_key, COALESCE(lease_until, next_run_at), COALESCE(review_reason, hold),
+                state, due_at IS NOT NULL FROM refund_jobs WHERE NOT refused
+            UNION ALL SELECT 'look-up', id, NULL, NULL, next_look_up_at, NULL, NULL, hint IS NOT NULL AND NOT overdue
+                FROM outflows WHERE next_look_up_at IS NOT NULL
+            UNION ALL SELECT 'case', c.id, c.payment_id, j.operation_key, NULL, c.reason, NULL, FALSE
+                FROM cases c LEFT JOIN refund_jobs j ON j.id = c.job_id WHERE NOT c.accepted
+            UNION ALL SELECT 'disputed', 0, payment_id, NULL, NULL, NULL, NULL, FALSE FROM payments WHERE disputed OR dispute_open""";
+
+    /** {@code flag}: whether a refund is in the dispatcher's queue, or whether a look-up is for a hint. */
+    private record Row(
+            String kind, long id, String payment, String key, Instant at, String reason, String state, boolean flag) {
+
+        static Row of(ResultSet row) throws SQLException {
+            LocalDateTime at = row.getObject(5, LocalDateTime.class);
+            return new Row(
+                    row.getString(1),
+                    row.getLong(2),
+                    row.getString(3),
+                    row.getString(4),
+                    at == null ? null : at.toInstant(ZoneOffset.UTC),
+                    row.getString(6),
+                    row.getString(7),
+                    row.getBoolean(8));
+        }
+    }
+
+    /** The simulator's side of each call to the provider. */
+    interface Wire {
+        void sendLeaves(String operationKey);
+
+        /** Whether the reply to a send or a look-up arrives. It may stall the worker, or throw. */
+        boolean replyArrives();
+
+        /** What a read of the payment has seen always arrives. */
+        void readReturns();
+    }
 
     enum Acceptance {
         ACCEPTED,
         REFUSED,
         OVER_DAILY_LIMIT
+    }
+
+    enum Cancellation {
+        CANCELLED,
+        IN_PROGRESS,
+        TOO_LATE
     }
 
     /** An event to a caller. {@code cents} is what it says has moved. */
@@ -102,23 +152,41 @@ class Product {
     /** What the shop's payment shows: the sum of all that has left it, and what is reserved. */
     record Books(long gone, long reserved) {}
 
-    /** A refund that a worker will claim at that time or later. */
-    record Due(String key, Instant at) {}
+    /** A refund that is open and not in review. {@code dueAt}: when a worker may claim it; null while it is held. */
+    record Open(String key, Instant dueAt, boolean awaitsApproval) {}
+
+    /** A look-up or a read in the background. {@code followsHint}: whether something is in doubt until it is made. */
+    record LookUp(long id, Instant dueAt, boolean followsHint) {}
 
     /**
      * The work that waits.
      *
-     * @param timers the refunds that have a time for their next claim, oldest first
-     * @param hasHint whether a hint is left that is no case yet
+     * @param refunds the oldest first
+     * @param cases the reviews and cases, without their proposals
+     * @param disputed the payments that take no refund because of a dispute
      */
-    record Plan(List<Due> timers, boolean lookUpIsDue, boolean hasHint) {}
+    record Plan(List<Open> refunds, List<LookUp> lookUps, List<Case> cases, Set<Integer> disputed) {
+
+        boolean waitsForWorkers(Request request) {
+            return refunds.stream().anyMatch(open -> open.key().equals(request.key) && !open.awaitsApproval());
+        }
+
+        Optional<Instant> nextWork() {
+            return Stream.concat(
+                            refunds.stream().map(Open::dueAt), lookUps.stream().map(LookUp::dueAt))
+                    .filter(Objects::nonNull)
+                    .min(Comparator.naturalOrder());
+        }
+    }
 
     final Stage stage;
     final Truth truth;
+    final Api api;
     final Transactions transactions;
     final ProviderGateway gateway;
-    final RefundIntake intake;
 
+    private final Stage.Adapter adapter;
+    private final RefundIntake intake;
     private final Payments payments;
     private final EvidenceInbox inbox;
     private final Claims claims;
@@ -126,35 +194,54 @@ class Product {
     private final FencedWrites writes;
     private final OutflowCalls outside;
     private final PaymentReader reader;
-    private final Map<Long, RefundStatus> seenByWorkflows = new HashMap<>();
-    private List<Record> planned = List.of();
+    private final Holds holds;
+
+    /** Another instance's, so that the workers need no lease by the real clock. */
+    private final DatabaseWatch watch;
+
+    private Map<Long, RefundStatus> seenByWorkflows = new HashMap<>();
+    private Map<Long, RefundStatus> seenAtBackUp;
+    private Plan plan;
+    private boolean turnIsAwaited;
     private long plannedAsOf = -1;
     private long eventsAsOf = -1;
     private long lastEvent;
 
-    /** {@code replyArrives} is asked after each request to the provider. It may stall the worker, or throw. */
-    Product(Stage stage, Story story, Truth truth, BooleanSupplier replyArrives) {
+    Product(Stage stage, Story story, Truth truth, Wire wire) {
         this.stage = stage;
         this.truth = truth;
-        transactions = new Transactions(stage.emptyDatabase(() -> truth.now));
-        gateway = overNetwork(stage.gateway(story.contract()), stage.api, replyArrives);
+        api = story.brand().api;
+        adapter = stage.adapter(story);
+        ProviderContract contract = story.contract();
+        DataSource database = stage.emptyDatabase(() -> truth.now);
+        transactions = new Transactions(database);
+        gateway = overNetwork(adapter.gateway(), contract, wire);
         Providers providers = new Providers(Map.of(PROVIDER, gateway));
-        intake = new RefundIntake(
-                transactions, any -> story.contract(), LIMITS, Map.of("EUR", Truth.THRESHOLD, "ISK", Truth.THRESHOLD));
+        intake = new RefundIntake(transactions, any -> contract, LIMITS, THRESHOLDS);
         payments = new Payments(transactions);
         inbox = new EvidenceInbox(transactions);
         reader = new PaymentReader(providers, inbox);
-        claims = new Claims(transactions, new Claims.Holder("worker", LEASE), any -> Stage.ACCOUNT);
-        FencedCalls calls = new FencedCalls(transactions, any -> story.contract(), any -> Stage.ACCOUNT, BEGIN_WITHIN);
+        Duration lease = providers.lease(PROVIDER, LEASE);
+        claims = new Claims(transactions, new Claims.Holder("worker", lease), any -> account());
+        FencedCalls calls = new FencedCalls(transactions, any -> contract, any -> account(), BEGIN_WITHIN);
         call = new ProviderCall(calls, providers, new ProviderControls(transactions), inbox, () -> 0);
-        writes = new FencedWrites(transactions, "worker", any -> story.contract());
-        outside = new OutflowCalls(new OutflowLookUps(transactions, LEASE), inbox, providers);
+        writes = new FencedWrites(transactions, "worker", any -> contract);
+        outside = new OutflowCalls(new OutflowLookUps(transactions, lease), inbox, providers);
+        holds = new Holds(transactions);
+        watch = new DatabaseWatch(new Transactions(database), new InMemoryRegistry(), WATCH);
     }
 
-    // A proxy, so that a new kind of call crosses the same network.
-    private ProviderGateway overNetwork(ProviderGateway real, StripeApi api, BooleanSupplier replyArrives) {
+    // A proxy, so that a new kind of call crosses the same network. The rules see the contract's own time-outs.
+    private ProviderGateway overNetwork(ProviderGateway real, ProviderContract contract, Wire wire) {
         return (ProviderGateway) Proxy.newProxyInstance(
                 Product.class.getClassLoader(), new Class<?>[] {ProviderGateway.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("contract")) {
+                        return contract;
+                    }
+                    if (method.getName().equals("send")) {
+                        wire.sendLeaves(
+                                ((CallOrder) arguments[0]).key().operationKey().value());
+                    }
                     Object result;
                     try {
                         result = method.invoke(real, arguments);
@@ -163,11 +250,11 @@ class Product {
                     }
                     if (result instanceof ProviderGateway.PaymentResult) {
                         tick();
-                        api.readArrives();
+                        wire.readReturns();
                     }
                     if (result instanceof ProviderResult) {
                         tick();
-                        return replyArrives.getAsBoolean()
+                        return wire.replyArrives()
                                 ? result
                                 : new ProviderResult(new ProviderOutcome.Unknown("read_timeout"), null);
                     }
@@ -180,17 +267,21 @@ class Product {
         truth.now = truth.now.plusMillis(1);
     }
 
+    final String account() {
+        return adapter.gateway().account();
+    }
+
     /** Returns whether that caller now has the payment. */
-    boolean register(Asker asker, String providerPaymentId) {
+    boolean register(Asker asker, int payment, String providerPaymentId) {
         tick();
         var answer = new Registrations(
                         payments,
-                        any -> Stage.ACCOUNT,
+                        any -> account(),
                         (any, id) -> gateway.requirePaymentId(id),
                         (provider, captured) -> null)
                 .register(new PaymentRequest(
                         scope(asker),
-                        PAYMENT,
+                        paymentId(payment),
                         new PaymentRequest.At(PROVIDER, null, providerPaymentId),
                         money(asker, Truth.CAPTURED)));
         return answer instanceof Payments.RegisterAnswer.Registered || answer instanceof Payments.RegisterAnswer.Same;
@@ -200,7 +291,10 @@ class Product {
     Acceptance ask(Request request, String operator) {
         tick();
         var asked = new RefundRequest(
-                key(request), PAYMENT, money(request.asker, request.cents), RefundRequest.Extras.NONE);
+                key(request),
+                paymentId(request.payment()),
+                money(request.asker, request.cents),
+                RefundRequest.Extras.NONE);
         return switch (intake.accept(asked, operator)) {
             case AcceptAnswer.Refused refused ->
                 refused.code() == RefusalCode.DAILY_LIMIT_EXCEEDED ? Acceptance.OVER_DAILY_LIMIT : Acceptance.REFUSED;
@@ -213,50 +307,73 @@ class Product {
         return reader.readBeforePaying(query);
     }
 
-    boolean cancel(Request request) {
+    Cancellation cancel(Request request) {
         tick();
-        return new Cancellations(transactions).cancel(key(request)) instanceof CancelAnswer.Cancelled;
+        return switch (new Cancellations(transactions).cancel(key(request))) {
+            case CancelAnswer.Cancelled cancelled -> Cancellation.CANCELLED;
+            case CancelAnswer.InProgress inProgress -> Cancellation.IN_PROGRESS;
+            default -> Cancellation.TOO_LATE;
+        };
+    }
+
+    /** The shop sets or clears its mark. */
+    void markDisputed(int payment, boolean disputed) {
+        tick();
+        payments.dispute(SHOP, paymentId(payment), disputed);
+        holds.recheck(SHOP, paymentId(payment));
+    }
+
+    /** The shop reports a lost dispute, and clears its mark. */
+    void reportLoss(Payout dispute) {
+        tick();
+        payments.loseDispute(SHOP, paymentId(dispute.payment()), dispute.id, dispute.cents, true);
+        holds.recheck(SHOP, paymentId(dispute.payment()));
     }
 
     /** The events since the last call that end a refund, in the order of their delivery. */
     List<Event> events() {
-        List<Event> events = new ArrayList<>();
         if (eventsAsOf == stage.transactions()) {
-            return events;
+            return List.of();
         }
         eventsAsOf = stage.transactions();
-        for (Record row : stage.observe(EVENTS, lastEvent)) {
-            lastEvent = row.get(0, Long.class);
-            Heard heard = switch (row.get(1, String.class)) {
-                case "refund.succeeded" -> Heard.SUCCEEDED;
-                case "refund.failed" -> Heard.FAILED;
-                case "refund.returned" -> Heard.RETURNED;
-                case "refund.cancelled" -> Heard.CANCELLED;
-                case "refund.paid_another_way" -> Heard.PAID_ANOTHER_WAY;
-                default -> null;
-            };
-            if (heard != null) {
-                JsonNode refund = json(row.get(2, String.class));
-                events.add(new Event(
-                        refund.path("operation_key").asText(),
-                        heard,
-                        refund.path("moved_minor").asLong()));
-            }
-        }
-        return events;
+        return stage.observe(EVENTS, this::event, lastEvent).stream()
+                .filter(event -> event.heard() != null)
+                .toList();
     }
 
-    Books books() {
-        Payments.StoredPayment payment = payments.find(SHOP, PAYMENT).orElseThrow();
-        return new Books(payment.refundedMinor() + payment.outsideMinor(), payment.reservedMinor());
+    private Event event(ResultSet row) throws SQLException {
+        lastEvent = row.getLong(1);
+        Heard heard = switch (row.getString(2)) {
+            case "refund.succeeded" -> Heard.SUCCEEDED;
+            case "refund.failed" -> Heard.FAILED;
+            case "refund.returned" -> Heard.RETURNED;
+            case "refund.cancelled" -> Heard.CANCELLED;
+            case "refund.paid_another_way" -> Heard.PAID_ANOTHER_WAY;
+            default -> null;
+        };
+        Json refund = Json.of(row.getString(3));
+        return new Event(
+                refund.string("operation_key"), heard, Objects.requireNonNullElse(refund.number("moved_minor"), 0L));
     }
 
-    void webhook(Map<String, List<String>> headers, String body) {
+    Books books(int payment) {
+        return payments.find(SHOP, paymentId(payment))
+                .map(stored -> new Books(stored.refundedMinor() + stored.outsideMinor(), stored.reservedMinor()))
+                .orElse(new Books(0, 0));
+    }
+
+    void webhook(Api.Message message) {
         tick();
-        var source = new EvidenceInbox.EvidenceSource(PROVIDER, Stage.ACCOUNT, gateway.contract());
-        switch (WEBHOOKS.read(headers, body.getBytes(UTF_8))) {
+        Map<String, List<String>> headers = new HashMap<>();
+        message.headers().forEach((name, value) -> headers.put(name, List.of(value)));
+        store(adapter.webhooks().read(headers, message.body().getBytes(UTF_8)));
+    }
+
+    private void store(WebhookMessage message) {
+        var source = new EvidenceInbox.EvidenceSource(PROVIDER, account(), gateway.contract());
+        switch (message) {
             case WebhookMessage.Unverifiable unverifiable -> throw new IllegalStateException(unverifiable.why());
-            case WebhookMessage.Batch batch -> throw new AssertionError("Stripe sends one event at a time");
+            case WebhookMessage.Batch batch -> batch.messages().forEach(this::store);
             case WebhookMessage.Authentic authentic -> inbox.store(source, authentic.event());
             case WebhookMessage.Disputed disputed -> inbox.store(source, disputed.dispute());
             case WebhookMessage.Hinted hinted -> inbox.store(source, hinted.hint());
@@ -269,38 +386,43 @@ class Product {
 
     /** What the background work has planned, in one statement, because the simulator asks after every step. */
     Plan plan() {
-        List<Due> timers = new ArrayList<>();
-        boolean lookUpIsDue = false;
-        boolean hasHint = false;
         if (plannedAsOf != stage.transactions()) {
             plannedAsOf = stage.transactions();
-            List<Record> rows = stage.observe(PLAN);
-            rows.forEach(row -> requireThatItsWorkflowKnows(row.get(0, Long.class), row.get(4, String.class)));
-            planned = rows.stream()
-                    .filter(row -> row.get(2) != null)
-                    .sorted(Comparator.comparing(row -> row.get(0, Long.class)))
-                    .toList();
+            plan = new Plan(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new HashSet<>());
+            turnIsAwaited = false;
+            stage.observe(PLAN, Row::of).stream()
+                    .sorted(Comparator.comparing(Row::id))
+                    .forEach(this::addToPlan);
         }
-        for (Record row : planned) {
-            String key = row.get(1, String.class);
-            Instant at = row.get(2, Timestamp.class).toInstant();
-            if (key == null) {
-                lookUpIsDue |= !at.isAfter(truth.now);
-                hasHint |= row.get(3, Boolean.class);
-            } else {
-                timers.add(new Due(key, at));
+        return plan;
+    }
+
+    private void addToPlan(Row row) {
+        switch (row.kind()) {
+            case "look-up" -> plan.lookUps().add(new LookUp(row.id(), row.at(), row.flag()));
+            case "case" -> plan.cases().add(new Case(payment(row.payment()), row.key(), row.reason(), null));
+            case "disputed" -> plan.disputed().add(payment(row.payment()));
+            default -> {
+                RefundState state = RefundState.of(row.state());
+                if (!row.flag()) {
+                    requireThatItsWorkflowKnows(row.id(), state);
+                }
+                if (state == RefundState.MANUAL_REVIEW) {
+                    plan.cases().add(new Case(payment(row.payment()), row.key(), row.reason(), null));
+                } else if (!state.isClosed()) {
+                    plan.refunds().add(new Open(row.key(), row.at(), "approval".equals(row.reason())));
+                    turnIsAwaited |= "turn".equals(row.reason());
+                }
             }
         }
-        return new Plan(timers, lookUpIsDue, hasHint);
     }
 
     /** Nobody wakes a workflow by hand, so a refund may leave the dispatcher's queue only in a state that its workflow has seen. */
-    private void requireThatItsWorkflowKnows(long job, String stateIfNotQueued) {
+    private void requireThatItsWorkflowKnows(long job, RefundState state) {
         RefundStatus seen = seenByWorkflows.get(job);
-        if (stateIfNotQueued != null
-                && (seen == null || seen.dueIn() != null || seen.state() != RefundState.of(stateIfNotQueued))) {
-            throw new IllegalStateException("refund %d is %s and not queued, but its workflow last saw %s"
-                    .formatted(job, stateIfNotQueued, seen));
+        if (seen == null || seen.dueIn() != null || seen.state() != state) {
+            throw new IllegalStateException(
+                    "refund %d is %s and not queued, but its workflow last saw %s".formatted(job, state, seen));
         }
     }
 
@@ -329,24 +451,65 @@ class Product {
         WithoutTemporal.make(call, claim.fence(), claim.refund().nextAction());
     }
 
-    /** The background work that follows a hint at once. */
-    void lookUpOutflows() {
-        WithoutTemporal.lookUpDue(outside, transactions, PROVIDER, Stage.ACCOUNT);
+    void lookUp(LookUp due) {
+        tick();
+        outside.lookUp(PROVIDER, due.id());
     }
 
-    /** How the stored sums and cases differ from those of a recount. */
-    List<BookAudit.BookDifference> audit() {
-        return new BookAudit(transactions).differences();
+    /** What the sweep does for a refund that waits for its payment's turn. Returns whether one goes on. */
+    boolean passTurns() {
+        plan();
+        return turnIsAwaited && !holds.liftLeftOver(100).isEmpty();
     }
 
     /** The background work that is done from time to time. */
     void sweep() {
         tick();
+        if (plan().refunds().stream().anyMatch(open -> open.dueAt() == null)) {
+            holds.liftLeftOver(100);
+        }
+        if (!plan.disputed().isEmpty()) {
+            outside.recheckDisputes();
+        }
         new OrphanMatcher(transactions).matchNext(100);
+    }
+
+    /** From now on the replica gets no commit. */
+    void stopReplica() {
+        tick();
+        watch.check();
+        stage.backUp();
+        seenAtBackUp = new HashMap<>(seenByWorkflows);
+    }
+
+    /** Promotes the replica, and adopts it as the runbook says. */
+    void failOver() {
+        tick();
+        stage.restore();
+        stage.asOwner("UPDATE database_identity SET server = 'the old primary', server_group = NULL");
+        seenByWorkflows = seenAtBackUp;
+        watch.check();
+        if (watch.adopt(new ProviderControl.By(Desk.SECOND, "failover"), true) != DatabaseWatch.State.UNADOPTED) {
+            throw new IllegalStateException("the product has not noticed the failover");
+        }
+    }
+
+    /** How the stored sums and cases differ from those of a recount. */
+    List<String> audit() {
+        return new BookAudit(transactions)
+                .differences().stream().map(Object::toString).toList();
     }
 
     static RefundKey key(Request request) {
         return new RefundKey(scope(request.asker), new OperationKey(request.key));
+    }
+
+    static String paymentId(int payment) {
+        return PAYMENT + payment;
+    }
+
+    static int payment(String paymentId) {
+        return Integer.parseInt(paymentId.substring(PAYMENT.length()));
     }
 
     private static Scope scope(Asker asker) {
@@ -357,14 +520,10 @@ class Product {
     private Money money(Asker asker, long cents) {
         return truth.currencyMisstated && asker != Asker.STRANGER
                 ? new Money(cents / 100, "ISK")
-                : new Money(cents, "EUR");
+                : new Money(cents, api.currency());
     }
 
-    private static JsonNode json(String text) {
-        try {
-            return JSON.readTree(text.getBytes(UTF_8));
-        } catch (IOException e) {
-            throw new IllegalStateException("an event is not JSON", e);
-        }
+    private static Map<String, Long> inEachCurrency(long minor) {
+        return Map.of("EUR", minor, "ISK", minor, "TWD", minor);
     }
 }

@@ -3,40 +3,95 @@ package dev.refundfence.simulator;
 import static dev.refundfence.simulator.Truth.euros;
 
 import dev.refundfence.simulator.Product.Acceptance;
+import dev.refundfence.simulator.Product.Cancellation;
+import dev.refundfence.simulator.Provider.Shown;
 import dev.refundfence.simulator.Truth.Asker;
+import dev.refundfence.simulator.Truth.Doubt;
 import dev.refundfence.simulator.Truth.Heard;
 import dev.refundfence.simulator.Truth.Request;
+import dev.refundfence.simulator.Truth.Status;
+import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** The callers. The shop has one live request for each debt, and knows only what the product tells it. */
 final class Shop {
 
+    /** For this long after a failover, no look-up can have ended a refund's doubt. */
+    private static final Duration SURELY_IN_DOUBT = Duration.ofHours(1);
+
     private final Truth truth;
     private final Product product;
-    private final Judge judge;
-    private boolean registered;
+    private final MoneyJudge judge;
+    private final Set<Integer> registered = new HashSet<>();
 
-    Shop(Truth truth, Product product, Judge judge) {
+    Shop(Truth truth, Product product, MoneyJudge judge) {
         this.truth = truth;
         this.product = product;
         this.judge = judge;
     }
 
     /** Done as late as possible, so that the provider can report things before. */
-    void register() {
-        registered = registered || product.register(Asker.SHOP, StripeApi.INTENT);
+    void register(int payment) {
+        if (registered.add(payment)) {
+            product.register(
+                    Asker.SHOP, payment, product.api.paymentIds(payment).getFirst());
+        }
+    }
+
+    boolean turnToOtherPayment() {
+        truth.payment = (truth.payment + 1) % Truth.PAYMENTS;
+        return truth.say("The next moves are about payment " + truth.payment + ".");
     }
 
     boolean misstateCurrency() {
-        if (registered || truth.currencyMisstated) {
+        if (!registered.isEmpty() || truth.currencyMisstated) {
             return false;
         }
         truth.currencyMisstated = true;
+        truth.doubtAllPayments(Doubt.FALSE_INPUT);
         return truth.fault("The shop takes the payment's euros for krónur.");
     }
 
+    /** The shop begins or ends a check of its own. */
+    boolean mark(Move move) {
+        boolean disputed = move.how().equals("set");
+        if (disputed == truth.marked.contains(truth.payment)) {
+            return false;
+        }
+        setMark(truth.payment, disputed);
+        return truth.fault("The shop " + (disputed ? "marks the payment as disputed." : "clears its mark."));
+    }
+
+    void clearMarks() {
+        List.copyOf(truth.marked).forEach(payment -> setMark(payment, false));
+    }
+
+    private void setMark(int payment, boolean disputed) {
+        register(payment);
+        truth.wasHeldUp = true;
+        if (disputed) {
+            truth.marked.add(payment);
+        } else {
+            truth.marked.remove(payment);
+        }
+        product.markDisputed(payment, disputed);
+    }
+
+    /** Passes on what its bank says, where the provider reports no dispute. */
+    void report(Shown dispute) {
+        int payment = dispute.payout().payment();
+        if (dispute.status() == Status.PAID) {
+            truth.marked.remove(payment);
+            product.reportLoss(dispute.payout());
+        } else {
+            setMark(payment, dispute.status() == Status.PENDING);
+        }
+    }
+
     boolean ask(Move move) {
-        int debt = move.which() % Truth.SHOP_DEBTS;
+        int debt = truth.debt(move.which() % Truth.SHOP_DEBTS);
         if (!truth.requests(request -> request.debt == debt).isEmpty()) {
             listen();
         }
@@ -52,12 +107,18 @@ final class Shop {
     /** An operator's request, or a stranger's, is for a debt of its own. */
     boolean askAs(Asker asker, Move move) {
         if (!truth.requests(request -> request.asker == asker).isEmpty()
-                || (asker == Asker.STRANGER && !(registered && product.register(asker, StripeApi.CHARGE)))) {
+                || (asker == Asker.STRANGER
+                        && !(registered.contains(truth.payment)
+                                && product.register(
+                                        asker,
+                                        truth.payment,
+                                        product.api.paymentIds(truth.payment).getLast())))) {
             return false;
         }
-        Request request = truth.request(asker, Truth.SHOP_DEBTS + asker.ordinal(), move.cents());
+        Request request = truth.request(asker, truth.debt(Truth.SHOP_DEBTS + asker.ordinal()), move.cents());
         String asks = " asks for " + move.how() + " as " + request.key + ".";
         if (asker == Asker.STRANGER) {
+            truth.doubt(truth.payment, Doubt.FALSE_INPUT);
             truth.fault("Another caller registers the payment by its charge id, and" + asks);
         } else {
             truth.say("An operator" + asks);
@@ -68,6 +129,7 @@ final class Shop {
     /** An operator asks for a new refund in place of one that has failed. The shop does not know, and may ask again too. */
     Request replace(Request failed) {
         Request request = truth.request(Asker.OPERATOR, failed.debt, failed.cents);
+        truth.doubt(failed.payment(), Doubt.OPERATORS_ACT);
         truth.fault("An operator asks for " + request.key + " in place of " + failed.key + ".");
         submit(request);
         return request;
@@ -75,7 +137,8 @@ final class Shop {
 
     /** Repeats each debt's last request under the same key, if it was refused and the debt is still open. */
     void repeatRefused() {
-        for (Request refused : truth.requests(request -> request.asker == Asker.SHOP && request.acceptedAt == 0)) {
+        for (Request refused :
+                truth.requests(request -> request.asker == Asker.SHOP && request.heard == Heard.REFUSED)) {
             List<Request> ofDebt = truth.requests(request -> request.debt == refused.debt);
             if (ofDebt.getLast() == refused && ofDebt.stream().allMatch(request -> request.heard.isUnpaid())) {
                 truth.say("The shop repeats " + refused.key + ".");
@@ -85,23 +148,42 @@ final class Shop {
         }
     }
 
+    /**
+     * After a failover, registers its payments again and repeats the {@code lost} requests. It leaves out those that it has heard to be
+     * unpaid, because it may have asked for their debts again.
+     */
+    void repeatAfterFailover(List<Request> lost) {
+        registered.clear();
+        truth.paymentsInUse().forEach(this::register);
+        lost.forEach(request -> request.acceptedAt = 0);
+        for (Request request : lost) {
+            if (!request.heard.isUnpaid()) {
+                truth.say("The shop repeats " + request.key + ".");
+                submit(request);
+            }
+        }
+    }
+
     private boolean submit(Request request) {
-        register();
+        int payment = request.payment();
+        register(payment);
         if (!truth.requests(other -> other.acceptedAt > 0).isEmpty()) {
             listen();
         }
-        request.needsApproval = request.asker == Asker.OPERATOR || request.cents + unapprovedCents() > Truth.THRESHOLD;
+        long unapproved = truth.failedOverAt == null ? truth.asked(payment, Shop::isUnapproved) : 0;
+        request.needsApproval = request.asker == Asker.OPERATOR || request.cents + unapproved > Truth.THRESHOLD;
         Acceptance answer = product.ask(request, request.asker == Asker.OPERATOR ? Desk.FIRST : null);
+        boolean wasPaid = request.heard == Heard.SUCCEEDED;
         if (answer == Acceptance.ACCEPTED) {
-            request.heard = Heard.ACCEPTED;
+            request.heard = wasPaid ? request.heard : Heard.ACCEPTED;
             request.acceptedAt = truth.lines.size();
             return true;
         }
-        request.didNotFit |= truth.requests(other -> !other.heard.isUnpaid() && !other.awaitsApproval()).stream()
-                                .mapToLong(other -> other.cents)
-                                .sum()
-                        + request.cents
-                > Truth.CAPTURED;
+        request.heard = wasPaid ? request.heard : Heard.REFUSED;
+        request.wasRefused = true;
+        request.didNotFit |=
+                truth.asked(payment, other -> !other.heard.isUnpaid() && !other.awaitsApproval()) + request.cents
+                        > Truth.CAPTURED;
         truth.say("  It is refused" + (answer == Acceptance.REFUSED ? "." : " for the daily limit."));
         if (answer == Acceptance.OVER_DAILY_LIMIT) {
             judge.overDailyLimit(request);
@@ -109,22 +191,25 @@ final class Shop {
         return true;
     }
 
-    private long unapprovedCents() {
-        return truth
-                .requests(other ->
-                        !other.needsApproval && (other.heard == Heard.ACCEPTED || other.heard == Heard.SUCCEEDED))
-                .stream()
-                .mapToLong(other -> other.cents)
-                .sum();
+    private static boolean isUnapproved(Request request) {
+        return !request.needsApproval && (request.heard == Heard.ACCEPTED || request.heard == Heard.SUCCEEDED);
     }
 
     boolean cancel(Move move) {
-        Request request = move.pick(truth.requests(any -> any.asker == Asker.SHOP && any.heard == Heard.ACCEPTED));
-        if (request == null || !product.cancel(request)) {
-            return false;
+        Request request = move.pick(truth.requests(
+                any -> any.asker == Asker.SHOP && any.heard == Heard.ACCEPTED && !any.cancelIsRemembered));
+        Cancellation answer = request == null ? Cancellation.TOO_LATE : product.cancel(request);
+        if (answer == Cancellation.CANCELLED) {
+            request.heard = Heard.CANCELLED;
+            return truth.say("The shop cancels " + request.key + ".");
         }
-        request.heard = Heard.CANCELLED;
-        return truth.say("The shop cancels " + request.key + ".");
+        if (answer == Cancellation.IN_PROGRESS
+                && truth.failedOverAt != null
+                && truth.now.isBefore(truth.failedOverAt.plus(SURELY_IN_DOUBT))) {
+            request.cancelIsRemembered = true;
+            return truth.say("The shop cancels " + request.key + ", and hears that this is in progress.");
+        }
+        return false;
     }
 
     /** Receives the events that are waiting. It is done only when somebody needs to know, because it is slow. */
@@ -134,8 +219,12 @@ final class Shop {
             if (request.acceptedAt > 0) {
                 request.heard = event.heard();
                 request.heardCents = event.cents();
+                request.events.add(event.heard());
                 String amount = event.heard() == Heard.SUCCEEDED ? ": " + euros(event.cents()) : "";
                 truth.say("  (" + request.key + " " + event.heard().words + amount + ".)");
+                if (event.heard() == Heard.SUCCEEDED) {
+                    judge.reportedAsPaid(request);
+                }
             }
         }
     }

@@ -1,21 +1,35 @@
 package dev.refundfence.simulator;
 
 import dev.refundfence.contracts.Archetype;
-import dev.refundfence.simulator.Move.Kind;
-import dev.refundfence.simulator.Play.Result;
+import dev.refundfence.store.Together;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
-import java.util.function.Predicate;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** Makes stories from seeds, plays them, and shrinks those that break an invariant. For one thread. */
 final class Simulator implements AutoCloseable {
 
-    private static final int MOST_TRIES = 80;
+    private static final String ARCHETYPE = "archetype";
+
+    /** A repeated one is likelier. */
+    private static final List<String> PROVIDERS = List.of(
+            "stripe",
+            "stripe",
+            "stripe",
+            "adyen",
+            "adyen",
+            "adyen",
+            "paypal",
+            "mollie",
+            "tappay",
+            Story.ONLY_REFUNDER,
+            ARCHETYPE);
 
     private final Stage stage = new Stage();
     private final Play.Wiring wiring;
@@ -24,48 +38,55 @@ final class Simulator implements AutoCloseable {
         this.wiring = wiring;
     }
 
+    /** Does the work for each item, on as many simulators as {@code simulator.threads} says. The results are in the items' order. */
+    static <T, R> List<R> forEach(List<T> items, BiFunction<Simulator, T, R> work) {
+        List<R> results = Collections.synchronizedList(new ArrayList<>(Collections.nCopies(items.size(), null)));
+        AtomicInteger next = new AtomicInteger();
+        Together.run(Collections.nCopies(Integer.getInteger("simulator.threads", 2), () -> {
+            try (Simulator simulator = new Simulator(Product::new)) {
+                for (int i = next.getAndIncrement(); i < items.size(); i = next.getAndIncrement()) {
+                    results.set(i, work.apply(simulator, items.get(i)));
+                }
+            }
+            return results;
+        }));
+        return results;
+    }
+
     Result play(Story story) {
         Iterator<Move> moves = story.moves().iterator();
         return new Play(stage, wiring, story, played -> moves.hasNext() ? moves.next() : null).play();
     }
 
-    /**
-     * Each seed draws from a part of the kinds of move only (swarm testing). With all kinds in every story, the common faults
-     * would end it before a rare one is reached.
-     */
+    /** The seed alone decides which moves are tried, so two products play the same story until they behave differently. */
     Result play(long seed) {
-        // The first numbers of neighbouring seeds are alike unless the seed is spread.
-        Random random = new Random(seed * 0x9E3779B97F4A7C15L);
-        Archetype other = Archetype.values()[random.nextInt(Archetype.values().length)];
-        String drawn = random.nextInt(3) > 0 ? Story.STRIPE : other.name().toLowerCase(Locale.ROOT);
+        Random random = random(seed);
+        String archetype = Archetype.values()[random.nextInt(Archetype.values().length)].name();
+        String drawn =
+                PROVIDERS.get(random.nextInt(PROVIDERS.size())).replace(ARCHETYPE, archetype.toLowerCase(Locale.ROOT));
         Story story = new Story(System.getProperty("simulator.provider", drawn), List.of());
-        // M7 speaks only of stories without a fault, and chance alone makes few of those.
-        boolean everyday = random.nextInt(8) == 0;
-        List<Kind> kinds = Stream.of(Kind.values())
-                .filter(kind -> !everyday || Kind.EVERYDAY.contains(kind))
-                .filter(kind -> random.nextInt(100) < (everyday ? Math.max(50, kind.share) : kind.share))
-                .flatMap(kind -> Collections.nCopies(kind.frequency, kind).stream())
-                .toList();
-        int length = 5 + random.nextInt(7);
-        Iterator<Move> moves = Stream.generate(
-                        () -> kinds.get(random.nextInt(kinds.size())).any(random))
-                .limit(MOST_TRIES)
+        Theme theme = Theme.any(story.provider(), random);
+        // Most doubts are about equal amounts.
+        String amount = random.nextInt(3) == 0 ? "30" : null;
+        List<Move> opening = theme.opening(random, amount);
+        int length = opening.isEmpty() ? 4 + random.nextInt(7) : opening.size() + random.nextInt(5);
+        Iterator<Move> moves = Stream.concat(opening.stream(), theme.tries(random, amount).stream())
                 .iterator();
         return new Play(stage, wiring, story, played -> played < length && moves.hasNext() ? moves.next() : null)
                 .play();
     }
 
-    /** A shortest story with the same symptom. */
-    Result shrink(Result failure) {
-        return shrink(failure, smaller -> smaller.symptom().equals(failure.symptom()));
+    /** The first numbers of neighbouring seeds are alike unless the seed is spread. */
+    static Random random(long seed) {
+        return new Random(seed * 0x9E3779B97F4A7C15L);
     }
 
-    /** A story that still {@code fails}, and from which no move or pair of moves can be taken and none made plainer. */
-    private Result shrink(Result failure, Predicate<Result> fails) {
+    /** A story with that symptom from which no move can be taken, and in which none can be made plainer. */
+    Result shrink(Result failure, String symptom) {
         for (Story smaller : smaller(failure.story())) {
             Result result = play(smaller);
-            if (fails.test(result)) {
-                return shrink(result, fails);
+            if (result.symptoms().contains(symptom)) {
+                return shrink(result, symptom);
             }
         }
         return failure;
@@ -75,37 +96,19 @@ final class Simulator implements AutoCloseable {
         List<Move> moves = story.moves();
         List<Story> smaller = new ArrayList<>();
         for (int i = moves.size() - 1; i >= 0; i--) {
-            smaller.add(story.with(without(moves, i)));
-        }
-        if (!story.provider().equals(Story.STRIPE)) {
-            smaller.add(new Story(Story.STRIPE, moves));
+            List<Move> rest = new ArrayList<>(moves);
+            rest.remove(i);
+            smaller.add(story.with(rest));
         }
         smaller.add(story.with(
                 moves.stream().map(move -> new Move(move.kind(), move.how(), 0)).toList()));
         for (int i = 0; i < moves.size(); i++) {
             Move move = moves.get(i);
-            smaller.add(story.with(replace(moves, i, new Move(move.kind(), move.how(), 0))));
-            smaller.add(story.with(replace(
-                    moves, i, new Move(move.kind(), move.kind().options().getFirst(), move.which()))));
-        }
-        for (int i = 0; i < moves.size(); i++) {
-            for (int j = 0; j < i; j++) {
-                smaller.add(story.with(without(without(moves, i), j)));
-            }
+            List<Move> plainer = new ArrayList<>(moves);
+            plainer.set(i, new Move(move.kind(), move.kind().options().getFirst(), move.which()));
+            smaller.add(story.with(plainer));
         }
         return smaller.stream().filter(other -> !other.equals(story)).distinct().toList();
-    }
-
-    private static List<Move> without(List<Move> moves, int index) {
-        List<Move> rest = new ArrayList<>(moves);
-        rest.remove(index);
-        return rest;
-    }
-
-    private static List<Move> replace(List<Move> moves, int index, Move plainer) {
-        List<Move> changed = new ArrayList<>(moves);
-        changed.set(index, plainer);
-        return changed;
     }
 
     @Override

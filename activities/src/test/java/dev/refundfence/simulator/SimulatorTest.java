@@ -6,17 +6,11 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.provider.CallOrder;
 import dev.refundfence.refund.ClaimAnswer;
-import dev.refundfence.simulator.Play.Result;
-import dev.refundfence.store.Together;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.Collections;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,34 +23,56 @@ class SimulatorTest {
     private static final Story STALLED_FOR_DAYS = Story.parse("stripe,stall:after_claim,ask:30,wait:2d");
 
     @Test
-    void stories_that_once_lost_money_are_in_order() throws IOException {
-        try (Simulator simulator = new Simulator(Product::new);
-                InputStream file = SimulatorTest.class.getResourceAsStream("stories.txt")) {
-            List<Result> results = new String(file.readAllBytes(), StandardCharsets.UTF_8)
+    void stories_that_once_broke_an_invariant_are_in_order() throws IOException {
+        try (InputStream file = SimulatorTest.class.getResourceAsStream("stories.txt")) {
+            List<Story> stories = new String(file.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
                     .filter(line -> !line.isBlank() && !line.startsWith("#"))
-                    .map(line -> simulator.play(Story.parse(line)))
+                    .map(Story::parse)
                     .toList();
-            assertThat(results)
+            assertThat(Simulator.forEach(stories, Simulator::play))
                     .hasSizeGreaterThan(20)
-                    .filteredOn(result -> result.violation() != null)
+                    .filteredOn(result -> !result.violations().isEmpty())
                     .isEmpty();
         }
     }
 
     @Test
-    void random_stories_break_no_invariant() {
-        search(0, 100, 1);
+    void random_stories_break_no_invariant() throws IOException {
+        assertThat(Search.run(0, 100)).isEmpty();
     }
 
     @Test
     @Tag("long")
     @Tag("model")
-    void nor_do_many_more() {
-        search(
-                Long.getLong("simulator.from", System.currentTimeMillis()),
-                Integer.getInteger("simulator.count", 5_000),
-                Integer.getInteger("simulator.threads", 2));
+    void nor_do_many_more() throws IOException {
+        assertThat(Search.run(
+                        Long.getLong("simulator.from", System.currentTimeMillis()),
+                        Integer.getInteger("simulator.count", 5_000)))
+                .isEmpty();
+    }
+
+    @Test
+    void a_short_ordinary_year_breaks_no_invariant() {
+        playYears(100);
+    }
+
+    @Test
+    @Tag("long")
+    @Tag("model")
+    void nor_does_a_whole_year() {
+        playYears(Integer.getInteger("simulator.refunds", 10_000));
+    }
+
+    private static void playYears(int refunds) {
+        List<OrdinaryYear> years = new ArrayList<>();
+        for (Brand brand : Brand.values()) {
+            if (System.getProperty("simulator.provider", brand.word()).equals(brand.word())) {
+                years.add(OrdinaryYear.play(brand.word(), refunds, 1));
+                System.out.print(years.getLast());
+            }
+        }
+        assertThat(years).isNotEmpty().allMatch(year -> year.violations().isEmpty());
     }
 
     /** Prints the story that {@code simulator.story} gives as text or as a seed. */
@@ -69,29 +85,28 @@ class SimulatorTest {
             Result again = simulator.play(Story.parse(first.story().toString()));
             System.out.println(again);
 
-            assertThat(again.story()).isEqualTo(first.story());
-            assertThat(again.violation()).isEqualTo(first.violation());
-            assertThat(again.violation()).isNull();
+            assertThat(again.summary()).isEqualTo(first.summary());
+            assertThat(again.violations()).isEmpty();
         }
     }
 
     @Test
     void a_worker_that_skips_begin_call_pays_a_key_twice() {
         try (Simulator simulator = new Simulator(Product::new)) {
-            assertThat(simulator.play(STALLED_FOR_DAYS).violation()).isNull();
+            assertThat(simulator.play(STALLED_FOR_DAYS).violations()).isEmpty();
         }
         try (Simulator simulator = new Simulator(SimulatorTest::sendingUnfenced)) {
             Result result = simulator.play(
                     Story.parse("stripe,webhooks:late,stall:after_claim,ask:30,wait:10m,upload:true,wait:2d"));
-            Result shortest = simulator.shrink(result);
+            Result shortest = simulator.shrink(result, "M1 a key is paid twice");
 
-            assertThat(shortest.symptom()).isEqualTo("M1 a key is paid twice");
+            assertThat(shortest.symptoms()).containsExactly("M1 a key is paid twice");
             assertThat(shortest.story()).isEqualTo(STALLED_FOR_DAYS);
         }
     }
 
-    private static Product sendingUnfenced(Stage stage, Story story, Truth truth, BooleanSupplier replyArrives) {
-        return new Product(stage, story, truth, replyArrives) {
+    private static Product sendingUnfenced(Stage stage, Story story, Truth truth, Product.Wire wire) {
+        return new Product(stage, story, truth, wire) {
             @Override
             void call(ClaimAnswer claim) {
                 if (claim.refund().nextAction() == NextAction.SEND) {
@@ -100,7 +115,7 @@ class SimulatorTest {
                             key,
                             PROVIDER,
                             story.contract().key().keyOf(key),
-                            StripeApi.INTENT,
+                            api.paymentIds(0).getFirst(),
                             claim.refund().amount(),
                             null,
                             text,
@@ -110,36 +125,5 @@ class SimulatorTest {
                 super.call(claim);
             }
         };
-    }
-
-    /** Fails with a shortest story for each symptom. */
-    private static void search(long from, int count, int threads) {
-        Map<String, String> violations = new ConcurrentSkipListMap<>();
-        AtomicLong next = new AtomicLong(from);
-        System.out.println("-Dsimulator.from=" + from + " -Dsimulator.count=" + count);
-        long started = System.nanoTime();
-        Together.run(Collections.nCopies(threads, () -> {
-            try (Simulator simulator = new Simulator(Product::new)) {
-                for (long seed = next.getAndIncrement(); seed < from + count; seed = next.getAndIncrement()) {
-                    Result result = simulator.play(seed);
-                    if (result.violation() != null && violations.putIfAbsent(result.symptom(), "") == null) {
-                        String shortest = "seed " + seed + ": " + simulator.shrink(result);
-                        System.out.println(shortest);
-                        violations.put(result.symptom(), shortest);
-                    } else if (result.violation() != null) {
-                        System.out.println("seed " + seed + " too: " + result.symptom() + "\n  -Dsimulator.story="
-                                + result.story());
-                    }
-                    if ((seed - from + 1) % 1_000 == 0) {
-                        System.out.printf("%d stories, %d symptoms%n", seed - from + 1, violations.size());
-                    }
-                }
-            }
-            return count;
-        }));
-        System.out.printf("%d stories, %.1f a second%n", count, count * 1e9 / (System.nanoTime() - started));
-        assertThat(violations)
-                .withFailMessage(String.join("\n\n", violations.values()).replace("%", "%%"))
-                .isEmpty();
     }
 }

@@ -2,6 +2,7 @@ package dev.refundfence.simulator;
 
 import dev.refundfence.contracts.Archetype;
 import dev.refundfence.contracts.ContractsPage;
+import dev.refundfence.provider.AccountTerms;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.Terms;
 import java.util.List;
@@ -12,11 +13,12 @@ import java.util.stream.Stream;
 /**
  * A kind of provider and a list of moves. As text: {@code stripe,next_send:reply_lost,ask:30}.
  *
- * @param provider a shipped provider, or an {@link Archetype} in lower case
+ * @param provider a {@link Brand} or an {@link Archetype} in lower case, or {@link #ONLY_REFUNDER}
  */
 record Story(String provider, List<Move> moves) {
 
-    static final String STRIPE = "stripe";
+    /** TapPay, where the merchant has declared that nobody else refunds. The story's people may do so all the same. */
+    static final String ONLY_REFUNDER = "tappay_only_refunder";
 
     static Story parse(String text) {
         List<String> words = List.of(text.split(","));
@@ -24,10 +26,28 @@ record Story(String provider, List<Move> moves) {
                 words.getFirst(), words.stream().skip(1).map(Move::parse).toList());
     }
 
+    /** Whose API and adapter the provider has. An archetype has Stripe's. */
+    Brand brand() {
+        return Stream.of(Brand.values())
+                .filter(brand -> provider.startsWith(brand.word()))
+                .findFirst()
+                .orElse(Brand.STRIPE);
+    }
+
+    /** Whether the provider only keeps a typical contract, and has none of a brand's own behaviour. */
+    boolean isArchetype() {
+        return !provider.startsWith(brand().word());
+    }
+
+    boolean isAt(Brand... brands) {
+        return !isArchetype() && List.of(brands).contains(brand());
+    }
+
     /** Every provider here takes partial refunds. */
     ProviderContract contract() {
-        if (ContractsPage.SHIPPED.containsKey(provider)) {
-            return ContractsPage.SHIPPED.get(provider);
+        if (!isArchetype()) {
+            ProviderContract shipped = ContractsPage.SHIPPED.get(brand().word());
+            return provider.equals(ONLY_REFUNDER) ? shipped.with(new AccountTerms(true, null)) : shipped;
         }
         ProviderContract contract =
                 Archetype.valueOf(provider.toUpperCase(Locale.ROOT)).contract();

@@ -2,21 +2,13 @@ package dev.refundfence.simulator;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.stripe.net.Webhook.Util;
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
+import dev.refundfence.simulator.Provider.Refusal;
 import dev.refundfence.simulator.Provider.Reply;
 import dev.refundfence.simulator.Provider.Shown;
 import dev.refundfence.simulator.Provider.Webhook;
 import dev.refundfence.simulator.Truth.Payout;
 import dev.refundfence.simulator.Truth.Way;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.URI;
 import java.net.URLDecoder;
 import java.security.GeneralSecurityException;
 import java.util.List;
@@ -24,173 +16,117 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Puts a {@link Provider} behind Stripe's HTTP API, so that the product's real adapter reads every reply and webhook. The other
- * kinds of provider use the same API under their own contracts.
- */
-final class StripeApi implements AutoCloseable {
+/** Stripe's API. The archetypes of contracts use it too. */
+final class StripeApi implements Api {
 
-    static final String INTENT = "pi_1";
-    static final String CHARGE = "ch_1";
-    static final String WEBHOOK_SECRET = "whsec_" + "simulator".repeat(2);
+    private static final String WEBHOOK_SECRET = "whsec_" + "simulator".repeat(2);
 
-    private static final String REFUNDS = "/v1/refunds";
+    @Override
+    public Map<String, String> settings() {
+        return Map.of("account", "simulator/test", "api-key", "sk_test_simulator", "webhook-secrets", WEBHOOK_SECRET);
+    }
 
-    private final HttpServer server;
-    private volatile Provider provider;
-    private volatile Reply last;
-    private volatile RuntimeException broken;
+    @Override
+    public List<String> paymentIds(int payment) {
+        return List.of("pi_" + (payment + 1), "ch_" + (payment + 1));
+    }
 
-    StripeApi() {
-        try {
-            server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    @Override
+    public String id(Way way, int number) {
+        return (way == Way.DISPUTE ? "du_" : "re_") + number;
+    }
+
+    @Override
+    public Response answer(Provider provider, String method, String path, String query, String body) {
+        if (method.equals("POST")) {
+            return send(provider, body);
         }
-        server.createContext("/", this::answer);
-        server.start();
-    }
-
-    URI address() {
-        return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
-    }
-
-    void serve(Provider next) {
-        provider = next;
-        broken = null;
-    }
-
-    /** What the provider replied to the last request; null if that reply is to be lost. */
-    Reply takeReply() {
-        if (broken != null) {
-            throw broken;
-        }
-        Reply reply = last;
-        last = null;
-        return reply;
-    }
-
-    /** The replies to a read of the payment are never lost. */
-    void readArrives() {
-        Reply listed = takeReply();
-        if (listed != null) {
-            listed.shown().forEach(provider::received);
-        }
-    }
-
-    private void answer(HttpExchange exchange) throws IOException {
-        try (exchange) {
-            ObjectNode body;
-            try {
-                body = body(exchange);
-            } catch (RuntimeException e) {
-                broken = e;
-                body = error("api_error", "broken");
-            }
-            byte[] bytes = body.toString().getBytes(UTF_8);
-            boolean missing = body.at("/error/code").asText().equals("resource_missing");
-            exchange.sendResponseHeaders(missing ? 404 : body.has("error") ? 400 : 200, bytes.length);
-            exchange.getResponseBody().write(bytes);
-        }
-    }
-
-    private ObjectNode body(HttpExchange exchange) throws IOException {
-        String path = exchange.getRequestURI().getPath();
-        String form = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
-        if (path.equals("/v1/payment_intents/" + INTENT)) {
-            return intent();
+        if (path.startsWith("/v1/payment_intents/")) {
+            return intent(provider, paymentIn(path));
         }
         if (path.equals("/v1/disputes")) {
-            provider.disputes().forEach(provider::received);
-            return list(provider.disputes());
+            return list(provider.disputes(paymentIn(query)));
         }
-        if (!path.startsWith(REFUNDS)) {
-            throw new IllegalStateException("the simulator's provider does not know " + path + ": add it to StripeApi");
+        if (provider.isSilent()) {
+            return SILENCE;
         }
-        boolean send = exchange.getRequestMethod().equals("POST");
-        String id = path.equals(REFUNDS) ? null : path.substring(REFUNDS.length() + 1);
-        Reply reply = send ? send(form) : provider.lookUp(id);
-        last = reply;
-        if (reply == null) {
-            return error("api_error", "never_delivered");
-        }
-        if (reply.refusal() != null) {
-            return error("invalid_request_error", reply.refusal());
-        }
-        if (send || id != null) {
-            return reply.shown().isEmpty()
-                    ? error("invalid_request_error", "resource_missing")
-                    : json(reply.shown().getFirst());
-        }
-        return list(reply.shown());
+        return path.equals("/v1/refunds")
+                ? list(provider.refunds(paymentIn(query)))
+                : provider.refund(Api.lastPart(path))
+                        .map(refund -> Response.ok(json(refund)))
+                        .orElse(error(404, "resource_missing"));
     }
 
-    private ObjectNode intent() {
-        ObjectNode intent = object().put("id", INTENT)
-                .put("amount_received", Truth.CAPTURED)
-                .put("currency", "eur");
-        intent.putObject("latest_charge")
-                .put("amount", Truth.CAPTURED + provider.released())
-                .put("amount_captured", Truth.CAPTURED)
-                .put("amount_refunded", provider.refunded() + provider.released())
-                .put("disputed", !provider.disputes().isEmpty());
-        return intent;
-    }
-
-    private static ObjectNode list(List<Shown> oldestFirst) {
-        ObjectNode list = object().put("object", "list").put("has_more", false);
-        list.putArray("data")
-                .addAll(oldestFirst.reversed().stream().map(StripeApi::json).toList());
-        return list;
-    }
-
-    private Reply send(String form) {
+    private Response send(Provider provider, String form) {
         Map<String, String> fields = Stream.of(URLDecoder.decode(form, UTF_8).split("&"))
                 .map(field -> field.split("=", 2))
                 .collect(Collectors.toMap(field -> field[0], field -> field[1]));
-        return provider.send(
-                fields.get("metadata[operation_key]"),
-                fields.get("metadata[provider_key]"),
-                Long.parseLong(fields.get("amount")));
-    }
-
-    static String text(Webhook webhook) {
-        Payout payout = webhook.about().payout();
-        ObjectNode event = object().put("id", "evt_" + webhook.number())
-                .put("type", payout.way == Way.DISPUTE ? "charge.dispute.updated" : "refund.updated")
-                .put("created", webhook.at().getEpochSecond());
-        if (webhook.form() == Provider.Form.TOTAL) {
-            event.put("type", "charge.refunded")
-                    .putObject("data")
-                    .putObject("object")
-                    .put("object", "charge")
-                    .put("id", CHARGE)
-                    .put("payment_intent", INTENT)
-                    .put("currency", "eur")
-                    .put("amount", Truth.CAPTURED)
-                    .put("amount_captured", Truth.CAPTURED)
-                    .put("amount_refunded", webhook.refundedCents());
-        } else if (webhook.form() == Provider.Form.THIN) {
-            event.putObject("related_object").put("id", payout.id);
-        } else {
-            event.putObject("data").set("object", json(webhook.about()));
+        Reply reply = provider.send(fields.get("metadata[provider_key]"), Long.parseLong(fields.get("amount")));
+        if (reply == null) {
+            return SILENCE;
         }
-        return event.toString();
+        return reply.refusal() == null ? Response.ok(json(reply.refund())) : refusal(reply.refusal());
     }
 
-    /** The headers of a webhook. The signature's time is the only use of the real clock. */
-    static Map<String, List<String>> signed(String body, String secret) {
+    private static Response refusal(Refusal refusal) {
+        return switch (refusal) {
+            case DISPUTED -> error(400, "charge_disputed");
+            case ALREADY_REFUNDED -> error(400, "charge_already_refunded");
+            case TOO_LARGE -> error(400, "amount_too_large");
+            case NO_FUNDS -> error(400, "balance_insufficient");
+            case DECLINED -> error(400, "expired_card");
+            case RATE_LIMITED, DUPLICATE -> error(429, "rate_limit");
+        };
+    }
+
+    private Response intent(Provider provider, int payment) {
+        long released = provider.released(payment);
+        return Response.ok("""
+                {"id":"%s","amount_received":%2$d,"currency":"eur",\
+                "latest_charge":{"amount":%3$d,"amount_captured":%2$d,"amount_refunded":%4$d,"disputed":%5$s}}\
+                """.formatted(
+                        paymentIds(payment).getFirst(),
+                        Truth.CAPTURED,
+                        Truth.CAPTURED + released,
+                        provider.refunded(payment) + released,
+                        provider.wasDisputed(payment)));
+    }
+
+    private Response list(List<Shown> oldestFirst) {
+        return Response.ok(oldestFirst.reversed().stream()
+                .map(this::json)
+                .collect(Collectors.joining(",", "{\"object\":\"list\",\"has_more\":false,\"data\":[", "]}")));
+    }
+
+    @Override
+    public Message webhook(Webhook webhook, boolean forged) {
+        Payout payout = webhook.about().payout();
+        List<String> ids = paymentIds(payout.payment());
+        String content = switch (webhook.form()) {
+            case WHOLE ->
+                "\"type\":\"%s\",\"data\":{\"object\":%s}"
+                        .formatted(
+                                payout.way == Way.DISPUTE ? "charge.dispute.updated" : "refund.updated",
+                                json(webhook.about()));
+            case THIN -> "\"type\":\"refund.updated\",\"related_object\":{\"id\":\"" + payout.id + "\"}";
+            case TOTAL -> """
+                "type":"charge.refunded","data":{"object":{"object":"charge","id":"%s","payment_intent":"%s",\
+                "currency":"eur","amount":%3$d,"amount_captured":%3$d,"amount_refunded":%4$d}}\
+                """.formatted(ids.getLast(), ids.getFirst(), Truth.CAPTURED, webhook.refundedCents());
+        };
+        String body = "{\"id\":\"evt_%d\",\"created\":%d,%s}"
+                .formatted(webhook.number(), webhook.at().getEpochSecond(), content);
+        // The adapter checks the signature's time against the real clock.
         long time = Util.getTimeNow();
         try {
-            return Map.of(
-                    "stripe-signature",
-                    List.of("t=" + time + ",v1=" + Util.computeHmacSha256(secret, time + "." + body)));
+            String signature = Util.computeHmacSha256(forged ? "whsec_guessed" : WEBHOOK_SECRET, time + "." + body);
+            return new Message(Map.of("stripe-signature", "t=" + time + ",v1=" + signature), body);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
         }
     }
 
-    private static ObjectNode json(Shown shown) {
+    private String json(Shown shown) {
         Payout payout = shown.payout();
         boolean isDispute = payout.way == Way.DISPUTE;
         String status = switch (shown.status()) {
@@ -198,32 +134,26 @@ final class StripeApi implements AutoCloseable {
             case PAID -> isDispute ? "lost" : "succeeded";
             case FAILED -> isDispute ? "won" : "failed";
         };
-        ObjectNode json = object().put("id", payout.id)
-                .put("object", isDispute ? "dispute" : "refund")
-                .put("amount", payout.cents)
-                .put("currency", "eur")
-                .put("payment_intent", INTENT)
-                .put("charge", CHARGE)
-                .put("created", payout.madeAt.getEpochSecond())
-                .put("status", status);
-        if (shown.reference() != null) {
-            json.putObject("metadata").put("provider_key", shown.reference()).put("operation_key", payout.request.key);
-        }
-        return json;
+        String metadata = payout.reference == null
+                ? ""
+                : ",\"metadata\":{\"provider_key\":\"%s\",\"operation_key\":\"%s\"}"
+                        .formatted(payout.reference, payout.request.key);
+        List<String> ids = paymentIds(payout.payment());
+        return """
+                {"id":"%s","object":"%s","amount":%d,"currency":"eur","payment_intent":"%s","charge":"%s","created":%d,\
+                "status":"%s"%s}\
+                """.formatted(
+                        payout.id,
+                        isDispute ? "dispute" : "refund",
+                        payout.cents,
+                        ids.getFirst(),
+                        ids.getLast(),
+                        payout.madeAt.getEpochSecond(),
+                        status,
+                        metadata);
     }
 
-    private static ObjectNode error(String type, String code) {
-        ObjectNode body = object();
-        body.putObject("error").put("type", type).put("code", code);
-        return body;
-    }
-
-    private static ObjectNode object() {
-        return JsonNodeFactory.instance.objectNode();
-    }
-
-    @Override
-    public void close() {
-        server.stop(0);
+    private static Response error(int status, String code) {
+        return new Response(status, "{\"error\":{\"type\":\"invalid_request_error\",\"code\":\"" + code + "\"}}");
     }
 }

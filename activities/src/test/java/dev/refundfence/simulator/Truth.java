@@ -3,12 +3,19 @@ package dev.refundfence.simulator;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** What really happened to one payment of 100 euros, and who was told what. The product never writes here. Amounts are in cents. */
+/** What really happened to two payments of 100 each, and who was told what. The product never writes here. Amounts are in cents. */
 final class Truth {
 
+    static final int PAYMENTS = 2;
     static final long CAPTURED = 10_000;
 
     /** Above this a refund needs an approval, and a decision needs two operators. */
@@ -16,27 +23,87 @@ final class Truth {
 
     static final long DAILY_LIMIT = 15_000;
 
-    /** The shop's debts are numbered from zero. */
+    /** The shop's debts are the first of each payment. */
     static final int SHOP_DEBTS = 3;
+
+    static final int GOODWILL_DEBT = 8;
+
+    /** Debts 0 to 9 are the first payment's, and 10 to 19 the second's. */
+    private static final int DEBTS_PER_PAYMENT = 10;
 
     final List<Request> requests = new ArrayList<>();
     final List<Payout> payouts = new ArrayList<>();
+    final List<Decision> decisions = new ArrayList<>();
 
     /** The story in plain words. */
     final List<String> lines = new ArrayList<>();
 
-    Instant now = Instant.parse("2030-01-07T09:00:00Z");
-
     /** The requests whose send hangs in the network, and may still move money. */
     final List<Request> hanging = new ArrayList<>();
 
+    /** The payments that the shop has marked as disputed. */
+    final Set<Integer> marked = new HashSet<>();
+
+    Instant now = Instant.parse("2030-01-07T09:00:00Z");
+
+    /** The payment that the next request, dashboard refund or dispute concerns. */
+    int payment;
+
     /** Whether anything but a return has gone wrong, or a person has had to decide. */
-    boolean mayNeedPeople;
+    boolean hasTrouble;
 
     boolean hasReturn;
 
-    /** Whether the shop has registered the payment in krónur. */
+    /** Whether the shop has registered the payments in krónur. */
     boolean currencyMisstated;
+
+    boolean paused;
+
+    /** Whether a pause or the shop's mark has ever stopped sends. */
+    boolean wasHeldUp;
+
+    /** Whether the provider answers no look-up. */
+    boolean silent;
+
+    boolean workerIsStalled;
+
+    /** When the database lost commits; null if it has not. */
+    Instant failedOverAt;
+
+    /** Whether the product waits for operators to cover what it may have missed in the failover. */
+    boolean hasGap;
+
+    private final List<Set<Doubt>> doubts = Stream.<Set<Doubt>>generate(() -> EnumSet.noneOf(Doubt.class))
+            .limit(PAYMENTS)
+            .toList();
+
+    /** What a careful engineer could not settle with all that the product can know. Only a doubt justifies asking a person. */
+    enum Doubt {
+        /** A dashboard refund or a transfer may have paid the same debt. */
+        OTHER_MONEY,
+        DISPUTE,
+        /** A send got no answer, and neither a look-up nor a resend can tell what became of it. */
+        UNANSWERED_SEND,
+        /** The provider has not reported a refund's end within its time limit. */
+        MISSING_RESULT,
+        /** The provider has paid another amount, or refused for a cause that a person must remove. */
+        ODD_ANSWER,
+        /** A failure that cannot be checked, that crossed a worker's write, or that the provider took back. */
+        UNCERTAIN_FAILURE,
+        SILENT_PROVIDER,
+        /** A caller or a file has said something untrue. */
+        FALSE_INPUT,
+        /** Operators have acted on their own, and not merely worked off the list. */
+        OPERATORS_ACT,
+        LOST_COMMITS;
+
+        String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** A decision by one or two people. {@code reason}: why the product listed the case; null if they chose it themselves. */
+    record Decision(int payment, Desk.Verb verb, String reason) {}
 
     enum Asker {
         SHOP,
@@ -71,11 +138,17 @@ final class Truth {
         final Asker asker;
         final int debt;
         final long cents;
+        final Instant askedAt;
         Heard heard = Heard.REFUSED;
         long heardCents;
-        /** The line of the story at which it was accepted; zero until then. */
+
+        /** All that its caller has heard since the acceptance. */
+        final List<Heard> events = new ArrayList<>();
+
+        /** The line of the story at which it was accepted; zero while the product does not have it. */
         int acceptedAt;
 
+        boolean wasRefused;
         boolean approved;
 
         /** Whether approved refunds left no room for it when it was refused. That refusal is repeated for ever. */
@@ -83,14 +156,39 @@ final class Truth {
 
         /** Whether it is an operator's, or above the threshold together with the caller's unapproved refunds. */
         boolean needsApproval;
+
         /** Whether operators have said that nothing moved, or have booked something in its place. */
         boolean closedByHand;
 
-        Request(String key, Asker asker, int debt, long cents) {
+        /** Whether the caller cancelled it after a failover, when the product could only remember that. */
+        boolean cancelIsRemembered;
+
+        /** How many requests have left for the provider, and how many things went wrong with them. */
+        int sends;
+
+        int sendFaults;
+
+        /** Whether one of its sends got no answer, or got it only after the worker had stalled. */
+        boolean wasUnanswered;
+
+        /** The line of the story and the time of its first send; zero and null until then. */
+        int sentAt;
+
+        Instant sentTime;
+
+        /** Whether the provider was silent at any time since its acceptance, or since operators last released it. */
+        boolean metSilence;
+
+        Request(String key, Asker asker, int debt, long cents, Instant askedAt) {
             this.key = key;
             this.asker = asker;
             this.debt = debt;
             this.cents = cents;
+            this.askedAt = askedAt;
+        }
+
+        int payment() {
+            return debt / DEBTS_PER_PAYMENT;
         }
 
         boolean awaitsApproval() {
@@ -123,13 +221,29 @@ final class Truth {
         final long cents;
         final Instant madeAt;
         Status status;
+
+        /** Whether it failed after it was paid, and whether the provider calls that a reversal. */
         boolean cameBack;
+
+        boolean reversed;
+
+        /** Why Adyen refused it after receiving it; else null. */
+        Provider.Refusal refusal;
+
+        /** The provider key that it was sent under; null unless the product sent it. */
+        String reference;
+
         /** The request that it was sent for, made for, or booked as; null if none. */
         Request request;
-        /** The line of the story at which the product was first told of it; zero until then. */
+
+        /** How often it has come alive after a failure: a refund that is paid after all, or a dispute that is reopened. */
+        int revivals;
+
+        /** The line of the story at which the product was first told of it, since its last revival; zero until then. */
         int toldAt;
 
-        boolean failureTold;
+        /** Whether the provider has shown the product its present status. */
+        boolean statusIsTold;
 
         private Payout(String id, Way way, int debt, long cents, Instant madeAt) {
             this.id = id;
@@ -137,6 +251,10 @@ final class Truth {
             this.debt = debt;
             this.cents = cents;
             this.madeAt = madeAt;
+        }
+
+        int payment() {
+            return debt / DEBTS_PER_PAYMENT;
         }
 
         /** Whether the customer has this money or is getting it. */
@@ -147,14 +265,38 @@ final class Truth {
         boolean isRefund() {
             return way == Way.SENT || way == Way.DASHBOARD;
         }
+
+        boolean isOpenDispute() {
+            return way == Way.DISPUTE && status == Status.PENDING;
+        }
+
+        boolean failureIsTold() {
+            return status == Status.FAILED && statusIsTold;
+        }
     }
 
     boolean hasFault() {
-        return mayNeedPeople || hasReturn;
+        return hasTrouble || hasReturn;
+    }
+
+    /** That debt of the present {@link #payment}. */
+    int debt(int number) {
+        return payment * DEBTS_PER_PAYMENT + number;
+    }
+
+    /** The first payment, and the second once anything has happened to it. */
+    List<Integer> paymentsInUse() {
+        return IntStream.range(0, PAYMENTS)
+                .filter(each -> each == 0
+                        || marked.contains(each)
+                        || !requestsOf(each).isEmpty()
+                        || !payoutsOf(each, any -> true).isEmpty())
+                .boxed()
+                .toList();
     }
 
     Request request(Asker asker, int debt, long cents) {
-        requests.add(new Request("r" + (requests.size() + 1), asker, debt, cents));
+        requests.add(new Request("r" + (requests.size() + 1), asker, debt, cents, now));
         return requests.getLast();
     }
 
@@ -166,16 +308,39 @@ final class Truth {
         return requests.stream().filter(which).toList();
     }
 
-    Payout pay(Way way, int debt, long cents, Status status) {
-        String prefix = way == Way.DISPUTE ? "du_" : way == Way.TRANSFER ? "transfer_" : "re_";
-        Payout payout = new Payout(prefix + (payouts.size() + 1), way, debt, cents, now);
+    List<Request> requestsOf(int ofPayment) {
+        return requests(request -> request.payment() == ofPayment);
+    }
+
+    /** The sum of that payment's requests that pass the test. */
+    long asked(int ofPayment, Predicate<Request> which) {
+        return requestsOf(ofPayment).stream()
+                .filter(which)
+                .mapToLong(request -> request.cents)
+                .sum();
+    }
+
+    Payout pay(String id, Way way, int debt, long cents, Status status) {
+        Payout payout = new Payout(id, way, debt, cents, now);
         payout.status = status;
         payouts.add(payout);
         return payout;
     }
 
+    /** A bank transfer for that request's debt, which the product is told of at once. */
+    Payout transfer(Request request) {
+        Payout transfer =
+                pay("transfer_" + (payouts.size() + 1), Way.TRANSFER, request.debt, request.cents, Status.PAID);
+        tell(transfer);
+        return transfer;
+    }
+
     List<Payout> payouts(Predicate<Payout> which) {
         return payouts.stream().filter(which).toList();
+    }
+
+    List<Payout> payoutsOf(int ofPayment, Predicate<Payout> which) {
+        return payouts(payout -> payout.payment() == ofPayment && which.test(payout));
     }
 
     List<Payout> live(Predicate<Payout> which) {
@@ -191,10 +356,27 @@ final class Truth {
         return live(which).stream().mapToLong(payout -> payout.cents).sum();
     }
 
+    long gone(int ofPayment, Predicate<Payout> which) {
+        return gone(payout -> payout.payment() == ofPayment && which.test(payout));
+    }
+
     void tell(Payout payout) {
         if (payout.toldAt == 0) {
             payout.toldAt = lines.size();
         }
+    }
+
+    void doubt(int ofPayment, Doubt doubt) {
+        doubts.get(ofPayment).add(doubt);
+    }
+
+    void doubtAllPayments(Doubt doubt) {
+        doubts.forEach(ofPayment -> ofPayment.add(doubt));
+    }
+
+    /** The doubts that single moves have caused. {@link ProgressJudge#doubts} adds those that arise between moves. */
+    Set<Doubt> doubts(int ofPayment) {
+        return doubts.get(ofPayment);
     }
 
     /** Adds a line to the story. Returns true, so that a move can end with it. */
@@ -204,7 +386,7 @@ final class Truth {
 
     /** As {@link #say}, for something that should not happen on a good day. */
     boolean fault(String line) {
-        mayNeedPeople = true;
+        hasTrouble = true;
         return say(line);
     }
 

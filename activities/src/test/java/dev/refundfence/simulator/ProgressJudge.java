@@ -1,0 +1,269 @@
+package dev.refundfence.simulator;
+
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.simulator.Desk.Case;
+import dev.refundfence.simulator.Desk.Topic;
+import dev.refundfence.simulator.Product.Plan;
+import dev.refundfence.simulator.Truth.Asker;
+import dev.refundfence.simulator.Truth.Decision;
+import dev.refundfence.simulator.Truth.Doubt;
+import dev.refundfence.simulator.Truth.Heard;
+import dev.refundfence.simulator.Truth.Payout;
+import dev.refundfence.simulator.Truth.Request;
+import dev.refundfence.simulator.Truth.Status;
+import dev.refundfence.simulator.Truth.Way;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Checks the invariants P1 to P5 (docs/how-to/test.md) against the {@link Truth}. It demands only what is certainly possible: wherever a
+ * careful engineer might hesitate, there is a {@link Doubt}.
+ */
+final class ProgressJudge {
+
+    /** Covers every poll and backoff of a plain refund, and PayPal's three look-ups. */
+    private static final Duration LONGEST_WAIT = Duration.ofHours(3);
+
+    /** A report that nothing confirms may stop sends for a day, and the simulator's workers then run only every few days. */
+    private static final Duration LONGEST_WAIT_IN_DOUBT = Duration.ofDays(5);
+
+    /** The product judges a payout's date with a day's margin. */
+    private static final Duration OLD = Duration.ofHours(36);
+
+    private final Truth truth;
+    private final Story story;
+    private final ProviderContract contract;
+    private final Violations violations;
+    private final Runnable callersListen;
+    private final Map<Request, Instant> waitsWithoutCauseSince = new HashMap<>();
+
+    ProgressJudge(Truth truth, Story story, Violations violations, Runnable callersListen) {
+        this.truth = truth;
+        this.story = story;
+        this.violations = violations;
+        this.callersListen = callersListen;
+        contract = story.contract();
+    }
+
+    /** All that has justified a person on this payment so far. */
+    Set<Doubt> doubts(int payment) {
+        callersListen.run();
+        Set<Doubt> doubts = EnumSet.noneOf(Doubt.class);
+        doubts.addAll(truth.doubts(payment));
+        List<Request> requests = truth.requestsOf(payment);
+        if (!outsideMoney(payment).stream().allMatch(this::isOldGoodwill) || mayBeReplacement(requests)) {
+            doubts.add(Doubt.OTHER_MONEY);
+        }
+        if (requests.stream().anyMatch(request -> request.wasUnanswered && !canBeFoundOut(request))) {
+            doubts.add(Doubt.UNANSWERED_SEND);
+        }
+        return doubts;
+    }
+
+    private List<Payout> outsideMoney(int payment) {
+        return truth.payoutsOf(payment, payout -> payout.way == Way.DASHBOARD || payout.way == Way.TRANSFER);
+    }
+
+    /** For example, support gave 5 a month before the shop first asked for 30. The provider says when it made that refund. */
+    private boolean isOldGoodwill(Payout payout) {
+        int payment = payout.payment();
+        return payout.way == Way.DASHBOARD
+                && payout.status == Status.PAID
+                && !contract.goesByDifference()
+                && truth.asked(payment, any -> true) + truth.gone(payment, other -> other.way != Way.SENT)
+                        <= Truth.CAPTURED
+                && truth.requestsOf(payment).stream()
+                        .allMatch(request -> request.cents != payout.cents
+                                && request.askedAt.isAfter(payout.madeAt.plus(OLD))
+                                && !request.wasRefused
+                                && request.events.stream().noneMatch(Heard::isUnpaid));
+    }
+
+    /** The product cannot tell an operator's request for a new debt from one for the debt of a later, unpaid or equal refund. */
+    private static boolean mayBeReplacement(List<Request> requests) {
+        return requests.stream()
+                .filter(request -> request.asker == Asker.OPERATOR)
+                .anyMatch(operators -> requests.stream()
+                        .anyMatch(request -> request.acceptedAt > operators.acceptedAt
+                                || (request.asker == Asker.SHOP
+                                        && (request.heard != Heard.SUCCEEDED
+                                                || request.wasRefused
+                                                || request.cents == operators.cents
+                                                || request.sendFaults > 0))));
+    }
+
+    /** Whether a look-up or a resend settles an unanswered send, when nothing else has gone wrong with it or held it up. */
+    private boolean canBeFoundOut(Request request) {
+        List<Payout> made = truth.payouts(payout -> payout.way == Way.SENT && payout.request == request);
+        if (request.sendFaults > 1 || truth.wasHeldUp || made.stream().anyMatch(payout -> !payout.isLive())) {
+            return false;
+        }
+        boolean wasMadeAtOnce =
+                made.stream().anyMatch(payout -> payout.madeAt.isBefore(request.sentTime.plusSeconds(60)));
+        return story.isAt(Brand.STRIPE, Brand.ADYEN, Brand.PAYPAL) || (story.isAt(Brand.MOLLIE) && wasMadeAtOnce);
+    }
+
+    /** Before the clock moves to {@code then}, with the work that the product has planned. */
+    void timePasses(Instant then, Plan plan) {
+        if (truth.silent) {
+            truth.doubtAllPayments(Doubt.SILENT_PROVIDER);
+            truth.requests.forEach(request -> request.metSilence = true);
+        }
+        Instant overdue = then.minus(contract.timeLimits().pendingFor()).plus(LONGEST_WAIT);
+        truth.payouts(payout ->
+                        payout.way == Way.SENT && payout.request.sentTime.isBefore(overdue) && lacksResult(payout))
+                .forEach(payout -> truth.doubt(payout.payment(), Doubt.MISSING_RESULT));
+        Instant nextWork = plan.nextWork().filter(then::isAfter).orElse(then);
+        for (Request request : truth.requests) {
+            if (!plan.waitsForWorkers(request) || hasCauseToWait(request)) {
+                waitsWithoutCauseSince.remove(request);
+                continue;
+            }
+            Duration waited =
+                    Duration.between(waitsWithoutCauseSince.computeIfAbsent(request, any -> truth.now), nextWork);
+            if (waited.compareTo(LONGEST_WAIT) > 0 && waited.compareTo(longestWait(request)) > 0) {
+                violations.add(
+                        "P4 a refund waits without a cause "
+                                + (request.sends == 0 ? "for its send" : "for its booking"),
+                        request.key + " for " + waited);
+            }
+        }
+    }
+
+    private boolean lacksResult(Payout payout) {
+        return payout.status == Status.PENDING || (story.isAt(Brand.ADYEN) && !payout.statusIsTold);
+    }
+
+    private Duration longestWait(Request request) {
+        Set<Doubt> doubts = doubts(request.payment());
+        doubts.remove(Doubt.DISPUTE);
+        boolean isPlain = doubts.isEmpty() && !(story.isArchetype() && truth.hasFault());
+        return isPlain ? LONGEST_WAIT.plus(contract.lookup().visibilityDelay()) : LONGEST_WAIT_IN_DOUBT;
+    }
+
+    private boolean hasCauseToWait(Request request) {
+        int payment = request.payment();
+        if (truth.silent || truth.workerIsStalled) {
+            return true;
+        }
+        if (request.sends > 0) {
+            return truth.sentFor(request).stream()
+                    .noneMatch(payout -> payout.status == Status.PAID && payout.statusIsTold);
+        }
+        boolean mayLookDisputed = !truth.payoutsOf(
+                        payment,
+                        payout -> payout.way == Way.DISPUTE && (payout.isOpenDispute() || !payout.statusIsTold))
+                .isEmpty();
+        // Without keys, one refund of a payment is under way at a time.
+        boolean waitsForItsTurn = contract.goesByDifference()
+                && truth.requestsOf(payment).stream()
+                        .anyMatch(other -> other != request
+                                && (other.wasUnanswered || other.sendFaults > 0 || truth.failedOverAt != null));
+        return truth.paused
+                || truth.hasGap
+                || request.awaitsApproval()
+                || truth.marked.contains(payment)
+                || mayLookDisputed
+                || waitsForItsTurn;
+    }
+
+    /** Whenever the workers have done all that is due. */
+    void listed(List<Case> cases) {
+        for (Case open : cases) {
+            String detail = open.key() == null ? "payment " + open.payment() : open.key();
+            if (!(story.isArchetype() && truth.hasTrouble)
+                    && doubts(open.payment()).isEmpty()) {
+                violations.add("P1 a person is asked without a doubt: " + open.reason(), detail);
+            }
+            if (open.key() != null && truth.failedOverAt == null) {
+                requireTrueReason(truth.request(open.key()), open);
+            }
+        }
+    }
+
+    private void requireTrueReason(Request request, Case review) {
+        if (review.topic() == Topic.MAY_BE_SENT
+                && request.sends == 0
+                && !truth.doubts(request.payment()).contains(Doubt.FALSE_INPUT)) {
+            violations.add("P5 a refund that was never sent is listed as " + review.reason(), request.key);
+        }
+        boolean neverAnswers = story.isArchetype() && contract.lookup().ways().isEmpty();
+        if (review.topic() == Topic.UNREACHABLE && !request.metSilence && !neverAnswers) {
+            violations.add("P5 a provider that answers is listed as unreachable", request.key);
+        }
+    }
+
+    /** Whether the provider itself has told the product how each payout ended, and nothing has misled it or waits for a person. */
+    boolean isUpToDate(int payment, Plan plan) {
+        return !story.isArchetype()
+                && !contract.goesByDifference()
+                && EnumSet.of(Doubt.DISPUTE).containsAll(truth.doubts(payment))
+                && truth.payoutsOf(payment, payout -> !payout.statusIsTold).isEmpty()
+                && plan.cases().stream().noneMatch(open -> open.payment() == payment);
+    }
+
+    void afterFileWithoutNews(List<Integer> upToDate, List<Case> cases) {
+        cases.stream()
+                .filter(open -> upToDate.contains(open.payment()))
+                .forEach(open -> violations.add(
+                        "P1 a file that tells nothing new opens a case: " + open.reason(),
+                        "payment " + open.payment()));
+    }
+
+    /** The product has refused a decision until somebody orders a look-up. */
+    void lookUpIsDemanded(Request request) {
+        if (!request.metSilence && truth.failedOverAt == null) {
+            violations.add("P2 people must order a look-up that the product could make", request.key);
+        }
+    }
+
+    /** The truth's disputes have ended, and nothing that people can do lets this payment be refunded again. */
+    void staysDisputed(int payment) {
+        violations.addLast("P3 a dispute has ended, and nobody can close it", "payment " + payment);
+    }
+
+    void neverRests() {
+        violations.addLast("P3 the workers never come to rest", "");
+    }
+
+    /** When all cases are closed. Only a payment with one kind of doubt is counted, because doubts can multiply. */
+    void atEnd() {
+        for (int payment : truth.paymentsInUse()) {
+            List<Decision> made = truth.decisions.stream()
+                    .filter(decision -> decision.payment() == payment)
+                    .toList();
+            long refunds = truth.requestsOf(payment).stream()
+                    .filter(request -> request.acceptedAt > 0)
+                    .count();
+            if (made.size() > Math.max(1, refunds) && !story.isArchetype() && hasOneSimpleDoubt(payment)) {
+                violations.add(
+                        "P2 one doubt costs several decisions: "
+                                + doubts(payment).iterator().next().word(),
+                        made.stream().map(Decision::verb).toList().toString());
+            }
+        }
+    }
+
+    private boolean hasOneSimpleDoubt(int payment) {
+        Set<Doubt> doubts = doubts(payment);
+        if (doubts.size() != 1 || truth.hasReturn) {
+            return false;
+        }
+        List<Payout> outside = outsideMoney(payment);
+        return switch (doubts.iterator().next()) {
+            case UNANSWERED_SEND, MISSING_RESULT -> true;
+            // At Adyen, whether the money has left and which debt it paid can be two doubts.
+            case OTHER_MONEY ->
+                outside.size() == 1
+                        && !story.isAt(Brand.ADYEN)
+                        && truth.requestsOf(payment).size() == 1
+                        && truth.asked(payment, any -> true) + outside.getFirst().cents <= Truth.CAPTURED;
+            default -> false;
+        };
+    }
+}
