@@ -54,6 +54,7 @@ final class CaseClosers {
                 || cases.stream().anyMatch(this::acceptPending)
                 || cases.stream().anyMatch(open -> open.key() != null && close(open))
                 || cases.stream().anyMatch(this::acceptRealPayouts)
+                || cases.stream().anyMatch(open -> accept(open, Topic.UNREAD))
                 || cases.stream().anyMatch(this::lookAgain);
     }
 
@@ -61,9 +62,9 @@ final class CaseClosers {
     boolean closeDispute(int payment) {
         return truth.payoutsOf(payment, payout -> payout.way == Way.DISPUTE).stream()
                 .anyMatch(dispute -> {
-                    boolean closed =
-                            decide(desk.open(payment), new Command(Verb.CLOSE_DISPUTE, dispute.id, 0), "disputed");
-                    dispute.statusIsTold |= closed && dispute.status == Status.FAILED;
+                    var close = new Command(Verb.CLOSE_DISPUTE, dispute.id, dispute.isLive() ? dispute.cents : 0);
+                    boolean closed = decide(desk.open(payment), close, "disputed");
+                    dispute.statusIsTold |= closed;
                     return closed;
                 });
     }

@@ -4,6 +4,7 @@ import static dev.refundfence.simulator.Product.PROVIDER;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.Sha256;
+import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.rules.Outflow;
@@ -22,6 +23,7 @@ import dev.refundfence.store.review.Staff;
 import dev.refundfence.store.review.Standing;
 import dev.refundfence.store.review.Subject;
 import dev.refundfence.store.review.WaitingSends;
+import dev.refundfence.store.review.WebhookGaps;
 import dev.refundfence.store.settlement.SettlementFile;
 import dev.refundfence.store.settlement.SettlementFiles;
 import java.time.Duration;
@@ -53,6 +55,8 @@ final class Desk {
         LOST_COMMITS,
         /** A report that nothing has confirmed. */
         UNPROVEN,
+        /** A report has put the books in doubt, and the payment cannot be read. */
+        UNREAD,
         /** Two payouts may be one debt, or exceed the payment. */
         TOO_MUCH_PAID,
         NOT_PAID_AFTER_ALL,
@@ -71,6 +75,7 @@ final class Desk {
                 case "refunded_outside" -> OTHER_MONEY;
                 case "lost_commits" -> LOST_COMMITS;
                 case "hint_unproven" -> UNPROVEN;
+                case "payment_unread" -> UNREAD;
                 case "paid_twice", "exceeds_captured" -> TOO_MUCH_PAID;
                 case "not_paid_after_all" -> NOT_PAID_AFTER_ALL;
                 case "booking_differs" -> BOOKING_DIFFERS;
@@ -114,7 +119,6 @@ final class Desk {
      *
      * @param offers the decisions that apply, although the product may still refuse them
      * @param warns whether it shows other money that may have paid the debt
-     * @param showsCancel whether it shows that the caller has asked to cancel the refund
      */
     record Page(
             int payment,
@@ -124,8 +128,7 @@ final class Desk {
             List<Listed> outflows,
             List<Listed> suspects,
             List<Difference> differences,
-            boolean warns,
-            boolean showsCancel) {}
+            boolean warns) {}
 
     enum Verb {
         BOOK,
@@ -143,7 +146,7 @@ final class Desk {
         ACCEPT_GAP
     }
 
-    /** A decision. Only a booking has an {@code id}. {@code number} is an amount in cents, or the id of an outflow or a case. */
+    /** A decision. {@code id} is that of a payout. {@code number} is an amount in cents, or the id of an outflow or a case. */
     record Command(Verb verb, String id, long number) {
 
         Command(Verb verb) {
@@ -195,6 +198,7 @@ final class Desk {
     private final Product product;
     private final Transactions transactions;
     private final Resolutions resolutions;
+    private final WebhookGaps gaps;
     private final Map<Subject, Page> pages = new HashMap<>();
     private long pagesAsOf;
     private int commands;
@@ -202,6 +206,7 @@ final class Desk {
     Desk(Product product) {
         this.product = product;
         transactions = product.transactions;
+        gaps = new WebhookGaps(transactions, STAFF);
         resolutions =
                 new Resolutions(transactions, any -> product.gateway.contract(), product::read, STAFF, Product.LIMITS);
     }
@@ -259,8 +264,7 @@ final class Desk {
                         .toList(),
                 standing.disputed()
                         || !standing.suspects().isEmpty()
-                        || !standing.laterRefunds().isEmpty(),
-                false);
+                        || !standing.laterRefunds().isEmpty());
     }
 
     private static Listed listed(PaymentBooks.Entry outflow) {
@@ -283,7 +287,7 @@ final class Desk {
                 : new Subject.OfRefund(Product.key(request));
     }
 
-    /** Null if the product has no such resolution. */
+    /** Null if it is about no refund or payment. */
     private static Resolution resolution(Verb verb) {
         return switch (verb) {
             case BOOK -> Resolution.CONFIRM_SUCCEEDED;
@@ -297,7 +301,8 @@ final class Desk {
             case DISMISS -> Resolution.DISMISS_OUTFLOW;
             case ACCEPT -> Resolution.ACCEPT_DIFFERENCE;
             case RECORD_TRANSFER -> Resolution.RECORD_TRANSFER;
-            case CLOSE_DISPUTE, ACCEPT_GAP -> null;
+            case CLOSE_DISPUTE -> Resolution.CLOSE_DISPUTE;
+            case ACCEPT_GAP -> null;
         };
     }
 
@@ -311,6 +316,8 @@ final class Desk {
             case BOOK, RECORD_TRANSFER -> Proposal.Details.booking(command.id(), command.number());
             case ALREADY_PAID, CONFIRM, DISMISS -> Proposal.Details.ofOutflow(command.number());
             case ACCEPT -> Proposal.Details.ofCase(command.number());
+            case CLOSE_DISPUTE ->
+                Proposal.Details.ofDispute(command.id(), command.number() == 0 ? null : command.number());
             default -> Proposal.Details.NONE;
         };
         Proposal proposal = new Proposal(
@@ -362,12 +369,18 @@ final class Desk {
 
     /** Whether sends wait until operators have covered what the product may have missed in a failover. */
     boolean hasGap() {
-        return false;
+        ProviderContract contract = product.gateway.contract();
+        return (!contract.showsOutflows() || contract.goesByDifference())
+                && !gaps.open().isEmpty();
     }
 
     /** Two operators say that nothing is missing any more. */
     void acceptGap() {
-        throw new IllegalStateException("the product has no gap");
+        product.tick();
+        var grounds = new Proposal.Grounds("the dashboard", "the webhooks were repeated");
+        gaps.propose(PROVIDER, gaps.open().getFirst().version(), grounds, FIRST);
+        WebhookGaps.Proposed proposed = gaps.open().getFirst().proposal();
+        resolutions.approve(proposed.id(), proposed.effect(), SECOND, Resolutions.Manner.SINGLY);
     }
 
     void setPause(boolean paused, String reason) {

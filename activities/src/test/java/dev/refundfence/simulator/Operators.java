@@ -296,7 +296,6 @@ final class Operators {
                 truth.sentFor(request).isEmpty() && transfersFor(request).isEmpty();
         // After a failover they ask the caller which refunds it still wants, as the runbook says.
         boolean unwanted = request.heard == Heard.CANCELLED
-                || open.page().showsCancel()
                 || (request.heard != Heard.ACCEPTED && open.page().offers().contains(Verb.SEND_AGAIN));
         return switch (command.verb()) {
             case BOOK ->

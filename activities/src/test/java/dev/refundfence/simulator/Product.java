@@ -28,6 +28,7 @@ import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.rules.Hold;
 import dev.refundfence.simulator.Desk.Case;
 import dev.refundfence.simulator.Truth.Asker;
 import dev.refundfence.simulator.Truth.Heard;
@@ -35,6 +36,7 @@ import dev.refundfence.simulator.Truth.Payout;
 import dev.refundfence.simulator.Truth.Request;
 import dev.refundfence.store.InMemoryRegistry;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.inbox.DisputeInbox;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.inbox.OrphanMatcher;
 import dev.refundfence.store.inbox.OutflowLookUps;
@@ -45,6 +47,7 @@ import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
 import dev.refundfence.store.job.Holds;
+import dev.refundfence.store.job.Waits;
 import dev.refundfence.store.operations.BookAudit;
 import dev.refundfence.store.operations.DatabaseWatch;
 import dev.refundfence.store.operations.ProviderControls;
@@ -97,13 +100,15 @@ class Product {
 
     /** The columns are those of {@link Row}. */
     private static final String PLAN = """
-            SELECT 'refund', id, payment_id, operation_key, COALESCE(lease_until, next_run_at), COALESCE(review_reason, hold),
+            SELECT 'refund', id, payment_id, operation_key, COALESCE(lease_until, next_run_at), COALESCE(review_reason, waits_for),
                 state, due_at IS NOT NULL FROM refund_jobs WHERE NOT refused
             UNION ALL SELECT 'look-up', id, NULL, NULL, next_look_up_at, NULL, NULL, hint IS NOT NULL AND NOT overdue
                 FROM outflows WHERE next_look_up_at IS NOT NULL
+            UNION ALL SELECT 'look-up', 0, payment_id, NULL, read_due_at, NULL, NULL, r.overdue <=> FALSE
+                FROM payments LEFT JOIN read_requests r USING (provider, provider_account, provider_payment_id) WHERE read_due_at IS NOT NULL
             UNION ALL SELECT 'case', c.id, c.payment_id, j.operation_key, NULL, c.reason, NULL, FALSE
                 FROM cases c LEFT JOIN refund_jobs j ON j.id = c.job_id WHERE NOT c.accepted
-            UNION ALL SELECT 'disputed', 0, payment_id, NULL, NULL, NULL, NULL, FALSE FROM payments WHERE disputed OR dispute_open""";
+            UNION ALL SELECT 'disputed', 0, payment_id, NULL, NULL, NULL, NULL, FALSE FROM payments WHERE marked_disputed OR dispute_open""";
 
     /** {@code flag}: whether a refund is in the dispatcher's queue, or whether a look-up is for a hint. */
     private record Row(
@@ -155,8 +160,12 @@ class Product {
     /** A refund that is open and not in review. {@code dueAt}: when a worker may claim it; null while it is held. */
     record Open(String key, Instant dueAt, boolean awaitsApproval) {}
 
-    /** A look-up or a read in the background. {@code followsHint}: whether something is in doubt until it is made. */
-    record LookUp(long id, Instant dueAt, boolean followsHint) {}
+    /**
+     * The look-up of outflow {@code id}, or a read of {@code payment} if that is not null.
+     *
+     * @param followsHint whether something is in doubt until it is made
+     */
+    record LookUp(long id, String payment, Instant dueAt, boolean followsHint) {}
 
     /**
      * The work that waits.
@@ -202,7 +211,6 @@ class Product {
     private Map<Long, RefundStatus> seenByWorkflows = new HashMap<>();
     private Map<Long, RefundStatus> seenAtBackUp;
     private Plan plan;
-    private boolean turnIsAwaited;
     private long plannedAsOf = -1;
     private long eventsAsOf = -1;
     private long lastEvent;
@@ -319,15 +327,13 @@ class Product {
     /** The shop sets or clears its mark. */
     void markDisputed(int payment, boolean disputed) {
         tick();
-        payments.dispute(SHOP, paymentId(payment), disputed);
-        holds.recheck(SHOP, paymentId(payment));
+        new DisputeInbox(transactions).mark(SHOP, paymentId(payment), disputed);
     }
 
     /** The shop reports a lost dispute, and clears its mark. */
     void reportLoss(Payout dispute) {
         tick();
-        payments.loseDispute(SHOP, paymentId(dispute.payment()), dispute.id, dispute.cents, true);
-        holds.recheck(SHOP, paymentId(dispute.payment()));
+        new DisputeInbox(transactions).reportLoss(SHOP, paymentId(dispute.payment()), dispute.id, dispute.cents, false);
     }
 
     /** The events since the last call that end a refund, in the order of their delivery. */
@@ -389,7 +395,6 @@ class Product {
         if (plannedAsOf != stage.transactions()) {
             plannedAsOf = stage.transactions();
             plan = new Plan(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new HashSet<>());
-            turnIsAwaited = false;
             stage.observe(PLAN, Row::of).stream()
                     .sorted(Comparator.comparing(Row::id))
                     .forEach(this::addToPlan);
@@ -399,7 +404,7 @@ class Product {
 
     private void addToPlan(Row row) {
         switch (row.kind()) {
-            case "look-up" -> plan.lookUps().add(new LookUp(row.id(), row.at(), row.flag()));
+            case "look-up" -> plan.lookUps().add(new LookUp(row.id(), row.payment(), row.at(), row.flag()));
             case "case" -> plan.cases().add(new Case(payment(row.payment()), row.key(), row.reason(), null));
             case "disputed" -> plan.disputed().add(payment(row.payment()));
             default -> {
@@ -410,8 +415,11 @@ class Product {
                 if (state == RefundState.MANUAL_REVIEW) {
                     plan.cases().add(new Case(payment(row.payment()), row.key(), row.reason(), null));
                 } else if (!state.isClosed()) {
-                    plan.refunds().add(new Open(row.key(), row.at(), "approval".equals(row.reason())));
-                    turnIsAwaited |= "turn".equals(row.reason());
+                    plan.refunds()
+                            .add(new Open(
+                                    row.key(),
+                                    row.at(),
+                                    Waits.cause(Hold.APPROVAL).equals(row.reason())));
                 }
             }
         }
@@ -453,13 +461,11 @@ class Product {
 
     void lookUp(LookUp due) {
         tick();
-        outside.lookUp(PROVIDER, due.id());
-    }
-
-    /** What the sweep does for a refund that waits for its payment's turn. Returns whether one goes on. */
-    boolean passTurns() {
-        plan();
-        return turnIsAwaited && !holds.liftLeftOver(100).isEmpty();
+        if (due.payment() == null) {
+            outside.lookUp(PROVIDER, due.id());
+        } else {
+            outside.readPayment(PROVIDER, SHOP.value(), due.payment());
+        }
     }
 
     /** The background work that is done from time to time. */
@@ -468,9 +474,7 @@ class Product {
         if (plan().refunds().stream().anyMatch(open -> open.dueAt() == null)) {
             holds.liftLeftOver(100);
         }
-        if (!plan.disputed().isEmpty()) {
-            outside.recheckDisputes();
-        }
+
         new OrphanMatcher(transactions).matchNext(100);
     }
 

@@ -137,7 +137,7 @@ final class Workers implements Product.Wire {
         Optional<Open> refund =
                 timers().filter(due -> !due.dueAt().isAfter(truth.now)).findFirst();
         if (refund.isEmpty()) {
-            return product.passTurns();
+            return false;
         }
         if (!product.work(truth.request(refund.get().key()), this::reached)) {
             turnedAway.add(refund.get());
