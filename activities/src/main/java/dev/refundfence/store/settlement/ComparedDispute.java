@@ -20,12 +20,14 @@ import org.jspecify.annotations.Nullable;
  * @param here its lines in this file, in their order; not empty
  * @param everywhere its lines in all files of the account, this one included
  * @param outflow null if our records have never heard of it
+ * @param providerPaymentIds those that our records have for that outflow
  * @param inBooks null unless that outflow is of a registered payment
  */
 record ComparedDispute(
         List<SettlementLine> here,
         List<SettlementLine> everywhere,
         @Nullable Outflow outflow,
+        List<String> providerPaymentIds,
         @Nullable InBooks inBooks) {
 
     /** Null if file and books agree, or the payment is not ours. Each difference is open. */
@@ -65,6 +67,9 @@ record ComparedDispute(
      * Those of other payments are among them, because their payment may be registered later.
      */
     List<SettlementLine> evidence() {
+        if (repeatsProvenLoss()) {
+            return List.of();
+        }
         boolean isDismissed = isSettledAsReversed()
                 && outflow != null
                 && outflow.status().overruled()
@@ -82,6 +87,18 @@ record ComparedDispute(
                 .filter(line -> canBeAsked || line.status() == Status.CHARGEBACK || !isTaken())
                 .sorted(Comparator.comparing(SettlementLine::status))
                 .toList();
+    }
+
+    /** Whether all files together have one line, with the payment and the amount of a loss that the provider has reported. */
+    private boolean repeatsProvenLoss() {
+        return outflow != null
+                && outflow.isConfirmed()
+                && outflow.status().proven() == ReportedRefund.Status.SUCCEEDED
+                && entries(Status.CHARGEBACK) == 1
+                && everywhere.stream()
+                        .allMatch(line -> line.status() == Status.CHARGEBACK
+                                && line.amount().equals(outflow.amount())
+                                && providerPaymentIds.containsAll(line.providerPaymentIds()));
     }
 
     /** Whether all files together say that the customer has the money. A file may be missing, so dates count for more than the number of lines. */

@@ -189,6 +189,7 @@ record Comparison(Transactions transactions, SettlementFile file) {
                     here,
                     lines.of(id),
                     row == null ? null : Outflows.of(row),
+                    row == null ? List.of() : Outflows.paymentIds(row),
                     row == null || row.getScope() == null
                             ? null
                             : Books.refund(row, here.getFirst().amount()).shown()));
