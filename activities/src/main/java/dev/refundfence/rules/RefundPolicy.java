@@ -56,7 +56,9 @@ public final class RefundPolicy {
      * @param now database time
      */
     public static Decision decide(RefundFacts facts, ProviderOutcome outcome, ProviderContract contract, Instant now) {
-        return new RefundPolicy(facts, contract, now).decideOn(outcome);
+        RefundPolicy policy = new RefundPolicy(facts, contract, now);
+        Decision decision = policy.decideOn(outcome);
+        return decision instanceof Review review ? policy.afterLastLookUp(review) : decision;
     }
 
     /** Whether the look-ups have ruled out a lost send, and nothing else about the refund can have been lost. */
@@ -287,7 +289,9 @@ public final class RefundPolicy {
         boolean maySend = facts.openSends().isEmpty()
                 || isResendAllowedNow()
                 || (facts.everySendWasDeclined() && !contract.key().resend().storesRefusals());
-        return maySend ? facts.action() : NextAction.RECONCILE;
+        // While a resend is stopped, the first send may have arrived after all.
+        Duration untilLookUp = untilLastLookUp();
+        return maySend && (untilLookUp == null || untilLookUp.isPositive()) ? facts.action() : NextAction.RECONCILE;
     }
 
     private Decision onUnknown(Unknown unknown) {
@@ -343,22 +347,34 @@ public final class RefundPolicy {
             return reconcile(absence.untilNext(now), text + "; too early or too few look-ups to mean anything");
         }
         // Absence is confirmed, but only the provider's guarantee about the key makes a resend safe.
-        return isResendAllowedNow() ? resend(text) : reviewOnceAbsent(text);
+        return isResendAllowedNow() ? resend(text) : review(ReviewReason.NO_RESEND_GUARANTEE, text);
     }
 
     /**
-     * Operators can decide nothing while the lost request may still arrive, and would then have to ask for a look-up. So the review
-     * opens only after that look-up, which books the refund if the request has arrived after all.
+     * Operators cannot end a refund while its unanswered send may still arrive, and would then have to ask for a look-up. So a review
+     * opens only after that look-up, which books the refund if the send has arrived after all.
      */
-    private Decision reviewOnceAbsent(String text) {
+    private Decision afterLastLookUp(Review review) {
+        Duration wait = untilLastLookUp();
+        // A look-up that cannot begin must not put the review off for ever.
+        boolean hasTried = facts.action() == NextAction.RECONCILE && wait != null && !wait.isPositive();
+        return wait == null || hasTried || facts.hasNoLookUp()
+                ? review
+                : reconcile(
+                        Backoff.longer(Backoff.FIRST, wait),
+                        review.why().text() + "; a send got no answer, so it is looked up once more");
+    }
+
+    /** The time until a look-up can rule out that an unanswered send arrives late; null if one has, or none is needed or possible. */
+    private @Nullable Duration untilLastLookUp() {
         Duration maxInFlight = contract.timeLimits().maxInFlight();
-        boolean mayArriveUnseen = contract.lookup().findsWithoutId()
-                && !facts.hasNoLookUp()
+        boolean isNeeded = facts.doubt() == null
+                && contract.lookup().findsWithoutId()
                 && facts.lacksLookUp(sent -> sent.plus(maxInFlight));
-        return mayArriveUnseen
-                ? reconcile(
-                        Backoff.longer(Backoff.FIRST, remainingInFlight()), text + ", but the request may still arrive")
-                : review(ReviewReason.NO_RESEND_GUARANTEE, text);
+        return isNeeded
+                ? Duration.between(
+                        now, facts.lastUnansweredSendAt().orElseThrow().plus(maxInFlight))
+                : null;
     }
 
     /** For a refund without an open send. The current fence keeps older claims from beginning one. */
@@ -391,7 +407,7 @@ public final class RefundPolicy {
         // If begin-call would refuse the resend as too late, go to review now.
         return sinceFirstSend().plus(wait).compareTo(contract.resendWindow()) < 0
                 ? new Reschedule(NextAction.SEND, wait, Why.because(text + "; the same key may be sent again"))
-                : reviewOnceAbsent(text);
+                : review(ReviewReason.NO_RESEND_GUARANTEE, text);
     }
 
     /** Whether the contract allows a resend now. Begin-call checks the key's age again. */

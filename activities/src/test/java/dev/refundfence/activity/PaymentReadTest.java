@@ -103,6 +103,7 @@ class PaymentReadTest {
         losesRequests = true;
         turn(job);
         losesRequests = false;
+        store.rows.sendsWereBegun(job, "2 HOUR");
         turn(job);
         provider.make(null, 3_000);
 

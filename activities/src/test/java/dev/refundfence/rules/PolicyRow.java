@@ -17,7 +17,7 @@ enum PolicyRow {
             "several refunds match, or one that may be another operation's",
             "review ambiguous_lookup",
             """
-            ambiguous | send 0 unknown, look-up 60 ambiguous | ambiguous | usual | 61 | review ambiguous_lookup
+            ambiguous | send 0 unknown, look-up 3600 ambiguous | ambiguous | usual | 3601 | review ambiguous_lookup
             """),
     DIFFERENCE_UNCLEAR(
             "Ambiguous",
@@ -73,7 +73,7 @@ enum PolicyRow {
             "review",
             """
             the send was accepted | send 0 pending, look-up 60 unknown | failed_low | usual | 61 | review insufficient_balance
-            a resend was accepted | send 0 unknown, send 5 pending, look-up 60 unknown | failed_low | usual | 61 | review insufficient_balance
+            a resend was accepted | send 0 unknown, send 5 pending, look-up 60 unknown | failed_low | blind | 61 | review insufficient_balance
             no reply, after max-in-flight | send 0 unknown, look-up 3601 failed | failed_low | usual | 3601 | review insufficient_balance
             """),
     FAILED_FOR_NOW_UNANSWERED(
@@ -154,8 +154,8 @@ enum PolicyRow {
             "the same, and absence is confirmed or `unknown-for` has passed",
             "review declined_after_unknown",
             """
-            not-found confirmed                    | send 0 unknown, send 400 declined, look-up 461 not_found, look-up 761 not_found | declined  | usual | 761  | review declined_after_unknown
-            not-found confirmed, decided by itself | send 0 unknown, send 400 declined, look-up 461 not_found, look-up 761 not_found | not_found | usual | 761  | review declined_after_unknown
+            not-found confirmed                    | send 0 unknown, send 400 declined, look-up 461 not_found, look-up 3600 not_found | declined | usual | 3601 | review declined_after_unknown
+            not-found confirmed, decided by itself | send 0 unknown, send 400 declined, look-up 461 not_found, look-up 3600 not_found | not_found | usual | 3601 | review declined_after_unknown
             limit reached                          | send 0 unknown, send 400 declined, look-up 461 not_found                        | declined  | usual | 7200 | review declined_after_unknown
             the look-up never settled it            | send 0 unknown, send 400 declined, look-up 470 unknown | unknown | usual | 7200 | review declined_after_unknown
             """),
@@ -172,15 +172,20 @@ enum PolicyRow {
             all were refused, the key is old   | send 0 declined, send 90000 not_sent | not_sent | usual | 90001 | reschedule send 1.0s
             a resend is tried again            | send 0 unknown, send 400 not_sent                                                                                                                         | not_sent  | usual | 401         | reschedule send 1.0s
             """),
-    NOT_SENT_RESEND_OVER("NotSent", "a resend that the contract no longer allows", "reschedule reconcile", """
+    NOT_SENT_RESEND_OVER(
+            "NotSent",
+            "a resend that the contract no longer allows, or whose first send has not been looked up since `max-in-flight` ended",
+            "reschedule reconcile",
+            """
+            it may have arrived | send 0 unknown, claim-send 3600 | exceeds | usual | 3601 | reschedule reconcile 1.0s
             key expired: look up               | send 0 unknown, send 82000 not_sent | not_sent | usual   | 82792 | reschedule reconcile 1.0s
             no guarantee: look up              | send 0 unknown, send 400 not_sent   | not_sent | nothing | 401   | reschedule reconcile 1.0s
             """),
     NOT_SENT_OPEN_TOO_LONG("NotSent", "`unknown-for` has passed and a send is open", "review outcome_unknown", """
             a send open, the outage outlasts the limit | send 0 unknown, look-up 100 not_sent, claim-look-up 200 | not_sent | usual | 7300 | review outcome_unknown
-            lost, but a send is open           | send 0 unknown, claim-send 400                          | lost     | usual | 7600 | review outcome_unknown
-            too little left, but a send is open | send 0 unknown, claim-send 400                         | exceeds  | usual | 7600 | review outcome_unknown
-            disputed, but a send is open       | send 0 unknown, send 400 not_sent                       | disputed | usual | 7600 | review outcome_unknown
+            lost, but a send is open           | send 0 unknown, look-up 3600 not_found, claim-send 4000 | lost | usual | 11200 | review outcome_unknown
+            too little left, but a send is open | send 0 unknown, look-up 3600 not_found, claim-send 4000 | exceeds | usual | 11200 | review outcome_unknown
+            disputed, but a send is open       | send 0 unknown, look-up 3600 not_found, send 4000 not_sent | disputed | usual | 11200 | review outcome_unknown
             """),
     NOT_SENT_ALTERED("NotSent", "the stored request does not match the order", "review request_altered", """
             at once | claim-send 0 | altered | usual | 1 | review request_altered
@@ -197,7 +202,7 @@ enum PolicyRow {
             "a proposal of `paid_another_way` is neither approved nor dismissed",
             "review transfer_unapproved",
             """
-            at once | send 0 unknown, claim-send 400 | transfer | usual | 401 | review transfer_unapproved
+            at once | send 0 unknown, look-up 3600 not_found, claim-send 4000 | transfer | usual | 4001 | review transfer_unapproved
             """),
     NOT_SENT_DISPUTE_LOST(
             "NotSent",
@@ -216,7 +221,7 @@ enum PolicyRow {
             """),
     NOT_SENT_OUTSIDE("NotSent", "a refund made elsewhere may have paid the same debt", "review refunded_outside", """
             at once  | claim-send 0                 | outside | usual | 1 | review refunded_outside
-            a resend | send 0 unknown, claim-send 1 | outside | usual | 2 | review refunded_outside
+            a resend | send 0 unknown, look-up 3600 not_found, claim-send 4000 | outside | usual | 4001 | review refunded_outside
             """),
     NOT_SENT_CURRENCY(
             "NotSent", "the provider took the payment in another currency", "fail payment_currency_differs", """
@@ -358,13 +363,6 @@ enum PolicyRow {
             again: as long as it has lasted    | send 0 unknown, send 400 unknown, look-up 461 not_found, look-up 761 not_found           | not_found | usual | 762          | reschedule send 762.0s
             again, within the limit: an hour   | send 0 unknown, send 7199.999999 unknown, look-up 7260 not_found, look-up 7560 not_found | not_found | usual | 7561         | reschedule send 3600.0s
             """),
-    NOT_FOUND_MAY_ARRIVE(
-            "NotFound",
-            "absence is confirmed and the contract does not allow a resend, but the last look-up began within `max-in-flight`",
-            "reschedule reconcile",
-            """
-            one more look-up when it can no longer arrive | send 0 unknown, look-up 60.000001 not_found, look-up 360.000001 not_found | not_found | nothing | 361 | reschedule reconcile 3239.0s
-            """),
     NOT_FOUND_NO_GUARANTEE(
             "NotFound",
             "absence is confirmed, and the contract does not allow a resend",
@@ -380,7 +378,17 @@ enum PolicyRow {
             "absence is confirmed, and the latest send began after `unknown-for`",
             "review outcome_unknown",
             """
-            again, the last was past the limit  | send 0 unknown, send 7200 unknown, look-up 7261 not_found, look-up 7561 not_found | not_found | usual | 7562 | review outcome_unknown
+            again, the last was past the limit  | send 0 unknown, send 7200 unknown, look-up 7261 not_found, look-up 10800 not_found | not_found | usual | 10801 | review outcome_unknown
+            """),
+    LAST_LOOK_UP(
+            "Any that leads to review",
+            "a send got no answer, and no look-up has begun since `max-in-flight` ended: the review waits for that look-up",
+            "reschedule reconcile",
+            """
+            no resend is allowed | send 0 unknown, look-up 60.000001 not_found, look-up 360.000001 not_found | not_found | nothing | 361 | reschedule reconcile 3239.0s
+            another amount | send 0 unknown, look-up 60 mismatch | mismatch | usual | 61 | reschedule reconcile 3539.0s
+            other money stops the resend | send 0 unknown, claim-send 400 | outside | usual | 401 | reschedule reconcile 3199.0s
+            the resend was stopped to the end | send 0 unknown, claim-send 400 | exceeds | usual | 7600 | reschedule reconcile 1.0s
             """);
 
     /** One example of a row. */

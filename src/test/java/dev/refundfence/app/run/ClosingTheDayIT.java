@@ -42,8 +42,7 @@ class ClosingTheDayIT {
         STRIPE.injectFaults("pi_unheard", StandIn.Fault.REPLY_IS_LOST);
         STRIPE.hideRefunds("pi_unheard", 1);
         STRIPE.beforeAnswering(
-                "pi_unheard",
-                () -> STRIPE.beforeAnswering("pi_unheard", () -> SHOP.backdateFirstSend("unheard", "1 DAY")));
+                "pi_unheard", () -> STRIPE.beforeAnswering("pi_unheard", () -> SHOP.backdateSends("unheard", "1 DAY")));
         SHOP.refunds().request(new NewRefund("unheard", "pay-unheard", new Money(1500, "EUR")));
         SHOP.awaitState("unheard", "manual_review");
         Path report = report("unheard", "refund", "-15.00");

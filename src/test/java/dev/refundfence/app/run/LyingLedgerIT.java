@@ -63,7 +63,7 @@ class LyingLedgerIT {
         asked("never-shown", "webhook_first", "cut_reply times=1", "hide", "forget_key");
         shop.awaitAttempt("never-shown", "reconcile not_found");
 
-        shop.backdateFirstSend("never-shown", "2 DAY");
+        shop.backdateSends("never-shown", "2 DAY");
 
         isReviewed("never-shown", "outcome_unknown", "REFUND 1 x 1500");
         assertThat(shop.attempts("never-shown")).containsOnly("send unknown", "reconcile not_found");
@@ -126,10 +126,15 @@ class LyingLedgerIT {
     @Test
     void a_look_up_that_tells_another_amount_books_nothing_and_goes_to_a_person() {
         asked("found-amount", "webhook_never", "cut_reply times=1", "wrong_amount on=look_up by_minor=1");
+        shop.awaitAttempt("found-amount", "reconcile mismatch");
+
+        // The review waits until the unanswered send can no longer arrive.
+        String payment = "misled-found-amount";
+        new PaymentRows(SCOPE, payment, "wallet-" + payment + "/" + payment).age(Duration.ofMinutes(11));
 
         isReviewed("found-amount", "amount_mismatch", "REFUND 1 x 1500");
 
-        assertThat(shop.attempts("found-amount")).containsExactly("send unknown", "reconcile mismatch");
+        assertThat(shop.attempts("found-amount")).containsOnly("send unknown", "reconcile mismatch");
     }
 
     @Test

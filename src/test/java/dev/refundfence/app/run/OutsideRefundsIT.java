@@ -62,7 +62,10 @@ class OutsideRefundsIT {
     @Test
     void a_refund_that_only_a_listing_shows_stops_the_resend() {
         takes("listed");
-        STRIPE.beforeAnswering("pi_listed", () -> STRIPE.refundByHand("pi_listed", 2_000));
+        STRIPE.beforeAnswering("pi_listed", () -> {
+            STRIPE.refundByHand("pi_listed", 2_000);
+            SHOP.backdateSends("listed", "2 HOUR");
+        });
         STRIPE.injectFaults("pi_listed", StandIn.Fault.REQUEST_IS_LOST);
 
         refund("listed", "listed", 3_000);
