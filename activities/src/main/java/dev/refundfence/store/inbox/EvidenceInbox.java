@@ -364,8 +364,9 @@ public final class EvidenceInbox {
         InboxAnswer answer;
         if (refund == null) {
             long id = appendUnmatched(sql, origin.logged(dedupKey, false), event);
-            boolean ours = told != null
-                    && EvidenceRule.count(sql, null, told, origin, told.outcome())
+            ReportedRefund news = told == null ? changeOfCountedRefund(sql, origin, event.about()) : told;
+            boolean ours = news != null
+                    && EvidenceRule.count(sql, null, news, origin, news.outcome())
                                     .row()
                                     .getScope()
                             != null;
@@ -393,6 +394,19 @@ public final class EvidenceInbox {
             count(sql, origin, event.reply().hint());
         }
         return answer;
+    }
+
+    /**
+     * An event that describes no refund still puts the one that it names in doubt; null if our records do not count that one. For example,
+     * Adyen reverses a refund under a key that a failover has lost.
+     */
+    private static @Nullable ReportedRefund changeOfCountedRefund(
+            DSLContext sql, Origin origin, ProviderEvent.About about) {
+        String id = about.providerRefundId();
+        OutflowsRecord row = id == null ? null : Outflows.findRefund(sql, origin.provider(), origin.account(), id);
+        return row != null && Outflows.of(row).counts()
+                ? new ReportedRefund(row.getReference(), List.of(), null, ReportedRefund.Status.UNKNOWN)
+                : null;
     }
 
     /** The event keeps what it reports, for the refund that it may be matched to later. */
