@@ -37,6 +37,17 @@ class SimulatorTest {
         }
     }
 
+    /** The judges allow a person on any disputed payment, so they would not notice. */
+    @Test
+    void a_dispute_that_was_won_before_the_registration_needs_nobody() {
+        try (Simulator simulator = new Simulator(Product::new)) {
+            Result result = simulator.play(Story.parse("adyen,dispute:30,wait:30d,end_dispute:won,ask:30"));
+
+            assertThat(result.decisions()).isEmpty();
+            assertThat(result.outcome()).startsWith("r1 sends=1 [SUCCEEDED]");
+        }
+    }
+
     @Test
     void random_stories_break_no_invariant() throws IOException {
         assertThat(Search.run(0, 100)).isEmpty();

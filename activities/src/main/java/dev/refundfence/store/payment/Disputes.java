@@ -261,10 +261,15 @@ public final class Disputes {
         if (!disputes.isEmpty()) {
             LockedPayment payment = Objects.requireNonNull(LockedPayment.lock(sql, at));
             updateOpen(payment);
-            disputes.forEach(reports -> book(payment, reports, false));
-            // Only a read can tell whether such an old result is the last word.
-            if (disputes.stream().anyMatch(reports -> !is(deciding(reports), Status.OPEN))) {
-                PaymentReads.request(payment);
+            for (List<DisputeReportsRecord> reports : disputes) {
+                boolean freesMoney = book(payment, reports, false) && is(deciding(reports), Status.WON);
+                boolean overturns = find(reports, Status.WON) != null && find(reports, Status.LOST) != null;
+                // The same reports are in doubt as for a registered payment. Any other old result is only checked.
+                if (freesMoney || overturns || DisputeReports.isUnclear(reports)) {
+                    PaymentReads.request(payment);
+                } else if (!is(deciding(reports), Status.OPEN)) {
+                    PaymentReads.schedule(payment);
+                }
             }
         }
         return !disputes.isEmpty();
