@@ -148,7 +148,7 @@ final class ProgressJudge {
 
     private boolean hasCauseToWait(Request request) {
         int payment = request.payment();
-        if (truth.silent || truth.workerIsStalled) {
+        if (truth.silent || truth.workerIsStalled || truth.hasGap) {
             return true;
         }
         if (request.sends > 0) {
@@ -165,7 +165,6 @@ final class ProgressJudge {
                         .anyMatch(other -> other != request
                                 && (other.wasUnanswered || other.sendFaults > 0 || truth.failedOverAt != null));
         return truth.paused
-                || truth.hasGap
                 || request.awaitsApproval()
                 || truth.marked.contains(payment)
                 || mayLookDisputed
