@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Every alert has a runbook section, and the runbook's queries are valid. */
@@ -23,7 +24,7 @@ class RunbookTest {
     private static final Pattern ALERT = Pattern.compile("- alert: (\\w+)");
     private static final Pattern ANCHOR = Pattern.compile("runbook: docs/how-to/runbook\\.md#(\\w+)");
     private static final Pattern SECTION = Pattern.compile("(?m)^### (Refund\\w+)$");
-    private static final Pattern REASON = Pattern.compile("refund_review_open\\{reason=\"(\\w+)\"");
+    private static final Pattern REASON = Pattern.compile("refund_review_open\\{reason=~?\"([\\w|]+)\"");
     private static final Pattern FIRST_CELL = Pattern.compile("(?m)^\\| `([a-z_]+)` \\|");
     private static final Pattern QUERY = Pattern.compile("(?m)^ {4}(Refund.*)$|`(Refund\\w+[=>][^`]*)`");
     private static final Pattern ATTRIBUTE = Pattern.compile("(Refund\\w+)[=>]");
@@ -68,7 +69,7 @@ class RunbookTest {
 
     @Test
     void alerts_name_only_reasons_that_there_are_and_every_case_has_one() {
-        Set<String> named = found(REASON, MetricNamesTest.read(MetricNamesTest.ALERTS));
+        List<String> named = found(REASON, MetricNamesTest.read(MetricNamesTest.ALERTS)).stream().flatMap(either -> Stream.of(either.split("\\|"))).toList();
         List<String> cases =
                 Arrays.stream(CaseReason.values()).map(CaseReason::word).toList();
 

@@ -55,6 +55,7 @@ import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.store.review.Resolutions;
 import dev.refundfence.store.review.Reviews;
 import dev.refundfence.store.review.Staff;
+import dev.refundfence.store.review.WebhookGaps;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -120,7 +121,7 @@ final class ReviewApiFixture implements AutoCloseable {
         PaymentReviewController.class,
         EventsController.class,
         ProvidersController.class,
-        LowBalancesController.class,
+        LowBalancesController.class, WebhookGapsController.class,
         Problems.class
     })
     static class TestApplication {}
@@ -139,7 +140,8 @@ final class ReviewApiFixture implements AutoCloseable {
                     beans.registerBean(Bulkhead.class, () -> new Bulkhead(Duration.ofSeconds(2)));
                     beans.registerBean(SsoAccounts.class, () -> new SsoAccounts(transactions, transactions, ""));
                     beans.registerBean(Reviews.class, () -> new Reviews(transactions));
-                    beans.registerBean(LowBalances.class, () -> new LowBalances(transactions));
+                    beans.registerBean(WebhookGaps.class, () -> new WebhookGaps(transactions, STAFF));
+beans.registerBean(LowBalances.class, () -> new LowBalances(transactions));
 
                     beans.registerBean(PaymentQueries.class, () -> new PaymentQueries(transactions));
                     beans.registerBean(
