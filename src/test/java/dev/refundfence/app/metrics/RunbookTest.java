@@ -69,7 +69,9 @@ class RunbookTest {
 
     @Test
     void alerts_name_only_reasons_that_there_are_and_every_case_has_one() {
-        List<String> named = found(REASON, MetricNamesTest.read(MetricNamesTest.ALERTS)).stream().flatMap(either -> Stream.of(either.split("\\|"))).toList();
+        List<String> named = found(REASON, MetricNamesTest.read(MetricNamesTest.ALERTS)).stream()
+                .flatMap(either -> Stream.of(either.split("\\|")))
+                .toList();
         List<String> cases =
                 Arrays.stream(CaseReason.values()).map(CaseReason::word).toList();
 

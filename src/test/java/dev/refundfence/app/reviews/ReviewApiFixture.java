@@ -121,7 +121,8 @@ final class ReviewApiFixture implements AutoCloseable {
         PaymentReviewController.class,
         EventsController.class,
         ProvidersController.class,
-        LowBalancesController.class, WebhookGapsController.class,
+        LowBalancesController.class,
+        WebhookGapsController.class,
         Problems.class
     })
     static class TestApplication {}
@@ -141,7 +142,7 @@ final class ReviewApiFixture implements AutoCloseable {
                     beans.registerBean(SsoAccounts.class, () -> new SsoAccounts(transactions, transactions, ""));
                     beans.registerBean(Reviews.class, () -> new Reviews(transactions));
                     beans.registerBean(WebhookGaps.class, () -> new WebhookGaps(transactions, STAFF));
-beans.registerBean(LowBalances.class, () -> new LowBalances(transactions));
+                    beans.registerBean(LowBalances.class, () -> new LowBalances(transactions));
 
                     beans.registerBean(PaymentQueries.class, () -> new PaymentQueries(transactions));
                     beans.registerBean(

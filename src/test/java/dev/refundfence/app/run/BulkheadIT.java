@@ -112,7 +112,7 @@ class BulkheadIT {
     private static Lock lockOf(String scope, String payment) {
         return new Lock(
                 "SELECT 1 FROM payments WHERE scope = '" + scope + "' AND payment_id = '" + payment + "' FOR UPDATE",
-                "%FROM payments %FOR UPDATE");
+                "%FROM payments %" + payment + "%FOR UPDATE");
     }
 
     /** Runs {@code others} while exactly {@code share} of the requests wait for the lock. Returns all their results. */
