@@ -49,7 +49,7 @@ class DeskIT {
     @Test
     void a_booking_that_contradicts_the_provider_is_rejected_and_text_from_outside_stays_text() {
         scene.wrongAmount("desk-paid", AMOUNT, SCRIPT);
-        ann.open("/desk").assertAccessible().follow("desk-paid");
+        pageWith(ann, "desk-paid").assertAccessible().follow("desk-paid");
         assertThat(ann.text())
                 .contains("€15.00", "Provider reports another amount", "€15.01", SCRIPT)
                 .doesNotContain("has not been paid so far");
@@ -67,8 +67,9 @@ class DeskIT {
         ann.type("Amount paid", "15").press(SAVE).assertAccessible();
         assertThat(ann.text()).contains("Nothing happens until a second person").doesNotContain("Approve:");
         assertThat(ann.page.locator("main img, main script").count()).isZero();
-        assertThat(ann.open("/desk").text()).containsPattern("Wait Decision waits for approval desk-paid .* yours");
-        assertThat(bob.open("/desk").text()).contains("Approve Decision waits for approval desk-paid");
+        assertThat(pageWith(ann, "desk-paid").text())
+                .containsPattern("Wait Decision waits for approval desk-paid .* yours");
+        assertThat(pageWith(bob, "desk-paid").text()).contains("Approve Decision waits for approval desk-paid");
         assertThat(bob.follow("desk-paid").text())
                 .contains("Book €15.00", "Stripe said €15.01", "does not agree with this decision");
         assertThat(bob.open("/desk/many?cause=proposed").text()).contains("Open it to approve it");
@@ -215,7 +216,9 @@ class DeskIT {
         scene.stripe.setStatus(DeskScene.atStripe("return-40212"), "failed");
         scene.tell("return-40212", "");
         scene.shop.await(
-                "a case", "return-40212", () -> ann.open("/desk").text().contains("but not paid"));
+                "a case",
+                "return-40212",
+                () -> ann.open("/desk?cause=not_paid_after_all").text().contains("return-40212"));
         assertThat(ann.follow("return-40212")
                         .follow("Clear it up")
                         .assertAccessible()
@@ -265,7 +268,7 @@ class DeskIT {
             scene.shop.allowSendsTo("stripe", true);
         }
 
-        assertThat(bob.open("/desk").follow("desk-held").text())
+        assertThat(pageWith(bob, "desk-held").follow("desk-held").text())
                 .contains("€15.00 Held", "so we hold the refund")
                 .doesNotContain("Decide");
 
@@ -326,5 +329,15 @@ class DeskIT {
             }
             assertThat(viewer.open(scene.page("refund", "guessed")).text()).contains("There is no such refund");
         }
+    }
+
+    /** Opens the page of the list that has this entry. Other tests on the shared stack leave older ones. */
+    private static DeskBrowser pageWith(DeskBrowser browser, String entry) {
+        for (int from = 0; from < 500; from += 50) {
+            if (browser.open("/desk?from=" + from).text().contains(entry)) {
+                return browser;
+            }
+        }
+        throw new AssertionError("the list has no entry " + entry);
     }
 }
