@@ -86,6 +86,7 @@ class LossyFailoverIT {
         source.run("UPDATE refunds.provider_controls SET sends_paused = FALSE");
         source.run(
                 "UPDATE refunds.refund_jobs SET state = 'ready', next_action = 'send', next_run_at = UTC_TIMESTAMP(6),"
+                        + " waits_for = 'provider', waiting_since = created_at,"
                         + " provider_refund_id = NULL, closed_at = NULL WHERE state = 'cancelled'");
 
         scene.routeTo(source);

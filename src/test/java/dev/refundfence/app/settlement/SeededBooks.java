@@ -36,9 +36,9 @@ public final class SeededBooks implements AutoCloseable {
         connection.setNetworkTimeout(Runnable::run, 0);
         jobs = connection.prepareStatement("INSERT INTO refund_jobs (scope, operation_key, payment_id, provider,"
                 + " provider_account, provider_key, amount_minor, currency, state, provider_refund_id, moved_minor,"
-                + " review_reason,"
+                + " review_reason, waits_for, waiting_since,"
                 + " created_at, updated_at, closed_at, request_hash, next_action)"
-                + " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, '', 'reconcile')");
+                + " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, '', 'reconcile')");
         payments = connection.prepareStatement("INSERT INTO payments (scope, payment_id, provider, provider_account,"
                 + " provider_payment_id, currency, captured_minor, created_at) VALUES (?, ?, ?, ?, ?, ?, ?, ?)");
     }
@@ -48,6 +48,7 @@ public final class SeededBooks implements AutoCloseable {
             throws SQLException {
         boolean inReview = state.equals("manual_review");
         boolean booked = Set.of("succeeded", "returned").contains(state);
+        String waitsIfClosed = state.equals("returned") ? "returned" : null;
         LocalDateTime time = LocalDateTime.ofInstant(at, ZoneOffset.UTC);
         add(
                 jobs,
@@ -63,6 +64,8 @@ public final class SeededBooks implements AutoCloseable {
                 booked ? providerRefundId : null,
                 booked ? amount.minor() : null,
                 inReview ? "outcome_unknown" : null,
+                inReview ? "review_outcome_unknown" : waitsIfClosed,
+                time,
                 time,
                 time,
                 inReview ? null : time);
