@@ -13,8 +13,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record Wait(StopReason cause, Instant since) {
 
-    private static final int SHOWN_BY_A_READ = 2;
-
     /**
      * The wait after a claim; null if there is none.
      *
@@ -34,15 +32,16 @@ public record Wait(StopReason cause, Instant since) {
      */
     Wait after(StopReason next, Instant at) {
         int heavier = Integer.compare(weight(next), weight(cause));
-        // A read that shows another cause has disproved the one before.
-        boolean isNew = heavier > 0 || (weight(next) == SHOWN_BY_A_READ && next != cause);
-        return heavier < 0 ? this : new Wait(next, isNew ? at : since);
+        return heavier < 0 ? this : new Wait(next, heavier > 0 ? at : since);
     }
 
     private static int weight(StopReason cause) {
         return switch (cause) {
             case DAILY_BATCH, LOCKED_OUT, TURN_TAKEN, WEBHOOK_GAP -> 0;
-            case NOT_CAPTURED, OTHER_REFUND_PENDING, TOTAL_DIFFERS -> SHOWN_BY_A_READ;
+            // A read that shows one of these has disproved those before it.
+            case NOT_CAPTURED -> 2;
+            case OTHER_REFUND_PENDING -> 3;
+            case TOTAL_DIFFERS -> 4;
             default -> 1;
         };
     }

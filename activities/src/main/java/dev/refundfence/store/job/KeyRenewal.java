@@ -39,7 +39,6 @@ final class KeyRenewal {
     }
 
     private static boolean mayBePaid(LockedRefund refund) {
-        RefundJobsRecord row = refund.row;
         return refund.facts().trust().mayHaveLostSend()
                 || !refund.history().unread().isEmpty()
                 || refund.outflows().stream().anyMatch(Outflow::counts);

@@ -106,7 +106,7 @@ public final class Standstills {
         RESTORE_QUESTION_OPEN,
         /** The database may have lost commits, and an operator must adopt it. */
         DATABASE_NOT_ADOPTED,
-        /** A failover may have lost webhooks, and the provider cannot be read. Reports or two operators close that gap. */
+        /** A failover may have lost reports of money that no read would show. Two operators close that gap. */
         WEBHOOK_GAP,
         /** An operator or the application has paused the provider's sends. */
         PAUSED,
@@ -178,7 +178,7 @@ public final class Standstills {
         });
     }
 
-    /** Held refunds are in no queue. Their wait is reported at once, because it takes days to end without operators. */
+    /** Held refunds are in no queue. Their wait is reported at once, because only operators can end it. */
     private static List<Standstill> heldForWebhookGaps(DSLContext sql) {
         String cause = Waits.cause(Hold.WEBHOOK_GAP);
         return sql.select(REFUND_JOBS.fields())

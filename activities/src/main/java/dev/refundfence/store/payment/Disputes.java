@@ -58,6 +58,10 @@ public final class Disputes {
         boolean isSaved = DisputeReports.save(sql, at, dispute, shown, earlier);
         // Locked again, because a registration that began meanwhile may have missed this report.
         LockedPayment payment = LockedPayment.lock(sql, at);
+        // Only one report of each status is kept, so the registration could not see that two amounts were reported.
+        if (payment == null && isLossOfAnotherAmount(dispute, earlier)) {
+            PaymentReads.requestOnceRegistered(sql, at);
+        }
         if (!isSaved) {
             return payment != null && dispute.status() == Status.LOST && applyOldLoss(payment, dispute, earlier);
         }
@@ -67,6 +71,14 @@ public final class Disputes {
             apply(payment, dispute, earlier, shown);
         }
         return payment != null;
+    }
+
+    private static boolean isLossOfAnotherAmount(Dispute dispute, List<DisputeReportsRecord> earlier) {
+        DisputeReportsRecord lost = find(earlier, Status.LOST);
+        return dispute.status() == Status.LOST
+                && lost != null
+                && dispute.amount() != null
+                && !dispute.amount().equals(DisputeReports.amount(lost));
     }
 
     /**
@@ -86,8 +98,7 @@ public final class Disputes {
                                         .or(DISPUTE_REPORTS.EVENT_AT.lt(event.reportedAt())))
                                 .execute();
         boolean booked = is(deciding(reports), Status.LOST) && book(payment, reports, isNewEvent);
-        Money stored = DisputeReports.amount(Objects.requireNonNull(find(reports, Status.LOST)));
-        if (event.amount() != null && !event.amount().equals(stored)) {
+        if (isLossOfAnotherAmount(event, reports)) {
             PaymentReads.request(payment);
         }
         return booked;

@@ -7,6 +7,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.Together;
 import dev.refundfence.store.database.Databases;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -62,6 +64,22 @@ class DisputesTest {
             assertThat(balance(id)).as("%s", steps).isEqualTo(expected);
         }
         assertThat(new BookAudit(store.transactions).differences()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "lost:a:70:2 lost:a:30:3 register, AWAITED",
+        "lost:a:30:3 lost:a:70:2 register, AWAITED",
+        "lost:a:30:2 lost:a:30:3 register, NOT_NEEDED"
+    })
+    void two_amounts_of_one_loss_from_before_the_registration_need_a_read(String steps, PaymentBooks.Read read) {
+        String id = UUID.randomUUID().toString();
+
+        Stream.of(steps.split(" ")).forEach(step -> take(id, step));
+
+        PaymentBooks books = store.transactions.read(sql ->
+                LockedPayment.lockExisting(sql, StoreFixture.SHOP.value(), id).books());
+        assertThat(books.read()).isEqualTo(read);
     }
 
     @Test
