@@ -1,6 +1,7 @@
 -- What the application's own database user may do. MySQL can only grant, not deny, so each table is named; the append-only tables get
 -- neither UPDATE nor DELETE. Runs after every migration; granting again changes nothing.
 -- UPDATE names columns where the others say whose money goes where: what was paid, ordered or proposed never changes.
+-- A table that is written with ON DUPLICATE KEY UPDATE names no columns: MariaDB demands UPDATE on every inserted column for it.
 GRANT SELECT, INSERT, UPDATE (reserved_minor, refunded_minor, outside_minor, excess_minor, marked_disputed, dispute_open, read_due_at, read_version, first_refused_at, plain) ON `${schema}`.payments TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (state, next_action, attempt, claim_id, lease_until, next_run_at, first_sent_at, sent_request,
     provider_refund_id, pending_reason, review_reason, failure_code, moved_minor, moved_currency, refused, ended_unpaid,
@@ -15,7 +16,7 @@ GRANT SELECT, INSERT ON `${schema}`.settlement_explanations TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.observation_matches TO ${accounts};
 GRANT SELECT, INSERT, DELETE ON `${schema}`.unread_evidence TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.outflows TO ${accounts};
-GRANT SELECT, INSERT, UPDATE (overdue), DELETE ON `${schema}`.read_requests TO ${accounts};
+GRANT SELECT, INSERT, UPDATE, DELETE ON `${schema}`.read_requests TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (accepted), DELETE ON `${schema}`.cases TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.suspect_answers TO ${accounts};
 GRANT SELECT, INSERT, UPDATE, DELETE ON `${schema}`.outbox_events TO ${accounts};
@@ -30,7 +31,7 @@ GRANT SELECT, INSERT, UPDATE (last_used_at, sign_on), DELETE ON `${schema}`.desk
 GRANT SELECT, INSERT, UPDATE (roles, issued_at) ON `${schema}`.sso_accounts TO ${accounts};
 GRANT SELECT ON `${schema}`.flyway_schema_history TO ${accounts};
 GRANT SELECT ON `${schema}`.database_id TO ${accounts};
-GRANT SELECT, INSERT, UPDATE (amount_minor, currency, reported_at, event_at, received_at, closed) ON `${schema}`.dispute_reports TO ${accounts};
+GRANT SELECT, INSERT, UPDATE ON `${schema}`.dispute_reports TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.dismissed_orphans TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.provider_rate_limits TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.operator_actions TO ${accounts};
