@@ -1,9 +1,9 @@
 package dev.refundfence.rules;
 
-import java.util.Locale;
+import dev.refundfence.core.Worded;
 
 /** Why a payment's outflows need a person. A refund in review has a {@code ReviewReason} instead. */
-public enum CaseReason {
+public enum CaseReason implements Worded {
     /** The caller heard that the refund was not paid by the provider, but an outflow for it is confirmed. */
     SUCCEEDED_AFTER_FAILED,
     /** One debt may have been paid twice, with or without a refund of ours (docs/explanation/outflows.md). */
@@ -24,15 +24,5 @@ public enum CaseReason {
     /** Whether two operators can accept our records as they are. In the other cases they must confirm or dismiss an outflow. */
     public boolean isDifference() {
         return this != HINT_UNPROVEN && this != TRANSFER_UNAPPROVED;
-    }
-
-    /** The stored value. */
-    public String word() {
-        return name().toLowerCase(Locale.ROOT);
-    }
-
-    /** Parses a stored value. Throws {@link IllegalArgumentException} for an unknown one. */
-    public static CaseReason of(String word) {
-        return valueOf(word.toUpperCase(Locale.ROOT));
     }
 }

@@ -1,9 +1,9 @@
 package dev.refundfence.rules;
 
-import java.util.Locale;
+import dev.refundfence.core.Worded;
 
 /** Why a refund changed its state: the second column of {@link RefundTransitions}, and {@code refund_transitions.cause}. */
-public enum Cause {
+public enum Cause implements Worded {
     /** Acceptance stored the refund and reserved its amount. */
     ACCEPTED,
     /** Acceptance stored a refusal. */
@@ -39,15 +39,5 @@ public enum Cause {
     /** Two operators said that the other money was for other debts, so the refund is sent. */
     BOTH_OWED,
     /** The money came back after a booked success. */
-    RETURNED;
-
-    /** The stored value. */
-    public String word() {
-        return name().toLowerCase(Locale.ROOT);
-    }
-
-    /** Parses a stored value. Throws {@link IllegalArgumentException} for an unknown one. */
-    public static Cause of(String word) {
-        return valueOf(word.toUpperCase(Locale.ROOT));
-    }
+    RETURNED
 }

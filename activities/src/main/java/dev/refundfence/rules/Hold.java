@@ -1,9 +1,9 @@
 package dev.refundfence.rules;
 
-import java.util.Locale;
+import dev.refundfence.core.Worded;
 
 /** Why a refund that is ready may not be sent yet. It keeps its reservation, and goes on by itself when the cause is gone. */
-public enum Hold {
+public enum Hold implements Worded {
     /** The payment is disputed. */
     DISPUTED("the payment is disputed; it is sent if the dispute is won, and fails if it is lost"),
     /** An operator must approve the refund. */
@@ -17,11 +17,6 @@ public enum Hold {
 
     Hold(String explanation) {
         this.explanation = explanation;
-    }
-
-    /** The stored value. */
-    public String word() {
-        return name().toLowerCase(Locale.ROOT);
     }
 
     /** The refund's {@code pending_reason}, which callers and operators read. */

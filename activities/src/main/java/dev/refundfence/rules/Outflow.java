@@ -1,10 +1,10 @@
 package dev.refundfence.rules;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.core.Worded;
 import dev.refundfence.provider.ReportedRefund;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +49,7 @@ public record Outflow(
     }
 
     /** How the money left. */
-    public enum Kind {
+    public enum Kind implements Worded {
         /** A refund at the provider, ours or not. */
         REFUND,
         /** A chargeback. */
@@ -57,41 +57,21 @@ public record Outflow(
         /** A payout in another way, such as a bank transfer. */
         TRANSFER,
         /** Money that the provider says has left, without naming the refund or dispute. See {@code PaymentHint}. */
-        UNEXPLAINED;
-
-        /** The stored value. */
-        public String word() {
-            return name().toLowerCase(Locale.ROOT);
-        }
-
-        /** Parses a stored value. */
-        public static Kind of(String word) {
-            return valueOf(word.toUpperCase(Locale.ROOT));
-        }
+        UNEXPLAINED
     }
 
     /** What is known about the money. */
-    public enum State {
+    public enum State implements Worded {
         /** Only a hint or a proposal shows it. It counts. */
         REPORTED,
         /** The provider or two operators have confirmed that it is gone or on its way. It counts. */
         CONFIRMED,
         /** It failed, came back, was refuted or was dismissed. */
-        REVERSED;
-
-        /** The stored value. */
-        public String word() {
-            return name().toLowerCase(Locale.ROOT);
-        }
-
-        /** Parses a stored value. */
-        public static State of(String word) {
-            return valueOf(word.toUpperCase(Locale.ROOT));
-        }
+        REVERSED
     }
 
     /** Who told us of it. */
-    public enum Source {
+    public enum Source implements Worded {
         SEND,
         LOOKUP,
         /** Our send got no answer, and the payment's total has risen by its amount. */
@@ -110,16 +90,6 @@ public record Outflow(
         /** Whether a person wrote it, so that the provider's denials refute it. */
         public boolean isRefutable() {
             return this == SETTLEMENT || this == OPERATOR;
-        }
-
-        /** The stored value. */
-        public String word() {
-            return name().toLowerCase(Locale.ROOT);
-        }
-
-        /** Parses a stored value. */
-        public static Source of(String word) {
-            return valueOf(word.toUpperCase(Locale.ROOT));
         }
     }
 

@@ -2,6 +2,7 @@ package dev.refundfence.app.cli;
 
 import dev.refundfence.app.cli.call.RefusedException;
 import dev.refundfence.app.text.Cells;
+import dev.refundfence.core.Worded;
 import dev.refundfence.store.review.Resolution;
 import java.io.PrintWriter;
 import java.math.BigDecimal;
@@ -179,7 +180,8 @@ abstract class BulkCommand implements Callable<Integer> {
                     .sorted()
                     .toList();
             ArrayNode proposals = fetch(api, waiting)
-                    .removeIf(proposal -> !Resolution.of(
+                    .removeIf(proposal -> !Worded.parse(
+                                    Resolution.class,
                                     proposal.path("resolution").asString())
                             .isAllowedInBulk());
             List<Long> ids = proposals

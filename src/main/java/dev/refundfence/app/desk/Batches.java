@@ -3,6 +3,7 @@ package dev.refundfence.app.desk;
 import static dev.refundfence.app.desk.Words.say;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.core.Worded;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.provider.ReviewReason;
@@ -239,7 +240,8 @@ final class Batches {
         Set<Item> toCheck = work.withOtherMoney(items.values());
         List<Row> rows = new ArrayList<>();
         for (ProposalSummary proposal : reviews.proposals(List.copyOf(items.keySet()))) {
-            boolean isAlone = !Resolution.of(proposal.resolution()).isAllowedInBulk();
+            boolean isAlone =
+                    !Worded.parse(Resolution.class, proposal.resolution()).isAllowedInBulk();
             String value = isAlone || proposal.proposedBy().equalsIgnoreCase(reader.name())
                     ? ""
                     : proposal.id() + "/" + proposal.effect();

@@ -1,5 +1,6 @@
 package dev.refundfence.app.desk;
 
+import dev.refundfence.core.Worded;
 import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.PaymentBooks;
@@ -29,7 +30,7 @@ record Proposed(
 
     /** {@code amount}: the refund's, as it is shown; empty for a payment. */
     static Proposed of(Resolved proposal, Standing standing, String amount, Reader reader) {
-        Resolution resolution = Resolution.of(proposal.resolution());
+        Resolution resolution = Worded.parse(Resolution.class, proposal.resolution());
         Optional<PaymentBooks.Entry> named = Stream.concat(standing.outflows().stream(), standing.suspects().stream())
                 .filter(outflow -> Objects.equals(proposal.outflow(), outflow.id()))
                 .findAny();

@@ -4,6 +4,7 @@ import static dev.refundfence.app.desk.Words.say;
 
 import dev.refundfence.app.desk.Timeline.Event;
 import dev.refundfence.core.Money;
+import dev.refundfence.core.Worded;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Cause;
@@ -219,7 +220,7 @@ record Story(
         }
         boolean deniesPayment = List.of(
                         Resolution.CONFIRM_NOTHING_MOVED, Resolution.PAID_ANOTHER_WAY, Resolution.SEND_AGAIN)
-                .contains(Resolution.of(proposal.resolution()));
+                .contains(Worded.parse(Resolution.class, proposal.resolution()));
         Reads reads = reads();
         if (reads != null && reads.newest() != null && isInReview()) {
             return proposal.providerRefundId() != null

@@ -1,6 +1,7 @@
 package dev.refundfence.app.desk;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.core.Worded;
 import dev.refundfence.rules.Cause;
 import dev.refundfence.rules.Hold;
 import dev.refundfence.rules.Outflow;
@@ -152,7 +153,7 @@ final class Words {
 
     /** Whether this resolution is the usual one for this cause. */
     public boolean isUsual(String resolution, String cause) {
-        return USUAL.get(cause) == Resolution.of(resolution);
+        return USUAL.get(cause) == Worded.parse(Resolution.class, resolution);
     }
 
     /** The operation key, or else which payment the entry is about. */

@@ -1,5 +1,6 @@
 package dev.refundfence.app.run;
 
+import dev.refundfence.core.Worded;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Cause;
 import dev.refundfence.rules.RefundTransitions;
@@ -129,7 +130,7 @@ final class Invariants {
         boolean isInTheTable() {
             return RefundTransitions.rows().stream()
                     .anyMatch(row -> row.from() == (from == null ? null : RefundState.of(from))
-                            && row.cause() == Cause.of(cause)
+                            && row.cause() == Worded.parse(Cause.class, cause)
                             && row.to() == RefundState.of(to));
         }
     }

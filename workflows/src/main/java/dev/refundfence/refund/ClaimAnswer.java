@@ -1,6 +1,6 @@
 package dev.refundfence.refund;
 
-import java.util.Locale;
+import dev.refundfence.core.Worded;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +17,7 @@ public record ClaimAnswer(
         @Nullable Permits permits) {
 
     /** Whether the refund was claimed, or why not. */
-    public enum Result {
+    public enum Result implements Worded {
         /** This claim holds the refund. */
         CLAIMED,
         /** This claim id was used, and that claim has ended. */
@@ -37,11 +37,6 @@ public record ClaimAnswer(
         /** Nothing is left to do. */
         CLOSED,
         /** This database has no such refund. */
-        NOT_FOUND;
-
-        /** The value in logs and metrics. */
-        public String word() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        NOT_FOUND
     }
 }

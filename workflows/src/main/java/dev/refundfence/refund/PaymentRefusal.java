@@ -1,9 +1,10 @@
 package dev.refundfence.refund;
 
+import dev.refundfence.core.Worded;
 import java.util.Locale;
 
 /** Why a payment is not registered, in the order of checking. A refusal is not stored. */
-public enum PaymentRefusal {
+public enum PaymentRefusal implements Worded {
     /** A field is malformed. */
     BODY_INVALID,
     /** It came through Temporal without a signature. */
@@ -18,11 +19,6 @@ public enum PaymentRefusal {
     AMOUNT_INVALID,
     /** The id belongs to a different payment, or the provider's payment is already registered. */
     PAYMENT_CONFLICT;
-
-    /** The code in logs and responses. */
-    public String word() {
-        return name().toLowerCase(Locale.ROOT);
-    }
 
     /** Parses a code. Throws {@link IllegalArgumentException} for an unknown one. */
     public static PaymentRefusal of(String word) {

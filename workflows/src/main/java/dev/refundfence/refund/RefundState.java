@@ -1,9 +1,10 @@
 package dev.refundfence.refund;
 
+import dev.refundfence.core.Worded;
 import java.util.Locale;
 
 /** The state of a refund, with what enters and leaves it. {@code RefundTransitions} is the full table. */
-public enum RefundState {
+public enum RefundState implements Worded {
     /** In: acceptance, a reschedule, a resolution, new evidence in review. Out: a claim, a cancel. */
     READY,
     /** In: a claim or a takeover. Out: the holder's write, or a takeover after the lease has expired. */
@@ -18,11 +19,6 @@ public enum RefundState {
     RETURNED,
     /** In: a cancel before any send began. Out: only an operator with evidence. */
     CANCELLED;
-
-    /** The stored value. */
-    public String word() {
-        return name().toLowerCase(Locale.ROOT);
-    }
 
     /** Parses a stored value. Throws {@link IllegalArgumentException} for an unknown one. */
     public static RefundState of(String word) {

@@ -1,9 +1,10 @@
 package dev.refundfence.refund;
 
+import dev.refundfence.core.Worded;
 import java.util.Locale;
 
 /** Why a request for a refund is refused, in the order in which it is checked. */
-public enum RefusalCode {
+public enum RefusalCode implements Worded {
     /** The scope or the operation key is malformed. Not stored. */
     IDEMPOTENCY_KEY_INVALID,
     /** A field of the request is malformed. Not stored. */
@@ -28,11 +29,6 @@ public enum RefusalCode {
     BALANCE_UNDECIDED,
     /** More than the caller may still refund today (UTC) in this currency. Not stored. */
     DAILY_LIMIT_EXCEEDED;
-
-    /** The stored value, also used in responses. */
-    public String word() {
-        return name().toLowerCase(Locale.ROOT);
-    }
 
     /** Parses a stored value. Throws {@link IllegalArgumentException} for an unknown one. */
     public static RefusalCode of(String word) {

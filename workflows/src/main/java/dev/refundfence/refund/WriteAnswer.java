@@ -1,6 +1,6 @@
 package dev.refundfence.refund;
 
-import java.util.Locale;
+import dev.refundfence.core.Worded;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,17 +15,12 @@ public record WriteAnswer(Result result, @Nullable RefundStatus refund, String d
             new WriteAnswer(Result.SUPERSEDED, null, "nothing: the claim was superseded");
 
     /** Whether the fence held. */
-    public enum Result {
+    public enum Result implements Worded {
         /** The decision was written. */
         APPLIED,
         /** This claim has written before. */
         ALREADY_APPLIED,
         /** Nothing was changed. */
-        SUPERSEDED;
-
-        /** The value in logs and metrics. */
-        public String word() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        SUPERSEDED
     }
 }

@@ -5,8 +5,8 @@ import static dev.refundfence.schema.Tables.OPERATOR_ACTIONS;
 import dev.refundfence.core.Bounded;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Worded;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
-import java.util.Locale;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +21,7 @@ public final class OperatorActions {
     }
 
     /** The values of {@code operator_actions.action}. */
-    public enum Kind {
+    public enum Kind implements Worded {
         /** Asked for a refund. */
         ASK,
         /** Took a returned refund off the work list. */
@@ -50,12 +50,7 @@ public final class OperatorActions {
         /** Downloaded a list. */
         EXPORT,
         /** Logged in at the desk. */
-        LOG_IN;
-
-        /** The stored value. */
-        public String word() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        LOG_IN
     }
 
     /**

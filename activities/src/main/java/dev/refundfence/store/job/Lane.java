@@ -1,14 +1,14 @@
 package dev.refundfence.store.job;
 
 import dev.refundfence.core.NextAction;
+import dev.refundfence.core.Worded;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
-import java.util.Locale;
 
 /**
  * The lanes of a provider's queue. Lanes that have due work share the rate limit by weight, so none starves. For example, behind 10,000
  * bulk refunds, single refunds get up to four of every five admissions.
  */
-public enum Lane {
+public enum Lane implements Worded {
     /** The workflow only has to read the row: a webhook has proven the outcome, or the refund was closed or held from outside. */
     NO_CALL(4),
     /** A look-up that something waits for: after a lost reply, a takeover or new evidence. Look-ups of outflows use this lane too. */
@@ -28,16 +28,6 @@ public enum Lane {
 
     Lane(int weight) {
         this.weight = weight;
-    }
-
-    /** The value of {@code refund_jobs.lane}. */
-    public String word() {
-        return name().toLowerCase(Locale.ROOT);
-    }
-
-    /** Parses a stored value. Throws {@link IllegalArgumentException} for an unknown one. */
-    public static Lane of(String word) {
-        return valueOf(word.toUpperCase(Locale.ROOT));
     }
 
     /** Whether the lane's refunds wait for a send, so that a pause stops them. */

@@ -4,6 +4,7 @@ import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Worded;
 import dev.refundfence.provider.CallOrder;
 import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.Fence;
@@ -196,7 +197,7 @@ public final class LockedRefund {
 
     /** Whether the dispatcher has admitted it, and no claim has come since. */
     boolean isAdmitted() {
-        return Lane.of(row.getLane()) == Lane.ADMITTED;
+        return Worded.parse(Lane.class, row.getLane()) == Lane.ADMITTED;
     }
 
     /** Ends its admission, or its wait to be woken, because its workflow is reading the row. An update must follow. */

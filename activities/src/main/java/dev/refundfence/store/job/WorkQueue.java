@@ -1,5 +1,6 @@
 package dev.refundfence.store.job;
 
+import dev.refundfence.core.Worded;
 import dev.refundfence.store.database.PlainSql;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -44,7 +45,7 @@ public record WorkQueue(String provider, String account, Lane lane, String scope
                 queues.add(new WorkQueue(
                         rows.getString("provider"),
                         rows.getString("provider_account"),
-                        Lane.of(rows.getString("lane")),
+                        Worded.parse(Lane.class, rows.getString("lane")),
                         rows.getString("scope"),
                         dueAt));
             }

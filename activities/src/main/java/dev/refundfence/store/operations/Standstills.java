@@ -7,6 +7,7 @@ import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Worded;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.rules.Hold;
@@ -31,7 +32,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -95,7 +95,7 @@ public final class Standstills {
     }
 
     /** Why refunds stand still; the first that applies is reported. The first five come from {@link DatabaseWatch#obstacle}, and hold for all providers. */
-    public enum Cause {
+    public enum Cause implements Worded {
         /** The database has taken no heartbeat lately. Ends by itself when the database is back. */
         DATABASE_UNREACHABLE,
         /** Temporal has not confirmed lately that this database is the one in use, or takes no heartbeat. Ends by itself when Temporal is back. */
@@ -119,12 +119,7 @@ public final class Standstills {
         /** The dispatcher admits refunds, and no workflow claims them. */
         WORKFLOWS_NOT_RUNNING,
         /** None of the above. */
-        UNKNOWN;
-
-        /** The value of the metric's label. */
-        public String word() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        UNKNOWN
     }
 
     /** One account's standstill. {@code example}: one of the refunds that wait. */
@@ -303,7 +298,7 @@ public final class Standstills {
         }
 
         Lane lane() {
-            return Lane.of(row.getLane());
+            return Worded.parse(Lane.class, row.getLane());
         }
 
         // Not by due_at: each admission sets that anew, so a refund that no workflow claims would never look overdue.

@@ -5,6 +5,7 @@ import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.core.Worded;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
@@ -134,17 +135,17 @@ public final class Outflows {
                         row.getOverdue());
         return new Outflow(
                 row.getId(),
-                Outflow.Kind.of(row.getKind()),
+                Worded.parse(Outflow.Kind.class, row.getKind()),
                 row.getReference(),
                 row.getJobId(),
                 row.getAssigned(),
                 row.getAmountMinor() == null ? null : new Money(row.getAmountMinor(), row.getCurrency()),
                 new OutflowStatus(
-                        Outflow.State.of(row.getState()),
+                        Worded.parse(Outflow.State.class, row.getState()),
                         row.getProven() == null ? null : Status.of(row.getProven()),
                         row.getOverruled(),
                         doubt),
-                Outflow.Source.of(row.getSource()),
+                Worded.parse(Outflow.Source.class, row.getSource()),
                 row.getWatched(),
                 row.getMadeBy(),
                 row.getCountedAt(),

@@ -6,6 +6,7 @@ import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Scope;
+import dev.refundfence.core.Worded;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
@@ -67,7 +68,7 @@ public final class QueuePlaces {
         var key = new RefundKey(new Scope(refund.scope()), new OperationKey(refund.operationKey()));
         return transactions.read(sql -> {
             RefundJobsRecord row = sql.fetchOne(REFUND_JOBS, Jobs.is(key), REFUND_JOBS.DUE_AT.le(DatabaseClock.NOW));
-            if (row == null || !Lane.of(row.getLane()).sends()) {
+            if (row == null || !Worded.parse(Lane.class, row.getLane()).sends()) {
                 return null;
             }
             long position = ahead(sql, row) + 1;

@@ -5,6 +5,7 @@ import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.Scope;
+import dev.refundfence.core.Worded;
 import dev.refundfence.schema.tables.records.ReviewResolutionsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.OperatorActions;
@@ -59,7 +60,7 @@ record ProposedResolution(ReviewResolutionsRecord row) {
     }
 
     Resolution resolution() {
-        return Resolution.of(row.getResolution());
+        return Worded.parse(Resolution.class, row.getResolution());
     }
 
     /** Whether nobody has approved, rejected or replaced it. */

@@ -1,9 +1,9 @@
 package dev.refundfence.store.review;
 
-import java.util.Locale;
+import dev.refundfence.core.Worded;
 
 /** What operators may decide about a refund or a payment, the safest first. Stored in {@code review_resolutions.resolution}. */
-public enum Resolution {
+public enum Resolution implements Worded {
     /** Look the refund up again. */
     LOOK_UP_AGAIN,
     /** Send a refund that needs an approval. No operator chooses this: the refund's request is the proposal. */
@@ -50,15 +50,5 @@ public enum Resolution {
     /** Whether one request may decide it for many refunds. Each of the others rests on facts of its own. */
     public boolean isAllowedInBulk() {
         return this == LOOK_UP_AGAIN || this == SEND_AGAIN || this == CONFIRM_NOTHING_MOVED;
-    }
-
-    /** The value that is stored, logged and shown. */
-    public String word() {
-        return name().toLowerCase(Locale.ROOT);
-    }
-
-    /** Parses a stored value. Throws {@link IllegalArgumentException} for an unknown one. */
-    public static Resolution of(String word) {
-        return valueOf(word.toUpperCase(Locale.ROOT));
     }
 }

@@ -5,6 +5,7 @@ import static dev.refundfence.schema.Tables.SUSPECT_ANSWERS;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
+import dev.refundfence.core.Worded;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.CaseReason;
@@ -75,7 +76,9 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
     private void accept(long caseId) {
         sql().update(CASES).set(CASES.ACCEPTED, true).where(CASES.ID.eq(caseId)).execute();
         Situation situation = rules.situation();
-        if (CaseReason.of(Objects.requireNonNull(situation.storedCase(caseId)).getReason())
+        if (Worded.parse(
+                        CaseReason.class,
+                        Objects.requireNonNull(situation.storedCase(caseId)).getReason())
                 == CaseReason.PAYMENT_UNREAD) {
             PaymentReads.endRequest(payment());
         }
@@ -117,7 +120,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
 
     private void decide(LockedRefund refund, String actor) {
         RefundJobsRecord row = refund.row;
-        Cause cause = Cause.of(proposed.resolution().word());
+        Cause cause = Worded.parse(Cause.class, proposed.resolution().word());
         String reason = proposed.row().getReason();
         switch (proposed.resolution()) {
             case CONFIRM_SUCCEEDED -> book(refund);

@@ -3,6 +3,7 @@ package dev.refundfence.store.review;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.core.Worded;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReviewReason;
@@ -378,7 +379,7 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
     private static boolean isAcceptable(@Nullable CasesRecord stored) {
         return stored != null
                 && !stored.getAccepted()
-                && CaseReason.of(stored.getReason()).isDifference();
+                && Worded.parse(CaseReason.class, stored.getReason()).isDifference();
     }
 
     /** Whether the customer may still be owed this refund. One that was refused at acceptance or cancelled was never owed. */

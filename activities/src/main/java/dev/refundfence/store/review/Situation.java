@@ -8,6 +8,7 @@ import static dev.refundfence.schema.Tables.SETTLEMENT_LINES;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.Sha256;
+import dev.refundfence.core.Worded;
 import dev.refundfence.rules.CaseReason;
 import dev.refundfence.rules.Hold;
 import dev.refundfence.rules.Outflow;
@@ -333,7 +334,7 @@ record Situation(
     private Standing.StoredCase shown(CasesRecord row) {
         return new Standing.StoredCase(
                 row.getId(),
-                CaseReason.of(row.getReason()),
+                Worded.parse(CaseReason.class, row.getReason()),
                 row.getJobId() == null
                         ? null
                         : sql.fetchValue(REFUND_JOBS.OPERATION_KEY, REFUND_JOBS.ID.eq(row.getJobId())),

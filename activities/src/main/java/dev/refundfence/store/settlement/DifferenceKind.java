@@ -1,9 +1,9 @@
 package dev.refundfence.store.settlement;
 
-import java.util.Locale;
+import dev.refundfence.core.Worded;
 
 /** The ways in which a settlement file and our records can differ about one refund or dispute, the most urgent first. */
-public enum DifferenceKind {
+public enum DifferenceKind implements Worded {
     TWICE("Twice", "The provider shows one refund, or its return, twice. Ask the provider about the second."),
     OTHER_AMOUNT(
             "Another amount",
@@ -33,11 +33,6 @@ public enum DifferenceKind {
     DifferenceKind(String title, String advice) {
         this.title = title;
         this.advice = advice;
-    }
-
-    /** The name in statements and in the database. */
-    public String word() {
-        return name().toLowerCase(Locale.ROOT);
     }
 
     /** For people; the wording may change. */

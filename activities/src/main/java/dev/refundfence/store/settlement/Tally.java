@@ -1,6 +1,7 @@
 package dev.refundfence.store.settlement;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.core.Worded;
 import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.provider.SettlementLine.Status;
 import dev.refundfence.store.settlement.Statement.Count;
@@ -11,7 +12,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -90,8 +90,7 @@ final class Tally {
     }
 
     void add(Difference difference) {
-        Kind kind = kinds.computeIfAbsent(
-                DifferenceKind.valueOf(difference.name().toUpperCase(Locale.ROOT)), first -> new Kind());
+        Kind kind = kinds.computeIfAbsent(Worded.parse(DifferenceKind.class, difference.name()), first -> new Kind());
         kind.count++;
         kind.openCount += difference.open() ? 1 : 0;
         List<Difference> listed = difference.open() ? kind.open : kind.others;

@@ -3,6 +3,7 @@ package dev.refundfence.store.job;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.NextAction;
+import dev.refundfence.core.Worded;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
@@ -89,7 +90,10 @@ class TransitionsTest {
             case CANCELLED -> row.from() == RefundState.READY ? cancelled(store.accepted()) : cancelledInReview();
             case REOPENED -> store.reopened(store.inReview().jobId());
             case LOOK_UP_AGAIN, SEND_AGAIN ->
-                decided(store.inReview().jobId(), Resolution.of(row.cause().word()), Details.NONE);
+                decided(
+                        store.inReview().jobId(),
+                        Worded.parse(Resolution.class, row.cause().word()),
+                        Details.NONE);
             case BOTH_OWED -> bothOwed();
             case CONFIRM_SUCCEEDED -> booked(row.from());
             case CONFIRM_NOTHING_MOVED ->

@@ -1,6 +1,6 @@
 package dev.refundfence.app.cli.submit;
 
-import java.util.Locale;
+import dev.refundfence.core.Worded;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +14,7 @@ public record Answer(
         Status status, @Nullable String code, @Nullable String detail) {
 
     /** How a line ended. */
-    public enum Status {
+    public enum Status implements Worded {
         /** Accepted for the first time. */
         ACCEPTED,
         /** Already accepted earlier. */
@@ -23,11 +23,6 @@ public record Answer(
         REFUSED,
         /** The key was used for a different request. */
         CONFLICT;
-
-        /** The value written to the result file. */
-        public String word() {
-            return name().toLowerCase(Locale.ROOT);
-        }
 
         /** Whether the application has stored the line's refund or payment. */
         public boolean isTaken() {

@@ -1,0 +1,24 @@
+package dev.refundfence.core;
+
+import java.util.Locale;
+
+/** An enum whose constants are stored, logged and shown as their names in lower case: {@code MANUAL_REVIEW} as {@code manual_review}. */
+public interface Worded {
+
+    /** Implemented by {@link Enum#name}. */
+    String name();
+
+    /** The value in columns, responses, logs and metric labels. */
+    default String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /**
+     * The constant of {@code type} with this word.
+     *
+     * @throws IllegalArgumentException if it has none
+     */
+    static <E extends Enum<E> & Worded> E parse(Class<E> type, String word) {
+        return Enum.valueOf(type, word.toUpperCase(Locale.ROOT));
+    }
+}
