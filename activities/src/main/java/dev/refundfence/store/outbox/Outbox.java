@@ -7,16 +7,13 @@ import dev.refundfence.schema.tables.OutboxEvents;
 import dev.refundfence.schema.tables.records.OutboxEventsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
-import dev.refundfence.store.outbox.Outbox.OutgoingEvent;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
+import org.jooq.Records;
 import org.jooq.impl.DSL;
 
 /**
@@ -55,9 +52,9 @@ public final class Outbox {
      * none can be delivered now.
      */
     public List<OutgoingEvent> take(Scope scope, int atMost, Duration hold) {
-        OutboxPage page;
+        Page page;
         do {
-            page = transactions.writeBookkeeping(sql -> OutboxPage.take(sql, scope, atMost, hold));
+            page = transactions.writeBookkeeping(sql -> takePage(sql, scope, atMost, hold));
         } while (page.taken().isEmpty() && !page.isLast());
         return page.taken();
     }
@@ -142,98 +139,68 @@ public final class Outbox {
      * @param taken the due events that are first in line for their refund
      * @param isLast whether nothing else is due
      */
-    private record OutboxPage(List<OutgoingEvent> taken, boolean isLast) {
+    private record Page(List<OutgoingEvent> taken, boolean isLast) {}
 
-        static OutboxPage take(DSLContext sql, Scope scope, int atMost, Duration hold) {
-            List<OutboxEventsRecord> due = due(sql, scope, atMost);
-            if (due.isEmpty()) {
-                return new OutboxPage(List.of(), true);
-            }
-            Map<Long, OutboxEventsRecord> firsts = firsts(sql, due);
-            Instant now = DatabaseClock.read(sql);
-            Instant held = now.plus(hold);
-            Map<Boolean, List<OutboxEventsRecord>> areFirst = due.stream()
-                    .collect(Collectors.partitioningBy(
-                            event -> first(firsts, event).getId().equals(event.getId())));
-            List<OutboxEventsRecord> taken = Objects.requireNonNull(areFirst.get(true));
-            hold(sql, taken, held);
-            // The others become due when the event before them ends, and at the latest at its next try.
-            postpone(sql, Objects.requireNonNull(areFirst.get(false)), event -> {
-                Instant before = first(firsts, event).getNextTryAt();
-                return before.isAfter(held) ? before : held;
-            });
-            return new OutboxPage(
-                    taken.stream().map(event -> outgoing(event, now)).toList(), due.size() < atMost);
+    private static Page takePage(DSLContext sql, Scope scope, int atMost, Duration hold) {
+        List<OutboxEventsRecord> due = sql.selectFrom(OUTBOX_EVENTS.forceIndex("ix_outbox_events_callers_due"))
+                .where(OUTBOX_EVENTS.SCOPE.eq(scope.value()), OUTBOX_EVENTS.NEXT_TRY_AT.le(DatabaseClock.NOW))
+                .orderBy(OUTBOX_EVENTS.NEXT_TRY_AT, OUTBOX_EVENTS.ID)
+                .limit(atMost)
+                .forUpdate()
+                .skipLocked()
+                .fetch();
+        if (due.isEmpty()) {
+            return new Page(List.of(), true);
         }
+        Instant now = DatabaseClock.read(sql);
+        Instant held = now.plus(hold);
+        Map<Long, Instant> blocked = blockedUntil(sql, due);
+        // A blocked event becomes due when the event before it ends, and at the latest at that event's next try.
+        blocked.forEach((id, until) -> sql.update(OUTBOX_EVENTS)
+                .set(OUTBOX_EVENTS.NEXT_TRY_AT, until.isAfter(held) ? until : held)
+                .where(OUTBOX_EVENTS.ID.eq(id))
+                .execute());
+        List<OutboxEventsRecord> taken = due.stream()
+                .filter(event -> !blocked.containsKey(event.getId()))
+                .toList();
+        sql.update(OUTBOX_EVENTS)
+                .set(OUTBOX_EVENTS.TRIES, OUTBOX_EVENTS.TRIES.plus(1))
+                .set(OUTBOX_EVENTS.FIRST_TRIED_AT, DSL.coalesce(OUTBOX_EVENTS.FIRST_TRIED_AT, DatabaseClock.NOW))
+                .set(OUTBOX_EVENTS.NEXT_TRY_AT, held)
+                .where(OUTBOX_EVENTS.ID.in(ids(taken)))
+                .execute();
+        return new Page(taken.stream().map(event -> outgoing(event, now)).toList(), due.size() < atMost);
+    }
 
-        private static List<OutboxEventsRecord> due(DSLContext sql, Scope scope, int atMost) {
-            return sql.selectFrom(OUTBOX_EVENTS.forceIndex("ix_outbox_events_callers_due"))
-                    .where(OUTBOX_EVENTS.SCOPE.eq(scope.value()), OUTBOX_EVENTS.NEXT_TRY_AT.le(DatabaseClock.NOW))
-                    .orderBy(OUTBOX_EVENTS.NEXT_TRY_AT, OUTBOX_EVENTS.ID)
-                    .limit(atMost)
-                    .forUpdate()
-                    .skipLocked()
-                    .fetch();
-        }
+    /**
+     * By id, the due events that have a waiting event of their refund before them, with that event's next try. Read without locks, after
+     * the due events were locked. If an earlier event is ending right now, its transaction waits for our locks and then makes the next one due.
+     */
+    private static Map<Long, Instant> blockedUntil(DSLContext sql, List<OutboxEventsRecord> due) {
+        OutboxEvents earlier = OUTBOX_EVENTS.as("earlier");
+        return sql.select(OUTBOX_EVENTS.ID, DSL.max(earlier.NEXT_TRY_AT))
+                .from(OUTBOX_EVENTS)
+                .straightJoin(earlier.forceIndex("ix_outbox_events_job"))
+                .on(earlier.JOB_ID.eq(OUTBOX_EVENTS.JOB_ID), earlier.ID.lt(OUTBOX_EVENTS.ID))
+                // An outflow can move to another caller's payment, and must not wait for its former receiver.
+                .and(earlier.SCOPE.eq(OUTBOX_EVENTS.SCOPE))
+                .where(OUTBOX_EVENTS.ID.in(ids(due)), earlier.NEXT_TRY_AT.isNotNull())
+                .groupBy(OUTBOX_EVENTS.ID)
+                .collect(Records.intoMap());
+    }
 
-        /**
-         * The first waiting event of each refund. Read without locks, after the due events were locked. If a first
-         * event is ending right now, its transaction waits for our locks and then makes the next one due.
-         */
-        private static Map<Long, OutboxEventsRecord> firsts(DSLContext sql, List<OutboxEventsRecord> due) {
-            return sql
-                    .select(OUTBOX_EVENTS.ID, OUTBOX_EVENTS.JOB_ID, OUTBOX_EVENTS.NEXT_TRY_AT)
-                    .from(OUTBOX_EVENTS.forceIndex("ix_outbox_events_job"))
-                    // An outflow can move to another caller's payment, and must not wait for its former receiver.
-                    .where(OUTBOX_EVENTS.SCOPE.eq(due.getFirst().getScope()))
-                    .and(OUTBOX_EVENTS.JOB_ID.in(due.stream()
-                            .map(OutboxEventsRecord::getJobId)
-                            .distinct()
-                            .toList()))
-                    .and(OUTBOX_EVENTS.NEXT_TRY_AT.isNotNull())
-                    .orderBy(OUTBOX_EVENTS.ID)
-                    .fetchInto(OUTBOX_EVENTS)
-                    .stream()
-                    .collect(Collectors.toMap(
-                            OutboxEventsRecord::getJobId, Function.identity(), (first, later) -> first));
-        }
+    private static List<Long> ids(List<OutboxEventsRecord> events) {
+        return events.stream().map(OutboxEventsRecord::getId).toList();
+    }
 
-        private static OutboxEventsRecord first(Map<Long, OutboxEventsRecord> firsts, OutboxEventsRecord event) {
-            return Objects.requireNonNull(firsts.get(event.getJobId()), "an event that is due waits itself");
-        }
-
-        private static void hold(DSLContext sql, List<OutboxEventsRecord> taken, Instant until) {
-            sql.update(OUTBOX_EVENTS)
-                    .set(OUTBOX_EVENTS.TRIES, OUTBOX_EVENTS.TRIES.plus(1))
-                    .set(OUTBOX_EVENTS.FIRST_TRIED_AT, DSL.coalesce(OUTBOX_EVENTS.FIRST_TRIED_AT, DatabaseClock.NOW))
-                    .set(OUTBOX_EVENTS.NEXT_TRY_AT, until)
-                    .where(OUTBOX_EVENTS.ID.in(ids(taken)))
-                    .execute();
-        }
-
-        private static void postpone(
-                DSLContext sql, List<OutboxEventsRecord> behind, Function<OutboxEventsRecord, Instant> until) {
-            behind.stream()
-                    .collect(Collectors.groupingBy(until))
-                    .forEach((time, events) -> sql.update(OUTBOX_EVENTS)
-                            .set(OUTBOX_EVENTS.NEXT_TRY_AT, time)
-                            .where(OUTBOX_EVENTS.ID.in(ids(events)))
-                            .execute());
-        }
-
-        private static List<Long> ids(List<OutboxEventsRecord> events) {
-            return events.stream().map(OutboxEventsRecord::getId).toList();
-        }
-
-        private static OutgoingEvent outgoing(OutboxEventsRecord event, Instant now) {
-            Instant firstTried = event.getFirstTriedAt();
-            return new OutgoingEvent(
-                    event.getEventId(),
-                    event.getType(),
-                    event.getCreatedAt(),
-                    event.getPayload(),
-                    event.getTries() + 1,
-                    firstTried == null ? Duration.ZERO : Duration.between(firstTried, now));
-        }
+    private static OutgoingEvent outgoing(OutboxEventsRecord event, Instant now) {
+        Instant firstTried = event.getFirstTriedAt();
+        return new OutgoingEvent(
+                event.getEventId(),
+                event.getType(),
+                event.getCreatedAt(),
+                event.getPayload(),
+                event.getTries() + 1,
+                firstTried == null ? Duration.ZERO : Duration.between(firstTried, now));
     }
 }
