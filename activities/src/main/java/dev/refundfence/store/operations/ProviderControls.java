@@ -124,19 +124,19 @@ public final class ProviderControls {
             record(sql, Kind.SET_RATE_LIMIT, detail, by);
             row.setCallsPerSecond(rate);
         }
-        return save(sql, row);
+        row.update();
+        // Read again, because the column rounds the rate.
+        return read(sql, provider);
     }
 
     /** Records that the merchant's balance at the provider is topped up. The sweep then releases its {@link LowBalances}. */
     public void reportTopUp(String provider, By by) {
         transactions.write(sql -> {
-            lock(sql, provider, by);
+            ProviderControlsRecord row = lock(sql, provider, by);
             record(sql, Kind.REPORT_TOP_UP, provider, by);
-            return sql.update(PROVIDER_CONTROLS)
-                    .set(PROVIDER_CONTROLS.TOPPED_UP_AT, DatabaseClock.NOW)
-                    .set(PROVIDER_CONTROLS.TOPPED_UP_BY, by.who())
-                    .where(PROVIDER_CONTROLS.PROVIDER.eq(provider))
-                    .execute();
+            row.setToppedUpAt(DatabaseClock.read(sql));
+            row.setToppedUpBy(by.who());
+            return row.update();
         });
     }
 
@@ -160,7 +160,7 @@ public final class ProviderControls {
             return TransactionResult.rollBack(false);
         }
         setPaused(sql, row, true, by);
-        save(sql, row);
+        row.update();
         return TransactionResult.commit(true);
     }
 
@@ -183,18 +183,6 @@ public final class ProviderControls {
         row.setPauseReason(paused ? by.why() : null);
         row.setChangedBy(by.who());
         row.setChangedAt(DatabaseClock.read(sql));
-    }
-
-    private static ProviderControl save(DSLContext sql, ProviderControlsRecord row) {
-        sql.update(PROVIDER_CONTROLS)
-                .set(PROVIDER_CONTROLS.SENDS_PAUSED, row.getSendsPaused())
-                .set(PROVIDER_CONTROLS.PAUSE_REASON, row.getPauseReason())
-                .set(PROVIDER_CONTROLS.CALLS_PER_SECOND, row.getCallsPerSecond())
-                .set(PROVIDER_CONTROLS.CHANGED_BY, row.getChangedBy())
-                .set(PROVIDER_CONTROLS.CHANGED_AT, row.getChangedAt())
-                .where(PROVIDER_CONTROLS.PROVIDER.eq(row.getProvider()))
-                .execute();
-        return read(sql, row.getProvider());
     }
 
     private static ProviderControl read(DSLContext sql, String provider) {

@@ -77,6 +77,7 @@ public final class UndeliveredEvents {
                     .where(OUTBOX_EVENTS.EVENT_ID.in(eventIds), OUTBOX_EVENTS.DEAD_AT.isNotNull())
                     .forUpdate()
                     .fetch();
+            Instant now = DatabaseClock.read(sql);
             for (OutboxEventsRecord event : dead) {
                 // An event about an outflow has no refund.
                 About refund = sql.fetchOptional(REFUND_JOBS, REFUND_JOBS.ID.eq(event.getJobId()))
@@ -85,15 +86,13 @@ public final class UndeliveredEvents {
                 OperatorActions.record(
                         sql,
                         new Action(operator, Kind.REDRIVE, refund, event.getType() + " " + event.getEventId(), reason));
+                event.setDeadAt(null);
+                event.setNextTryAt(now);
+                event.setTries(0);
+                event.setFirstTriedAt(null);
+                event.update();
             }
-            return sql.update(OUTBOX_EVENTS)
-                    .setNull(OUTBOX_EVENTS.DEAD_AT)
-                    .set(OUTBOX_EVENTS.NEXT_TRY_AT, DatabaseClock.NOW)
-                    .set(OUTBOX_EVENTS.TRIES, 0)
-                    .setNull(OUTBOX_EVENTS.FIRST_TRIED_AT)
-                    .where(OUTBOX_EVENTS.ID.in(
-                            dead.stream().map(OutboxEventsRecord::getId).toList()))
-                    .execute();
+            return dead.size();
         });
     }
 
