@@ -114,8 +114,7 @@ class ScaleTest {
         pages.put("work list", () -> work.page(null, WorkList.Order.MONEY, 0, PAGE));
         pages.put("work list's totals", work::totals);
         pages.put("alerts", counts::alerts);
-        pages.put("providers' calls", counts::recentCalls);
-        pages.put("providers' plot", counts::sendsByHour);
+        pages.put("providers' calls", counts::callsByHour);
         pages.put("a refund's entry in the work list", () -> work.find(key));
         pages.put("a refund", () -> new RefundQueries(transactions).details(key));
         pages.put("a payment", () -> new PaymentQueries(transactions).details("shop", "unknown-a-7"));
@@ -199,8 +198,8 @@ class ScaleTest {
     @Test
     void sends_are_counted_behind_a_backlog() {
         assertThat(new BacklogCounts(store.transactions)
-                        .sendsByHour().stream()
-                                .mapToInt(BacklogCounts.Sends::sent)
+                        .callsByHour().stream()
+                                .mapToInt(BacklogCounts.Calls::sent)
                                 .sum())
                 .isGreaterThan(9_900);
     }

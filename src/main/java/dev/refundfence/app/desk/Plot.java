@@ -1,6 +1,6 @@
 package dev.refundfence.app.desk;
 
-import dev.refundfence.store.operations.BacklogCounts.Sends;
+import dev.refundfence.store.operations.BacklogCounts.Calls;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -9,14 +9,14 @@ import java.util.stream.Stream;
  *
  * @param hours those in which something was sent
  */
-record Plot(List<Sends> hours) {
+record Plot(List<Calls> hours) {
 
     private static final int HOURS = 24;
     private static final int STEP = 10;
     private static final double HEIGHT = 40;
 
     /** A bar that stands on the bottom line, and covers those before it. {@code kind} is its class in the style sheet. */
-    record Bar(String kind, int x, double y, double height, Sends hour) {}
+    record Bar(String kind, int x, double y, double height, Calls hour) {}
 
     public List<Bar> bars() {
         return hours.stream()
@@ -29,24 +29,24 @@ record Plot(List<Sends> hours) {
     }
 
     // One failure among thousands of sends must still show.
-    private Bar bar(String kind, Sends hour, int count) {
+    private Bar bar(String kind, Calls hour, int count) {
         double height = count == 0 ? 0 : Math.max(1, HEIGHT * count / most());
         return new Bar(kind, (HOURS - 1 - hour.hoursAgo()) * STEP, HEIGHT - height, height, hour);
     }
 
     public int most() {
-        return hours.stream().mapToInt(Sends::sent).max().orElse(0);
+        return hours.stream().mapToInt(Calls::sent).max().orElse(0);
     }
 
     public int sent() {
-        return hours.stream().mapToInt(Sends::sent).sum();
+        return hours.stream().mapToInt(Calls::sent).sum();
     }
 
     public int unknown() {
-        return hours.stream().mapToInt(Sends::unknown).sum();
+        return hours.stream().mapToInt(Calls::unknown).sum();
     }
 
     public int failed() {
-        return hours.stream().mapToInt(Sends::failed).sum();
+        return hours.stream().mapToInt(Calls::failed).sum();
     }
 }

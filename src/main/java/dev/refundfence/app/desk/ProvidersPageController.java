@@ -69,6 +69,7 @@ class ProvidersPageController {
      * One provider.
      *
      * @param limit in calls per second; null if it is not configured here
+     * @param calls those of the last sixty minutes
      * @param onTheirWay its open refunds that need no person
      * @param oldest how long ago the first of these was accepted
      * @param lowBalances what waits for a top-up, by currency
@@ -87,9 +88,7 @@ class ProvidersPageController {
             PaymentQueries.@Nullable Noted refundedOutside) {
 
         public String errorRate() {
-            return calls.lastHour() == 0
-                    ? "–"
-                    : String.format(Locale.UK, "%.1f%%", 100.0 * calls.errors() / calls.lastHour());
+            return calls.all() == 0 ? "–" : String.format(Locale.UK, "%.1f%%", 100.0 * calls.errors() / calls.all());
         }
 
         public String limitText() {
@@ -104,19 +103,19 @@ class ProvidersPageController {
     @GetMapping("/desk/providers")
     String show(Model model) {
         Backlog now = backlog.read();
-        List<Calls> calls = backlog.recentCalls();
+        List<Calls> calls = backlog.callsByHour();
         List<LowBalance> missing = balances.list();
         Set<String> names = new TreeSet<>(providers.names());
-        names.addAll(now.paused().keySet());
+        names.addAll(now.alerts().paused().keySet());
         model.addAttribute(
                 "cards",
                 names.stream().map(name -> card(name, now, calls, missing)).toList());
         model.addAttribute(
                 "plots",
-                backlog.sendsByHour().stream()
+                calls.stream()
+                        .filter(hour -> hour.sent() > 0)
                         .collect(Collectors.groupingBy(
-                                BacklogCounts.Sends::provider,
-                                Collectors.collectingAndThen(Collectors.toList(), Plot::new))));
+                                Calls::provider, Collectors.collectingAndThen(Collectors.toList(), Plot::new))));
         model.addAttribute("sample", BacklogCounts.SAMPLED_CALLS);
         model.addAttribute("silentDays", LONG_SILENCE.toDays());
         model.addAttribute("most", BacklogCounts.MOST_JOBS);
@@ -136,9 +135,9 @@ class ProvidersPageController {
                 control,
                 providers.callsPerSecond(control),
                 calls.stream()
-                        .filter(counted -> counted.provider().equals(name))
+                        .filter(hour -> hour.provider().equals(name) && hour.hoursAgo() == 0)
                         .findFirst()
-                        .orElse(new Calls(name, 0, 0, 0)),
+                        .orElse(new Calls(name, 0, 0, 0, 0, 0, 0, 0)),
                 open.stream().mapToLong(Backlog.Jobs::count).sum(),
                 Duration.ofSeconds(now.oldest().getOrDefault(name, 0L)),
                 byReview.getOrDefault(true, List.of()).stream()

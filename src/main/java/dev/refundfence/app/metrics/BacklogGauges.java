@@ -77,9 +77,9 @@ class BacklogGauges {
         show("refund.held", rows("reason", open.held()));
         show("refund.oldest.held.age", rows("reason", open.longestHeld()));
         show("refund.provider.paused", rows("provider", paused(open)));
-        show("refund.balance.missing", missing(open.lowBalances()));
-        show("refund.orphans.open", Map.of(Tags.empty(), open.orphans()));
-        show("refund.events.dead", Map.of(Tags.empty(), open.deadEvents()));
+        show("refund.balance.missing", missing(open.alerts().lowBalances()));
+        show("refund.orphans.open", Map.of(Tags.empty(), open.alerts().orphans()));
+        show("refund.events.dead", Map.of(Tags.empty(), open.alerts().deadEvents()));
     }
 
     // Gauges stay registered and only their values change. Overwriting a MultiGauge removes and adds each row,
@@ -127,7 +127,7 @@ class BacklogGauges {
     private static Map<String, Long> paused(Backlog open) {
         Map<String, Long> paused = new HashMap<>();
         open.jobs().forEach(jobs -> paused.put(jobs.provider(), 0L));
-        open.paused().forEach((provider, isPaused) -> paused.put(provider, isPaused ? 1L : 0L));
+        open.alerts().paused().forEach((provider, isPaused) -> paused.put(provider, isPaused ? 1L : 0L));
         return paused;
     }
 }

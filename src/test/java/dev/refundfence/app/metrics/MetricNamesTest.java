@@ -16,6 +16,7 @@ import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.services.Folders;
 import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.job.LowBalances.LowBalance;
+import dev.refundfence.store.operations.BacklogCounts.Alerts;
 import dev.refundfence.store.operations.BacklogCounts.Backlog;
 import dev.refundfence.store.operations.Standstills;
 import io.micrometer.core.instrument.Meter;
@@ -72,10 +73,7 @@ class MetricNamesTest {
                                 Map.of(),
                                 Map.of("approval", 0L),
                                 Map.of("approval", 0L),
-                                Map.of(),
-                                0,
-                                0,
-                                List.of(new LowBalance("ledger", "EUR", 2, 9_000, Instant.EPOCH))),
+                                new Alerts(Map.of(), 0, 0, List.of(new LowBalance("ledger", "EUR", 2, 9_000, Instant.EPOCH)))),
                         REGISTRY)
                 .read();
         var example = new RefundKey(new Scope("shop"), new OperationKey("r-1"));

@@ -43,7 +43,7 @@ public final class BacklogCounts {
     /** Counting stops here for each provider and state. Other counts stop at {@link WaitingRefunds#MOST}. */
     public static final int MOST_JOBS = 10_000;
 
-    /** How many claims, of all providers together, {@link #recentCalls} looks at. */
+    /** How many claims, of all providers together, {@link #callsByHour} looks at. */
     public static final int SAMPLED_CALLS = 10_000;
 
     private static final List<RefundState> OPEN = Arrays.stream(RefundState.values())
@@ -71,10 +71,6 @@ public final class BacklogCounts {
      * @param reviews how many refunds wait for an operator, by review reason; a reason with no refunds may be missing
      * @param held how many refunds are held, for every cause
      * @param longestHeld for how many seconds the refund that is held longest has been, for every cause; zero if there is none
-     * @param paused for each provider whose controls were ever changed, whether its sends are paused
-     * @param orphans the open orphans among the newest {@link Orphans#WINDOW} observations without a refund
-     * @param deadEvents how many outgoing events were given up
-     * @param lowBalances what waits for a top-up, at least
      */
     public record Backlog(
             List<Jobs> jobs,
@@ -82,19 +78,14 @@ public final class BacklogCounts {
             Map<String, Long> reviews,
             Map<String, Long> held,
             Map<String, Long> longestHeld,
-            Map<String, Boolean> paused,
-            long orphans,
-            long deadEvents,
-            List<LowBalance> lowBalances) {
+            Alerts alerts) {
 
         public Backlog {
-            lowBalances = List.copyOf(lowBalances);
             jobs = List.copyOf(jobs);
             oldest = Map.copyOf(oldest);
             reviews = Map.copyOf(reviews);
             held = Map.copyOf(held);
             longestHeld = Map.copyOf(longestHeld);
-            paused = Map.copyOf(paused);
         }
 
         /**
@@ -117,19 +108,22 @@ public final class BacklogCounts {
                 reviews(sql),
                 ofHeld(sql, DSL.count().coerce(Long.class), WaitingRefunds.MOST),
                 ofHeld(sql, LONGEST_WAIT, 1),
-                paused(sql),
-                Orphans.countRecent(sql),
-                deadEvents(sql),
-                LowBalances.atLeast(sql)));
+                alerts(sql)));
     }
 
-    /** The parts of a {@link Backlog} that are not about single refunds, and cheap to read. */
+    /**
+     * The parts of a {@link Backlog} that are not about single refunds, and cheap to read.
+     *
+     * @param paused for each provider whose controls were ever changed, whether its sends are paused
+     * @param orphans the open orphans among the newest {@link Orphans#WINDOW} observations without a refund
+     * @param deadEvents how many outgoing events were given up
+     * @param lowBalances what waits for a top-up, at least
+     */
     public record Alerts(Map<String, Boolean> paused, long orphans, long deadEvents, List<LowBalance> lowBalances) {}
 
     /** As {@link #read}, for these parts only. */
     public Alerts alerts() {
-        return transactions.read(
-                sql -> new Alerts(paused(sql), Orphans.countRecent(sql), deadEvents(sql), LowBalances.atLeast(sql)));
+        return transactions.read(BacklogCounts::alerts);
     }
 
     /**
@@ -141,52 +135,38 @@ public final class BacklogCounts {
     }
 
     /**
-     * The calls to one provider.
-     *
-     * @param errors the calls of the last hour that did not reach it or got no usable answer
-     */
-    public record Calls(String provider, int lastMinute, int lastHour, int errors) {}
-
-    /** Counts the calls of the last hour among the newest {@link #SAMPLED_CALLS} claims. Providers without any are missing. */
-    public List<Calls> recentCalls() {
-        return transactions.read(sql -> sql.select(
-                        REFUND_JOBS.PROVIDER,
-                        DSL.count().filterWhere(REFUND_ATTEMPTS.CALLED_AT.gt(DatabaseClock.in(Duration.ofMinutes(-1)))),
-                        DSL.count(),
-                        DSL.count().filterWhere(REFUND_ATTEMPTS.OUTCOME.in("unknown", "not_sent")))
-                .from(callsWithin(Duration.ofHours(1)))
-                .groupBy(REFUND_JOBS.PROVIDER)
-                .fetch(Records.mapping(Calls::new)));
-    }
-
-    /**
-     * The sends to one provider in one hour.
+     * The calls to one provider in one hour.
      *
      * @param hoursAgo 0 for the last sixty minutes, up to 23
-     * @param sent all that were begun, the next two included
-     * @param unknown those without a usable answer
-     * @param failed those that were refused, failed or did not get through
+     * @param all sends and look-ups
+     * @param errors the calls that did not reach it or got no usable answer
+     * @param sent all sends that were begun, the next two included
+     * @param unknown the sends without a usable answer
+     * @param failed the sends that were refused, failed or did not get through
      */
-    public record Sends(String provider, int hoursAgo, int sent, int unknown, int failed) {}
+    public record Calls(
+            String provider, int hoursAgo, int all, int lastMinute, int errors, int sent, int unknown, int failed) {}
 
-    /** The sends of the last day, among the same claims as {@link #recentCalls}. Hours without any are missing. */
-    public List<Sends> sendsByHour() {
+    /** Counts the calls of the last day among the newest {@link #SAMPLED_CALLS} claims. Hours without any are missing. */
+    public List<Calls> callsByHour() {
         Field<Integer> hoursAgo = DSL.field(
                         "TIMESTAMPDIFF(HOUR, {0}, {1})", Integer.class, REFUND_ATTEMPTS.CALLED_AT, DatabaseClock.NOW)
                 .as("hours_ago");
-        Condition abandoned = REFUND_ATTEMPTS.OUTCOME.isNull().and(REFUND_ATTEMPTS.ENDED_AS.isNotNull());
+        Field<String> outcome = REFUND_ATTEMPTS.OUTCOME;
+        Condition isSend = REFUND_ATTEMPTS.KIND.eq("send");
+        Condition abandoned = outcome.isNull().and(REFUND_ATTEMPTS.ENDED_AS.isNotNull());
         return transactions.read(sql -> sql.select(
                         REFUND_JOBS.PROVIDER,
                         hoursAgo,
                         DSL.count(),
-                        DSL.count()
-                                .filterWhere(
-                                        REFUND_ATTEMPTS.OUTCOME.eq("unknown").or(abandoned)),
-                        DSL.count().filterWhere(REFUND_ATTEMPTS.OUTCOME.in("declined", "failed", "not_sent")))
+                        DSL.count().filterWhere(REFUND_ATTEMPTS.CALLED_AT.gt(DatabaseClock.in(Duration.ofMinutes(-1)))),
+                        DSL.count().filterWhere(outcome.in("unknown", "not_sent")),
+                        DSL.count().filterWhere(isSend),
+                        DSL.count().filterWhere(isSend, outcome.eq("unknown").or(abandoned)),
+                        DSL.count().filterWhere(isSend, outcome.in("declined", "failed", "not_sent")))
                 .from(callsWithin(Duration.ofDays(1)))
-                .where(REFUND_ATTEMPTS.KIND.eq("send"))
                 .groupBy(REFUND_JOBS.PROVIDER, hoursAgo)
-                .fetch(Records.mapping(Sends::new)));
+                .fetch(Records.mapping(Calls::new)));
     }
 
     /** The newest claims under the name {@code refund_attempts}, joined with their refunds. */
@@ -256,7 +236,6 @@ public final class BacklogCounts {
 
     /** The aggregate over the {@code limit} oldest refunds of each hold and provider. */
     private static Map<String, Long> ofHeld(DSLContext sql, Field<Long> aggregate, int limit) {
-
         var held = WaitingRefunds.oldest(
                 sql, group -> group.waitsFor().startsWith(WaitingRefunds.HELD), DSL.noCondition(), limit);
         Map<String, Long> byCause = sql.select(REFUND_JOBS.WAITS_FOR, aggregate)
@@ -267,17 +246,12 @@ public final class BacklogCounts {
                 .collect(Collectors.toMap(Hold::word, hold -> byCause.getOrDefault(Waits.cause(hold), 0L)));
     }
 
-    private static Map<String, Boolean> paused(DSLContext sql) {
-        return sql.select(PROVIDER_CONTROLS.PROVIDER, PROVIDER_CONTROLS.SENDS_PAUSED)
-                .from(PROVIDER_CONTROLS)
-                .fetchMap(PROVIDER_CONTROLS.PROVIDER, PROVIDER_CONTROLS.SENDS_PAUSED);
-    }
-
-    private static long deadEvents(DSLContext sql) {
-        return countUpTo(
-                sql,
-                WaitingRefunds.MOST,
-                OUTBOX_EVENTS.forceIndex("ix_outbox_events_dead"),
-                OUTBOX_EVENTS.DEAD_AT.isNotNull());
+    private static Alerts alerts(DSLContext sql) {
+        Table<?> dead = OUTBOX_EVENTS.forceIndex("ix_outbox_events_dead");
+        return new Alerts(
+                sql.fetch(PROVIDER_CONTROLS).intoMap(PROVIDER_CONTROLS.PROVIDER, PROVIDER_CONTROLS.SENDS_PAUSED),
+                Orphans.countRecent(sql),
+                countUpTo(sql, WaitingRefunds.MOST, dead, OUTBOX_EVENTS.DEAD_AT.isNotNull()),
+                LowBalances.atLeast(sql));
     }
 }

@@ -90,7 +90,7 @@ class DisputesAndOrphansTest {
         orphan("re_void", "failed");
 
         assertThat(reviews.orphans(0, 10).items()).extracting(Orphan::id).containsExactly(open);
-        assertThat(new BacklogCounts(store.transactions).read().orphans()).isEqualTo(1);
+        assertThat(new BacklogCounts(store.transactions).alerts().orphans()).isEqualTo(1);
     }
 
     private long orphan(String refund, String status) {

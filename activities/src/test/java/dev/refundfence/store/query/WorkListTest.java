@@ -45,9 +45,10 @@ class WorkListTest {
         assertThat(work.totals())
                 .hasSize(3)
                 .allSatisfy(total -> assertThat(total.minor()).isEqualByComparingTo("1500"));
-        assertThat(new BacklogCounts(store.transactions).recentCalls())
+        assertThat(new BacklogCounts(store.transactions).callsByHour())
+                .filteredOn(calls -> calls.hoursAgo() == 0)
                 .singleElement()
-                .satisfies(calls -> assertThat(calls.lastHour()).isPositive());
+                .satisfies(calls -> assertThat(calls.all()).isPositive());
     }
 
     @Test
@@ -58,9 +59,10 @@ class WorkListTest {
                     + " WHERE job_id = " + store.sending().jobId());
         }
 
-        assertThat(new BacklogCounts(store.transactions).sendsByHour())
+        assertThat(new BacklogCounts(store.transactions).callsByHour())
                 .containsExactlyInAnyOrder(
-                        new BacklogCounts.Sends("ledger", 0, 3, 1, 1), new BacklogCounts.Sends("ledger", 5, 1, 0, 1));
+                        new BacklogCounts.Calls("ledger", 0, 3, 3, 1, 3, 1, 1),
+                        new BacklogCounts.Calls("ledger", 5, 1, 0, 1, 1, 0, 1));
     }
 
     @Test
