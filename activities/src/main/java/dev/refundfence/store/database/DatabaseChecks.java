@@ -1,13 +1,11 @@
 package dev.refundfence.store.database;
 
 import static dev.refundfence.schema.Tables.PAYMENTS;
-import static dev.refundfence.schema.Tables.PROVIDER_CONTROLS;
 import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 
-import java.sql.SQLException;
+import dev.refundfence.sql.TransactionRunner;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.output.ValidateResult;
 import org.jooq.DSLContext;
@@ -22,6 +20,14 @@ import org.jspecify.annotations.Nullable;
  * server default can break each of them silently (docs/reference/sql.md, MySQL rules).
  */
 public final class DatabaseChecks {
+
+    /** Selects the session settings that the fence depends on. The zone's offset and the lock wait are in seconds. */
+    static final String SESSION_SETTINGS = """
+            SELECT @@read_only AS read_only, @@transaction_isolation AS isolation_level, @@session.time_zone AS zone,
+                TIMESTAMPDIFF(SECOND, UTC_TIMESTAMP(), CURRENT_TIMESTAMP()) AS zone_offset,
+                @@innodb_lock_wait_timeout AS lock_wait""";
+
+    private static final int LONGEST_LOCK_WAIT = 3;
 
     private static final int COMMAND_DENIED = 1142;
     private static final int NO_SUCH_TABLE = 1146;
@@ -42,15 +48,14 @@ public final class DatabaseChecks {
      * Runs all checks.
      *
      * @return warnings for the operator, one line each; may be empty
-     * @throws DatabaseRefusedException with all faults at once
+     * @throws IllegalStateException if the database breaks rules that the fence depends on; lists all of them, each with its fix
      */
     public List<String> run() {
-        List<String> faults =
-                new ArrayList<>(transactions.read(SessionRules::read).faults());
+        List<String> faults = sessionFaults(transactions.read(sql -> sql.fetchSingle(SESSION_SETTINGS)));
         String schema = schemaFault();
         if (schema != null) {
             faults.add(schema);
-        } else if (!transactions.read(DatabaseChecks::countsMatchedRows)) {
+        } else if (!transactions.read(EngineProbe::countsMatchedRows)) {
             faults.add("changed rows are counted instead of matched ones, so that a repeated write looks fenced out:"
                     + " set useAffectedRows=false, also in any proxy between us and the server");
         }
@@ -58,7 +63,7 @@ public final class DatabaseChecks {
             faults.addAll(new EngineProbe(transactions).faults());
         }
         if (!faults.isEmpty()) {
-            throw new DatabaseRefusedException(faults);
+            throw new IllegalStateException("it needs these changes:\n  - " + String.join("\n  - ", faults));
         }
         return transactions.read(DatabaseChecks::durabilityWarnings);
     }
@@ -79,8 +84,7 @@ public final class DatabaseChecks {
                 sql.execute(withoutEffect);
                 return false;
             } catch (DataAccessException e) {
-                SQLException cause = e.getCause(SQLException.class);
-                return switch (cause == null ? 0 : cause.getErrorCode()) {
+                return switch (TransactionRunner.errorCode(e)) {
                     case COMMAND_DENIED, COLUMN_DENIED, READ_ONLY_SERVER, READ_ONLY_SESSION -> true;
                     case NO_SUCH_TABLE -> false;
                     default -> throw e;
@@ -102,22 +106,6 @@ public final class DatabaseChecks {
         }
     }
 
-    // Updates a row to the value that it already has. The row is inserted here and never committed, because any table
-    // may be empty.
-    private static boolean countsMatchedRows(DSLContext sql) {
-        String probe = "?" + UUID.randomUUID().toString().substring(0, 30);
-        sql.insertInto(PROVIDER_CONTROLS)
-                .set(PROVIDER_CONTROLS.PROVIDER, probe)
-                .set(PROVIDER_CONTROLS.CHANGED_BY, "start-up check")
-                .set(PROVIDER_CONTROLS.CHANGED_AT, DatabaseClock.NOW)
-                .execute();
-        int rows = sql.update(PROVIDER_CONTROLS)
-                .set(PROVIDER_CONTROLS.CHANGED_BY, "start-up check")
-                .where(PROVIDER_CONTROLS.PROVIDER.eq(probe))
-                .execute();
-        return rows == 1;
-    }
-
     private static List<String> durabilityWarnings(DSLContext sql) {
         Record server = sql.fetchSingle("SELECT @@innodb_flush_log_at_trx_commit, @@sync_binlog, @@log_bin");
         List<String> warnings = new ArrayList<>();
@@ -137,53 +125,26 @@ public final class DatabaseChecks {
         return warnings;
     }
 
-    /**
-     * The session settings that the fence depends on.
-     *
-     * @param readOnly whether the server takes no writes
-     * @param isolation the isolation level, as the server names it
-     * @param zone the time zone, as the server names it
-     * @param zoneOffset its distance from UTC in seconds
-     * @param lockWait how many seconds a statement waits for a lock
-     */
-    record SessionRules(boolean readOnly, String isolation, String zone, long zoneOffset, long lockWait) {
-
-        private static final int LONGEST_LOCK_WAIT = 3;
-
-        static SessionRules read(DSLContext sql) {
-            Record session =
-                    sql.fetchSingle("SELECT @@read_only AS read_only, @@transaction_isolation AS isolation_level,"
-                            + " @@session.time_zone AS zone,"
-                            + " TIMESTAMPDIFF(SECOND, UTC_TIMESTAMP(), CURRENT_TIMESTAMP()) AS zone_offset,"
-                            + " @@innodb_lock_wait_timeout AS lock_wait");
-            return new SessionRules(
-                    session.get("read_only", Boolean.class),
-                    session.get("isolation_level", String.class),
-                    session.get("zone", String.class),
-                    session.get("zone_offset", Long.class),
-                    session.get("lock_wait", Long.class));
+    /** The wrong settings in a row of {@link #SESSION_SETTINGS}, each with its fix. */
+    static List<String> sessionFaults(Record session) {
+        List<String> faults = new ArrayList<>();
+        if (session.get("read_only", Boolean.class)) {
+            faults.add("the server is read-only: name the primary in REFUNDS_DB_URL; nothing is read from replicas");
         }
-
-        /** The wrong settings, each with its fix. */
-        List<String> faults() {
-            List<String> faults = new ArrayList<>();
-            if (readOnly) {
-                faults.add(
-                        "the server is read-only: name the primary in REFUNDS_DB_URL; nothing is read from replicas");
-            }
-            if (!isolation.equals("READ-COMMITTED")) {
-                faults.add("the isolation level is " + isolation + ", not READ-COMMITTED: a proxy or an init statement"
-                        + " changes it; take that out");
-            }
-            if (zoneOffset != 0) {
-                faults.add("the session's time zone is " + zone + ", not UTC: set connectionTimeZone=UTC and"
-                        + " forceConnectionTimeZoneToSession=true, also in any proxy");
-            }
-            if (lockWait < 1 || lockWait > LONGEST_LOCK_WAIT) {
-                faults.add("innodb_lock_wait_timeout is " + lockWait + " s in the session, not 1 to "
-                        + LONGEST_LOCK_WAIT + ": a proxy drops our SET SESSION; let it through");
-            }
-            return faults;
+        String isolation = session.get("isolation_level", String.class);
+        if (!isolation.equals("READ-COMMITTED")) {
+            faults.add("the isolation level is " + isolation + ", not READ-COMMITTED: a proxy or an init statement"
+                    + " changes it; take that out");
         }
+        if (session.get("zone_offset", Long.class) != 0) {
+            faults.add("the session's time zone is " + session.get("zone") + ", not UTC: set connectionTimeZone=UTC and"
+                    + " forceConnectionTimeZoneToSession=true, also in any proxy");
+        }
+        long lockWait = session.get("lock_wait", Long.class);
+        if (lockWait < 1 || lockWait > LONGEST_LOCK_WAIT) {
+            faults.add("innodb_lock_wait_timeout is " + lockWait + " s in the session, not 1 to " + LONGEST_LOCK_WAIT
+                    + ": a proxy drops our SET SESSION; let it through");
+        }
+        return faults;
     }
 }

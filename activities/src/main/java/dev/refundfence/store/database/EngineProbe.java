@@ -20,13 +20,7 @@ record EngineProbe(Transactions transactions) {
 
     /** What does not work; empty if everything does. Needs two connections. */
     List<String> faults() {
-        String probe = UUID.randomUUID().toString();
-        transactions.write(sql -> sql.insertInto(HEARTBEATS)
-                .set(HEARTBEATS.INSTANCE, probe)
-                .set(HEARTBEATS.BEAT, 0L)
-                // It must not pass for a sign of life.
-                .set(HEARTBEATS.AT, Instant.EPOCH)
-                .execute());
+        String probe = transactions.write(EngineProbe::insertProbe);
         List<String> faults = new ArrayList<>();
         for (String lock : List.of("FOR UPDATE", "FOR UPDATE SKIP LOCKED", "LOCK IN SHARE MODE")) {
             if (!keepsOthersOut(probe, lock)) {
@@ -39,6 +33,22 @@ record EngineProbe(Transactions transactions) {
             faults.add("CHECK constraints are not enforced: use MySQL or MariaDB, with check_constraint_checks on");
         }
         return faults;
+    }
+
+    /** Updates a row to the value that it already has. The row is inserted here, because any table may be empty; the caller rolls back. */
+    static boolean countsMatchedRows(DSLContext sql) {
+        return sql.execute("UPDATE heartbeats SET beat = 0 WHERE instance = ?", insertProbe(sql)) == 1;
+    }
+
+    private static String insertProbe(DSLContext sql) {
+        String probe = UUID.randomUUID().toString();
+        sql.insertInto(HEARTBEATS)
+                .set(HEARTBEATS.INSTANCE, probe)
+                .set(HEARTBEATS.BEAT, 0L)
+                // It must not pass for a sign of life.
+                .set(HEARTBEATS.AT, Instant.EPOCH)
+                .execute();
+        return probe;
     }
 
     private boolean keepsOthersOut(String probe, String lock) {

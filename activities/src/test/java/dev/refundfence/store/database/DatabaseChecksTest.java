@@ -9,7 +9,6 @@ import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.store.Rows;
 import dev.refundfence.store.StoreFixture;
-import dev.refundfence.store.database.DatabaseChecks.SessionRules;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -47,7 +46,8 @@ class DatabaseChecksTest {
             odd.asOwner("ALTER TABLE database_identity DROP CONSTRAINT ck_database_identity_one_row");
 
             assertThatThrownBy(new DatabaseChecks(odd.transactions, odd.login())::run)
-                    .isInstanceOf(DatabaseRefusedException.class)
+                    .isInstanceOf(IllegalStateException.class)
+                    .hasMessageStartingWith("it needs these changes")
                     .hasMessageContainingAll(
                             "FOR UPDATE does not lock",
                             "SKIP LOCKED does not lock",
@@ -61,7 +61,8 @@ class DatabaseChecksTest {
         try (HikariDataSource pool = careless(store.access)) {
             DatabaseChecks checks = new DatabaseChecks(new Transactions(pool), store.login());
             assertThatThrownBy(checks::run)
-                    .isInstanceOf(DatabaseRefusedException.class)
+                    .isInstanceOf(IllegalStateException.class)
+                    .hasMessageStartingWith("it needs these changes")
                     .hasMessageContaining("REPEATABLE-READ")
                     .hasMessageContaining("+08:00")
                     .hasMessageContaining("innodb_lock_wait_timeout is 50 s")
@@ -75,7 +76,8 @@ class DatabaseChecksTest {
         DatabaseLogin login = new DatabaseLogin(empty.url(), empty.migrationUser(), empty.migrationPassword());
         try (HikariDataSource pool = Databases.pool(login, "empty", 1)) {
             assertThatThrownBy(() -> new DatabaseChecks(new Transactions(pool), login).run())
-                    .isInstanceOf(DatabaseRefusedException.class)
+                    .isInstanceOf(IllegalStateException.class)
+                    .hasMessageStartingWith("it needs these changes")
                     .hasMessageContaining("migration");
         }
     }
@@ -92,14 +94,17 @@ class DatabaseChecksTest {
                             + " installed_by, execution_time, success)"
                             + " VALUES (99, '99', 'later', 'SQL', 'V99__later.sql', 'x', 1, 1)");
             assertThatThrownBy(() -> new DatabaseChecks(newer.transactions, newer.login()).run())
-                    .isInstanceOf(DatabaseRefusedException.class)
+                    .isInstanceOf(IllegalStateException.class)
+                    .hasMessageStartingWith("it needs these changes")
                     .hasMessageContaining("99");
         }
     }
 
     @Test
     void read_only_server_is_refused() {
-        assertThat(new SessionRules(true, "READ-COMMITTED", "UTC", 0, 2).faults())
+        String readOnly = DatabaseChecks.SESSION_SETTINGS.replace("@@read_only", "TRUE");
+
+        assertThat(DatabaseChecks.sessionFaults(store.transactions.read(sql -> sql.fetchSingle(readOnly))))
                 .singleElement()
                 .asString()
                 .contains("read-only");

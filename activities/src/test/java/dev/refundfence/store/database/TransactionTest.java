@@ -9,7 +9,6 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.sql.DatabaseFailedException;
 import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.StoreFixture;
-import dev.refundfence.store.database.DatabaseChecks.SessionRules;
 import dev.refundfence.store.payment.Payments;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -265,7 +264,9 @@ class TransactionTest {
             String payment = store.payment();
             int matched = transactions.write(sql -> reserve(sql, payment, 0));
             assertThat(matched).isEqualTo(1);
-            assertThat(transactions.read(SessionRules::read).faults()).isEmpty();
+            assertThat(DatabaseChecks.sessionFaults(
+                            transactions.read(sql -> sql.fetchSingle(DatabaseChecks.SESSION_SETTINGS))))
+                    .isEmpty();
         }
     }
 
