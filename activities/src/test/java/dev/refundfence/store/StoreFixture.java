@@ -148,7 +148,9 @@ public final class StoreFixture implements AutoCloseable {
     static SchemaAccess migrated(DatabaseServer server) {
         SchemaAccess access = server.freshSchema();
         Schema.migrate(
-                new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword()), access.user());
+                new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword()),
+                access.user(),
+                List.of("%"));
         return access;
     }
 

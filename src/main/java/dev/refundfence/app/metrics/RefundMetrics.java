@@ -9,7 +9,6 @@ import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.store.database.MetricEvent;
-import dev.refundfence.store.database.MetricListener;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
@@ -17,11 +16,12 @@ import io.micrometer.core.instrument.distribution.TimeWindowSum;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.springframework.stereotype.Component;
 
 /** Turns the store's metric events into the meters listed in {@code docs/reference/metrics.md}. Thread-safe. */
 @Component
-class RefundMetrics implements MetricListener {
+class RefundMetrics implements Consumer<MetricEvent> {
 
     private static final Duration[] TIMES_TO_CLOSE = {
         Duration.ofSeconds(1),
@@ -60,7 +60,7 @@ class RefundMetrics implements MetricListener {
     }
 
     @Override
-    public void onEvent(MetricEvent event) {
+    public void accept(MetricEvent event) {
         switch (event) {
             case MetricEvent.RefundRequested asked -> onRequest(asked.answer());
             case MetricEvent.ClaimRequested claim ->

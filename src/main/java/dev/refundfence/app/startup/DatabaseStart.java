@@ -42,7 +42,7 @@ public final class DatabaseStart {
             if (!checks.isRestricted()) {
                 LOG.warn("the database user can delete evidence: the append-only tables are not protected from it;"
                         + " create a second user and run ./refunds migrate");
-                Schema.migrate(login, null);
+                Schema.migrate(login, null, List.of());
             } else if (checks.canChangeOrders()) {
                 LOG.warn("the database user can change orders: revoke all its rights, then run ./refunds migrate");
             }

@@ -11,7 +11,7 @@ import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.sql.SeenNonces;
-import dev.refundfence.store.database.MetricListener;
+import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.DisputeInbox;
@@ -49,6 +49,7 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -92,7 +93,7 @@ class StoreConfiguration {
     }
 
     @Bean
-    Transactions transactions(DataSource dataSource, MetricListener listener) {
+    Transactions transactions(DataSource dataSource, Consumer<MetricEvent> listener) {
         return new Transactions(dataSource, listener);
     }
 

@@ -64,7 +64,7 @@ class MetricNamesTest {
     @BeforeAll
     static void count() {
         RefundMetrics metrics = new RefundMetrics(REGISTRY);
-        EVERYTHING.forEach(metrics::onEvent);
+        EVERYTHING.forEach(metrics);
         Backlog.Jobs jobs = new Backlog.Jobs("ledger", RefundState.READY, 3);
         new BacklogGauges(
                         () -> new Backlog(
@@ -73,7 +73,11 @@ class MetricNamesTest {
                                 Map.of(),
                                 Map.of("approval", 0L),
                                 Map.of("approval", 0L),
-                                new Alerts(Map.of(), 0, 0, List.of(new LowBalance("ledger", "EUR", 2, 9_000, Instant.EPOCH)))),
+                                new Alerts(
+                                        Map.of(),
+                                        0,
+                                        0,
+                                        List.of(new LowBalance("ledger", "EUR", 2, 9_000, Instant.EPOCH)))),
                         REGISTRY)
                 .read();
         var example = new RefundKey(new Scope("shop"), new OperationKey("r-1"));

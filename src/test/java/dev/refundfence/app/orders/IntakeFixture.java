@@ -77,7 +77,9 @@ final class IntakeFixture implements AutoCloseable {
     IntakeFixture(DatabaseServer server) {
         SchemaAccess access = server.freshSchema();
         Schema.migrate(
-                new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword()), access.user());
+                new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword()),
+                access.user(),
+                List.of("%"));
         pool = Databases.pool(new DatabaseLogin(access.url(), access.user(), access.password()), "orders", 16);
         database.setTargetDataSource(pool);
         sql = JdbcClient.create(

@@ -129,7 +129,9 @@ final class ReviewApiFixture implements AutoCloseable {
 
     ReviewApiFixture() {
         Schema.migrate(
-                new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword()), access.user());
+                new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword()),
+                access.user(),
+                List.of("%"));
         pool = Databases.pool(new DatabaseLogin(access.url(), access.user(), access.password()), "desk", 8);
         transactions = new Transactions(pool);
         // Not from the pool, whose connections have no autocommit.

@@ -4,6 +4,7 @@ import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.store.database.DatabaseLogin;
 import dev.refundfence.store.database.Schema;
+import java.util.List;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
@@ -20,7 +21,9 @@ public final class SharedTables {
 
     static {
         Schema.migrate(
-                new DatabaseLogin(ACCESS.url(), ACCESS.migrationUser(), ACCESS.migrationPassword()), ACCESS.user());
+                new DatabaseLogin(ACCESS.url(), ACCESS.migrationUser(), ACCESS.migrationPassword()),
+                ACCESS.user(),
+                List.of("%"));
     }
 
     private SharedTables() {}

@@ -28,12 +28,8 @@ public final class Schema {
      * @param migrating a login that may create tables and grant privileges
      * @param applicationUser gets privileges table by table. If null or the migrating user, nothing is granted and the
      *     append-only tables are unprotected
+     * @param hosts those of that user's accounts, as in {@code 'user'@'host'}
      */
-    public static void migrate(DatabaseLogin migrating, @Nullable String applicationUser) {
-        migrate(migrating, applicationUser, List.of("%"));
-    }
-
-    /** The same for a user whose accounts have these {@code hosts}, as in {@code 'user'@'host'}. */
     public static void migrate(DatabaseLogin migrating, @Nullable String applicationUser, List<String> hosts) {
         List<String> locations = new ArrayList<>(List.of(MIGRATIONS));
         FluentConfiguration flyway = flyway(migrating);

@@ -30,14 +30,17 @@ public final class Transactions extends TransactionRunner {
 
     private final DataSource dataSource;
     private volatile int deadlockRounds = DEADLOCK_ROUNDS;
-    private final MetricListener listener;
+    private final Consumer<MetricEvent> listener;
     private final Witnesses witnesses = new Witnesses();
 
     @SuppressWarnings("ThreadLocalUsage") // Per instance, so that it cannot redirect another database's transactions.
     private final ThreadLocal<@Nullable DataSource> requestPool = new ThreadLocal<>();
 
-    /** {@code dataSource} must come from {@link Databases}, which sets the isolation level. */
-    public Transactions(DataSource dataSource, MetricListener listener) {
+    /**
+     * {@code dataSource} must come from {@link Databases}, which sets the isolation level. {@code listener} is called outside
+     * transactions, by many threads at once. Its exceptions are logged and ignored, so that metrics cannot break a refund.
+     */
+    public Transactions(DataSource dataSource, Consumer<MetricEvent> listener) {
         this.dataSource = dataSource;
         this.listener = listener;
     }
@@ -92,7 +95,7 @@ public final class Transactions extends TransactionRunner {
     /** Reports the event now; for use outside a transaction. */
     public void report(MetricEvent event) {
         try {
-            listener.onEvent(event);
+            listener.accept(event);
         } catch (RuntimeException e) {
             // Only the type: the event may contain text from a caller.
             LOG.error("not counted: {}", event.getClass().getSimpleName(), e);

@@ -68,9 +68,11 @@ class SchemaTest {
     void migrating_again_changes_nothing_and_works_with_a_single_user() {
         DatabaseLogin migrating =
                 new DatabaseLogin(store.access.url(), store.access.migrationUser(), store.access.migrationPassword());
-        assertThatCode(() -> Schema.migrate(migrating, store.access.user())).doesNotThrowAnyException();
-        assertThatCode(() -> Schema.migrate(migrating, null)).doesNotThrowAnyException();
-        assertThatCode(() -> Schema.migrate(migrating, migrating.user())).doesNotThrowAnyException();
+        assertThatCode(() -> Schema.migrate(migrating, store.access.user(), List.of("%")))
+                .doesNotThrowAnyException();
+        assertThatCode(() -> Schema.migrate(migrating, null, List.of("%"))).doesNotThrowAnyException();
+        assertThatCode(() -> Schema.migrate(migrating, migrating.user(), List.of("%")))
+                .doesNotThrowAnyException();
     }
 
     @Test
