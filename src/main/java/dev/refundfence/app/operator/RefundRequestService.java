@@ -9,13 +9,13 @@ import dev.refundfence.workflow.contract.RefundOrder;
 import dev.refundfence.workflow.contract.RefundOrders;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -73,8 +73,8 @@ public final class RefundRequestService {
         if (lines.isEmpty() || lines.size() > MOST_LINES || lines.stream().anyMatch(Objects::isNull)) {
             throw StrictJson.invalid("refunds must be a list of 1 to " + MOST_LINES + " objects");
         }
-        Function<RefundRequest, @Nullable AcceptAnswer> answer =
-                dryRun ? intake.preview(requests(lines))::next : request -> intake.accept(request, operator);
+        Function<RefundRequest, AcceptAnswer> answer =
+                dryRun ? preview(lines, operator) : request -> intake.accept(request, operator);
         Set<RefundKey> keys = new HashSet<>();
         List<LineResult> results = new ArrayList<>();
         Map<String, Long> sums = new TreeMap<>();
@@ -88,12 +88,15 @@ public final class RefundRequestService {
         return new Requested(dryRun, results, sums);
     }
 
-    private static List<RefundRequest> requests(List<Line> lines) {
-        return lines.stream()
-                .flatMap(line -> RefundOrders.parse(order(line)) instanceof RefundOrders.Parsed(RefundRequest request)
-                        ? Stream.of(request)
-                        : Stream.empty())
-                .toList();
+    private Function<RefundRequest, AcceptAnswer> preview(List<Line> lines, String operator) {
+        Map<RefundKey, RefundRequest> firstOfEachKey = new LinkedHashMap<>();
+        for (Line line : lines) {
+            if (RefundOrders.parse(order(line)) instanceof RefundOrders.Parsed(RefundRequest request)) {
+                firstOfEachKey.putIfAbsent(request.key(), request);
+            }
+        }
+        Map<RefundKey, AcceptAnswer> answers = intake.preview(firstOfEachKey.values(), operator);
+        return request -> Objects.requireNonNull(answers.get(request.key()));
     }
 
     private static RefundOrder order(Line line) {
@@ -108,7 +111,7 @@ public final class RefundRequestService {
     }
 
     private static LineResult ask(
-            Line line, boolean bulk, Set<RefundKey> keys, Function<RefundRequest, @Nullable AcceptAnswer> intake) {
+            Line line, boolean bulk, Set<RefundKey> keys, Function<RefundRequest, AcceptAnswer> intake) {
         return switch (RefundOrders.parse(order(line).withBulk(bulk))) {
             case RefundOrders.Refused wrong -> refused(line, wrong.code().word(), wrong.message());
             case RefundOrders.Parsed(RefundRequest request) ->
@@ -121,9 +124,8 @@ public final class RefundRequestService {
         };
     }
 
-    private static LineResult result(Line line, @Nullable AcceptAnswer answer) {
+    private static LineResult result(Line line, AcceptAnswer answer) {
         return switch (answer) {
-            case null -> new LineResult(line.scope(), line.operationKey(), ACCEPTED, null, null);
             case AcceptAnswer.Accepted now -> new LineResult(line.scope(), line.operationKey(), ACCEPTED, null, null);
             case AcceptAnswer.AlreadyAccepted before ->
                 new LineResult(line.scope(), line.operationKey(), "already_accepted", null, null);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
+import dev.refundfence.core.RefundKey;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.AcceptAnswer.Accepted;
@@ -36,13 +37,14 @@ import dev.refundfence.store.payment.Disputes;
 import dev.refundfence.store.payment.LockedPayment;
 import dev.refundfence.store.payment.Payments.StoredPayment;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
-import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -141,7 +143,7 @@ public final class RefundIntake {
 
     /** Stores the time of the caller's first refused request, which changes what is a case. Returns whether this is the first. */
     private static boolean noteRefusal(DSLContext sql, RefundRequest request) {
-        LockedPayment payment = LockedPayment.lock(sql, request.key().scope().value(), request.paymentId());
+        LockedPayment payment = lock(sql, request);
         if (payment == null || payment.row.getFirstRefusedAt() != null) {
             return false;
         }
@@ -161,7 +163,7 @@ public final class RefundIntake {
         try {
             answer = transactions.run(sql -> {
                 alongside.accept(sql);
-                AcceptAnswer stored = store(sql, request, null).value();
+                AcceptAnswer stored = store(sql, lock(sql, request), request, null).value();
                 return stored instanceof Accepted
                         ? TransactionResult.commit(stored)
                         : TransactionResult.rollBack(stored);
@@ -198,14 +200,38 @@ public final class RefundIntake {
         return refusal;
     }
 
-    /** Starts a dry run of these requests. */
-    public IntakePreview preview(List<RefundRequest> requests) {
-        return new IntakePreview(transactions, contracts, limits, requests);
+    /**
+     * What {@link #accept(RefundRequest, String)} would answer now to each of an operator's requests, whose keys must differ. The requests
+     * of one payment are stored in their order, in one transaction that is rolled back. Nothing is kept, logged or counted.
+     */
+    public Map<RefundKey, AcceptAnswer> preview(Collection<RefundRequest> requests, String operator) {
+        Map<RefundKey, AcceptAnswer> answers = new HashMap<>();
+        requests.stream()
+                .collect(Collectors.groupingBy(request -> List.of(request.key().scope(), request.paymentId())))
+                .values()
+                .forEach(ofPayment -> answers.putAll(transactions.read(sql -> storeAll(sql, ofPayment, operator))));
+        return answers;
+    }
+
+    private Map<RefundKey, AcceptAnswer> storeAll(DSLContext sql, List<RefundRequest> ofPayment, String operator) {
+        LockedPayment payment = lock(sql, ofPayment.getFirst());
+        Map<RefundKey, AcceptAnswer> answers = new HashMap<>();
+        for (RefundRequest request : ofPayment) {
+            // Read first, because a duplicate key would end the transaction.
+            AcceptAnswer stored = replayIfStored(sql, request);
+            answers.put(request.key(), stored != null ? stored : store(sql, payment, request, operator).value());
+        }
+        return answers;
+    }
+
+    /** Null if the request's payment is not registered. */
+    private static @Nullable LockedPayment lock(DSLContext sql, RefundRequest request) {
+        return LockedPayment.lock(sql, request.key().scope().value(), request.paymentId());
     }
 
     private AcceptAnswer storeOrReplay(RefundRequest request, @Nullable String operator) {
         try {
-            return transactions.run(sql -> store(sql, request, operator));
+            return transactions.run(sql -> store(sql, lock(sql, request), request, operator));
         } catch (DuplicateKeyException taken) {
             // Inserting first spares the usual request a statement.
             AcceptAnswer answer = transactions.read(sql -> replayIfStored(sql, request));
@@ -229,28 +255,20 @@ public final class RefundIntake {
     /**
      * Why the payment cannot take the amount; null if it can. A refusal is final only if the amount would not fit even without the
      * money that awaits an approval or is only reported.
-     *
-     * @param earlierMinor what earlier requests of a preview would have reserved; those would await an approval
      */
-    static @Nullable RefusalCode refusal(
-            PaymentsRecord payment, long amountMinor, long earlierMinor, LongSupplier undecidedMinor) {
-        if (Disputes.isDisputed(payment)) {
+    private static @Nullable RefusalCode refusal(LockedPayment payment, long amountMinor) {
+        PaymentsRecord row = payment.row;
+        if (Disputes.isDisputed(row)) {
             return RefusalCode.PAYMENT_DISPUTED;
         }
-        if (earlierMinor + amountMinor <= StoredPayment.of(payment).refundableMinor()) {
+        if (amountMinor <= StoredPayment.of(row).refundableMinor()) {
             return null;
         }
-        long taken = payment.getReservedMinor() + payment.getRefundedMinor() + payment.getOutsideMinor();
-        return taken - undecidedMinor.getAsLong() + amountMinor <= payment.getCapturedMinor()
+        long taken = row.getReservedMinor() + row.getRefundedMinor() + row.getOutsideMinor();
+        long undecided = Balances.undecided(payment.sql, row) + payment.books().sums().reported();
+        return taken - undecided + amountMinor <= row.getCapturedMinor()
                 ? RefusalCode.BALANCE_UNDECIDED
                 : RefusalCode.EXCEEDS_REFUNDABLE;
-    }
-
-    private static long undecided(LockedPayment payment) {
-        String id = payment.row.getPaymentId();
-        return Balances.undecided(payment.sql, payment.row.getScope(), List.of(id))
-                        .getOrDefault(id, 0L)
-                + payment.books().sums().reported();
     }
 
     /**
@@ -263,16 +281,16 @@ public final class RefundIntake {
                 && LostCommits.mayHaveLostRequest(payment.sql, payment.lockedAt);
     }
 
-    private TransactionResult<AcceptAnswer> store(DSLContext sql, RefundRequest request, @Nullable String operator) {
-        LockedPayment locked = LockedPayment.lock(sql, request.key().scope().value(), request.paymentId());
+    /** An operator's request that ends in a rollback has written nothing, which {@link #preview} relies on. */
+    private TransactionResult<AcceptAnswer> store(
+            DSLContext sql, @Nullable LockedPayment locked, RefundRequest request, @Nullable String operator) {
         ProviderContract contract = locked == null ? null : contracts.apply(locked.row.getProvider());
         Refused invalid = RequestValidation.fault(request, locked == null ? null : locked.row, contract);
         if (invalid != null) {
-            // A key conflict is reported before any other fault, so that the caller sees its real mistake.
-            return TransactionResult.rollBack(Objects.requireNonNullElse(replayIfStored(sql, request), invalid));
+            return refuseUnstored(sql, request, invalid);
         }
         LockedPayment payment = Objects.requireNonNull(locked);
-        RefusalCode refusal = refusal(payment.row, request.amount().minor(), 0, () -> undecided(payment));
+        RefusalCode refusal = refusal(payment, request.amount().minor());
         boolean mayBeLost = refusal != null
                 && operator == null
                 && mayBeLostRequest(payment, request.amount().minor());
@@ -281,8 +299,11 @@ public final class RefundIntake {
             payment.recount();
         }
         if (refusal != null && !refusal.isStored()) {
-            return TransactionResult.rollBack(
-                    Objects.requireNonNullElse(replayIfStored(sql, request), balanceRefusal(refusal)));
+            return refuseUnstored(sql, request, balanceRefusal(refusal));
+        }
+        Refused tooLarge = refusal == null ? limits.check(request) : null;
+        if (tooLarge != null) {
+            return refuseUnstored(sql, request, tooLarge);
         }
         RefundJobsRecord row = newRow(request, payment, Objects.requireNonNull(contract));
         if (operator != null) {
@@ -313,11 +334,16 @@ public final class RefundIntake {
         }
 
         // An operator's request counts at its approval, so that one operator cannot use up a caller's limit.
-        Refused overLimit = operator == null ? limits.count(sql, request, row.getCreatedAt()) : limits.check(request);
+        Refused overLimit = operator == null ? limits.count(sql, request, row.getCreatedAt()) : null;
         return overLimit == null
                 ? TransactionResult.commit(
                         new Accepted(Jobs.status(row, row.getCreatedAt()), row.getProviderKey(), row.getCreatedAt()))
                 : TransactionResult.rollBack(overLimit);
+    }
+
+    /** A key conflict is reported before any other fault, so that the caller sees its real mistake. */
+    private static TransactionResult<AcceptAnswer> refuseUnstored(DSLContext sql, RefundRequest request, Refused refusal) {
+        return TransactionResult.rollBack(Objects.requireNonNullElse(replayIfStored(sql, request), refusal));
     }
 
     private void queueOrStart(DSLContext sql, RefundJobsRecord row, PaymentsRecord payment) {
@@ -361,20 +387,19 @@ public final class RefundIntake {
 
     private static @Nullable AcceptAnswer replayIfStored(DSLContext sql, RefundRequest request) {
         RefundJobsRecord stored = Jobs.find(sql, request.key());
-        return stored == null ? null : replay(stored, request, () -> DatabaseClock.read(sql));
-    }
-
-    static AcceptAnswer replay(RefundJobsRecord stored, RefundRequest request, Supplier<Instant> now) {
+        if (stored == null) {
+            return null;
+        }
         if (!stored.getRequestHash().equals(request.hash())) {
             return new Conflict(stored.getRequestHash(), request.hash());
         }
         return stored.getRefused()
                 ? balanceRefusal(RefusalCode.of(stored.getFailureCode()))
-                : new AlreadyAccepted(Jobs.status(stored, now.get()));
+                : new AlreadyAccepted(Jobs.status(stored, DatabaseClock.read(sql)));
     }
 
     /** Names no amounts, because a repeated request must get the same message whatever the balance is by then. */
-    static Refused balanceRefusal(RefusalCode code) {
+    private static Refused balanceRefusal(RefusalCode code) {
         String message = switch (code) {
             case PAYMENT_DISPUTED ->
                 "payment_id: the payment was disputed when this refund was asked for, and a disputed payment accepts none;"

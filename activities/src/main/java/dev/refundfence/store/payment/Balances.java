@@ -15,8 +15,8 @@ import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.store.database.PlainSql;
 import dev.refundfence.store.review.Resolution;
+import java.math.BigDecimal;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +27,6 @@ import org.jooq.DSLContext;
 import org.jooq.DataType;
 import org.jooq.Field;
 import org.jooq.Record;
-import org.jooq.Record2;
 import org.jooq.impl.DSL;
 import org.jooq.impl.SQLDataType;
 import org.jspecify.annotations.Nullable;
@@ -119,20 +118,17 @@ public final class Balances {
         return sql.selectFrom(PAYMENTS).where(is(scope, paymentId)).fetchOne();
     }
 
-    /** The minor units that refunds reserve while they await an approval. By payment id; payments without any are missing. */
-    public static Map<String, Long> undecided(DSLContext sql, String scope, Collection<String> paymentIds) {
-        return sql
-                .select(REFUND_JOBS.PAYMENT_ID, REFUND_JOBS.AMOUNT_MINOR)
+    /** The minor units that the payment's refunds reserve while they await an approval. */
+    public static long undecided(DSLContext sql, PaymentsRecord payment) {
+        return sql.select(DSL.coalesce(DSL.sum(REFUND_JOBS.AMOUNT_MINOR), BigDecimal.ZERO))
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
-                .where(REFUND_JOBS.SCOPE.eq(scope), REFUND_JOBS.PAYMENT_ID.in(paymentIds))
+                .where(REFUND_JOBS.SCOPE.eq(payment.getScope()), REFUND_JOBS.PAYMENT_ID.eq(payment.getPaymentId()))
                 .and(REFUND_JOBS.APPROVAL_REQUIRED.isTrue())
                 .and(REFUND_JOBS.CLOSED_AT.isNull())
                 .andNotExists(DSL.selectOne()
                         .from(REVIEW_RESOLUTIONS)
                         .where(REVIEW_RESOLUTIONS.JOB_ID.eq(REFUND_JOBS.ID), IS_APPROVED_SEND))
-                .fetch()
-                .stream()
-                .collect(Collectors.toMap(Record2::value1, Record2::value2, Long::sum));
+                .fetchSingle(sum -> sum.value1().longValueExact());
     }
 
     /** The sum of the payment's open and succeeded refunds that need no approval, in minor units. */

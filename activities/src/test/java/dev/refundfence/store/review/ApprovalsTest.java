@@ -1,5 +1,9 @@
 package dev.refundfence.store.review;
 
+import static dev.refundfence.schema.Tables.OPERATOR_ACTIONS;
+import static dev.refundfence.schema.Tables.OUTBOX_EVENTS;
+import static dev.refundfence.schema.Tables.REFUND_JOBS;
+import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 import static dev.refundfence.store.review.Resolution.PAID_ANOTHER_WAY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -21,7 +25,6 @@ import dev.refundfence.store.Together;
 import dev.refundfence.store.database.PausePoint;
 import dev.refundfence.store.database.Paused;
 import dev.refundfence.store.intake.DailyLimits;
-import dev.refundfence.store.intake.IntakePreview;
 import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.job.Lane;
 import dev.refundfence.store.operations.BacklogCounts;
@@ -30,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.jooq.Table;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -317,6 +321,7 @@ class ApprovalsTest {
         String second = store.payment();
         String disputed = store.payment();
         store.rows.dispute(disputed);
+        String large = store.payment(20_000, "EUR");
         RefundRequest stored = StoreFixture.request(second, 1_000);
         limited.accept(stored);
         List<RefundRequest> requests = List.of(
@@ -325,13 +330,17 @@ class ApprovalsTest {
                 StoreFixture.request(first, 4_001),
                 StoreFixture.request(first, 4_000),
                 StoreFixture.request(second, 9_001),
-                StoreFixture.request(store.payment(20_000, "EUR"), 12_001),
+                StoreFixture.request(large, 12_001),
+                StoreFixture.request(large, 12_000),
                 StoreFixture.request(disputed, 1),
                 StoreFixture.request("unknown", 1));
-        IntakePreview preview = limited.preview(requests);
+        List<Integer> rowsBefore = rowCounts();
 
+        Map<RefundKey, AcceptAnswer> preview = limited.preview(requests, "ann");
+
+        assertThat(rowCounts()).isEqualTo(rowsBefore);
         List<String> predicted =
-                requests.stream().map(request -> brief(preview.next(request))).toList();
+                requests.stream().map(request -> brief(preview.get(request.key()))).toList();
 
         assertThat(predicted)
                 .containsExactly(
@@ -341,10 +350,17 @@ class ApprovalsTest {
                         "Accepted",
                         "exceeds_refundable",
                         "daily_limit_exceeded",
+                        "Accepted",
                         "payment_disputed",
                         "payment_unknown");
         assertThat(requests.stream().map(request -> brief(limited.accept(request, "ann"))))
                 .isEqualTo(predicted);
+    }
+
+    private List<Integer> rowCounts() {
+        return Stream.<Table<?>>of(REFUND_JOBS, REVIEW_RESOLUTIONS, OPERATOR_ACTIONS, OUTBOX_EVENTS)
+                .map(table -> store.transactions.<Integer>read(sql -> sql.fetchCount(table)))
+                .toList();
     }
 
     private static String brief(AcceptAnswer answer) {
