@@ -3,9 +3,7 @@ package dev.refundfence.activity;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.PaymentRefusal;
 import dev.refundfence.refund.PaymentRequest;
-import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments.RegisterAnswer;
-import dev.refundfence.store.payment.Registrations;
 import dev.refundfence.workflow.contract.PaymentOrder;
 import dev.refundfence.workflow.contract.PaymentOrders;
 import dev.refundfence.workflow.contract.PaymentWorkflow.PaymentActivity;
@@ -53,20 +51,7 @@ public final class PaymentActivityImpl implements PaymentActivity {
         return switch (answer) {
             case RegisterAnswer.Registered r -> RegisterResult.of(RegisterResult.REGISTERED);
             case RegisterAnswer.Same s -> RegisterResult.of(RegisterResult.SAME);
-            case RegisterAnswer.Conflict c ->
-                RegisterResult.refused(
-                        PaymentRefusal.PAYMENT_CONFLICT, conflict(c.stored().payment()));
-            case RegisterAnswer.RegisteredAs r -> RegisterResult.refused(PaymentRefusal.PAYMENT_CONFLICT, r.message());
-            case RegisterAnswer.Malformed m -> RegisterResult.refused(m.code(), m.fault());
-            case RegisterAnswer.ProviderUnknown p ->
-                RegisterResult.refused(
-                        PaymentRefusal.PROVIDER_UNKNOWN,
-                        "provider: none of the name " + p.provider() + " is configured at the refund workers");
+            case RegisterAnswer.Refused r -> RegisterResult.refused(r.code(), r.message());
         };
-    }
-
-    private static String conflict(Payment stored) {
-        return "payment_id stands for another payment: " + stored.captured() + ", taken with "
-                + stored.at().provider() + " as " + stored.at().providerPaymentId();
     }
 }

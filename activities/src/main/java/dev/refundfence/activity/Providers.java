@@ -1,6 +1,5 @@
 package dev.refundfence.activity;
 
-import dev.refundfence.core.Money;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl;
 import dev.refundfence.workflow.contract.RefundActivities.CallLimits;
@@ -44,16 +43,6 @@ public final class Providers {
     public Duration lease(String name, Duration shortest) {
         return Collections.max(
                 List.of(shortest, get(name).contract().longestCall().plus(CallLimits.BEGIN_WITHIN)));
-    }
-
-    /** Why that configured provider cannot have captured this amount, beginning with the field; null if it can. */
-    public @Nullable String amountFault(String name, Money captured) {
-        if (!get(name).takes(captured.currency())) {
-            return "currency: " + name + " is not supported in " + captured.currency()
-                    + "; see its page in docs/providers";
-        }
-        String fault = get(name).contract().terms().fault(captured);
-        return fault == null ? null : "captured_minor: " + fault;
     }
 
     /** The provider of that name. Throws {@link IllegalStateException} if it is not configured. */

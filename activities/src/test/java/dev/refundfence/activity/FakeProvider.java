@@ -10,6 +10,7 @@ import dev.refundfence.provider.ProviderOutcome.NotFound;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ledger.LedgerGateway.LedgerPayment;
 import dev.refundfence.store.StoreFixture;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +63,11 @@ final class FakeProvider implements ProviderGateway {
 
     Providers alone() {
         return new Providers(Map.of(StoreFixture.LEDGER, this));
+    }
+
+    @Override
+    public void requirePaymentId(String providerPaymentId) {
+        LedgerPayment.of(providerPaymentId);
     }
 
     ProviderResult carryOut(CallOrder order) {

@@ -2,13 +2,10 @@ package dev.refundfence.activity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.provider.ledger.LedgerGateway.LedgerPayment;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.store.StoreFixture;
-import dev.refundfence.store.payment.Payments;
-import dev.refundfence.store.payment.Registrations;
 import dev.refundfence.workflow.contract.PaymentOrder;
 import dev.refundfence.workflow.contract.PaymentWorkflow.PaymentActivity;
 import dev.refundfence.workflow.contract.PaymentWorkflow.RegisterResult;
@@ -44,11 +41,7 @@ class OrderServiceStepsTest {
                 new Worker(store.pool, new FakeProvider()).activities,
                 new PaymentActivityImpl(
                         new OrderVerifier(Map.of(), true),
-                        new Registrations(
-                                new Payments(store.transactions),
-                                StoreFixture::account,
-                                (provider, payment) -> LedgerPayment.of(payment),
-                                (provider, captured) -> null)));
+                        new Registrations(store.payments, new FakeProvider().alone())));
         steps = temporal.newActivityStub(RefundActivities.class);
         payments = temporal.newActivityStub(PaymentActivity.class);
     }

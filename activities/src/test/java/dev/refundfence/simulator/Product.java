@@ -6,6 +6,7 @@ import dev.refundfence.activity.OutflowCalls;
 import dev.refundfence.activity.PaymentReader;
 import dev.refundfence.activity.ProviderCall;
 import dev.refundfence.activity.Providers;
+import dev.refundfence.activity.Registrations;
 import dev.refundfence.activity.WithoutTemporal;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
@@ -53,7 +54,6 @@ import dev.refundfence.store.operations.DatabaseWatch;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl;
 import dev.refundfence.store.payment.Payments;
-import dev.refundfence.store.payment.Registrations;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.sql.ResultSet;
@@ -246,6 +246,10 @@ class Product {
                     if (method.getName().equals("contract")) {
                         return contract;
                     }
+                    // A misstated currency is to get past the registration at every provider.
+                    if (method.getName().equals("takes")) {
+                        return true;
+                    }
                     if (method.getName().equals("send")) {
                         wire.sendLeaves(
                                 ((CallOrder) arguments[0]).key().operationKey().value());
@@ -282,11 +286,7 @@ class Product {
     /** Returns whether that caller now has the payment. */
     boolean register(Asker asker, int payment, String providerPaymentId) {
         tick();
-        var answer = new Registrations(
-                        payments,
-                        any -> account(),
-                        (any, id) -> gateway.requirePaymentId(id),
-                        (provider, captured) -> null)
+        var answer = new Registrations(payments, new Providers(Map.of(PROVIDER, gateway)))
                 .register(new PaymentRequest(
                         scope(asker),
                         paymentId(payment),

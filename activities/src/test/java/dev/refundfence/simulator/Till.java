@@ -8,6 +8,7 @@ import dev.refundfence.activity.OutflowCalls;
 import dev.refundfence.activity.PaymentReader;
 import dev.refundfence.activity.ProviderCall;
 import dev.refundfence.activity.Providers;
+import dev.refundfence.activity.Registrations;
 import dev.refundfence.activity.WithoutTemporal;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
@@ -31,7 +32,6 @@ import dev.refundfence.store.job.LockOuts;
 import dev.refundfence.store.job.Waits;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.payment.Payments;
-import dev.refundfence.store.payment.Registrations;
 import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
@@ -94,11 +94,7 @@ final class Till {
     }
 
     Payments.RegisterAnswer register(String id, String atProvider, Money captured) {
-        return new Registrations(
-                        new Payments(transactions),
-                        any -> line.account(),
-                        (any, given) -> line.requirePaymentId(given),
-                        providers::amountFault)
+        return new Registrations(new Payments(transactions), providers)
                 .register(
                         new PaymentRequest(SHOP, id, new PaymentRequest.At(account.name, null, atProvider), captured));
     }

@@ -66,8 +66,8 @@ class WithoutKeysTest extends OnePaymentWithoutKeys {
 
         assertThat(till.register("another", account.capture(1_500), new Money(minor, currency)))
                 .isInstanceOfSatisfying(
-                        RegisterAnswer.Malformed.class,
-                        refused -> assertThat(refused.fault()).startsWith(field));
+                        RegisterAnswer.Refused.class,
+                        refused -> assertThat(refused.message()).startsWith(field));
     }
 
     @Test

@@ -2,20 +2,19 @@ package dev.refundfence.app.orders;
 
 import static dev.refundfence.http.SignedPaths.CLIENT;
 
+import dev.refundfence.activity.Registrations;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.Scope;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.StrictJson;
-import dev.refundfence.refund.PaymentRefusal;
 import dev.refundfence.refund.PaymentRequest;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.store.inbox.DisputeInbox;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.payment.Payments.RegisterAnswer;
 import dev.refundfence.store.payment.Payments.StoredPayment;
-import dev.refundfence.store.payment.Registrations;
 import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.workflow.contract.PaymentOrder;
 import dev.refundfence.workflow.contract.PaymentOrders;
@@ -103,15 +102,7 @@ class PaymentsController {
             case RegisterAnswer.Registered r ->
                 ResponseEntity.status(HttpStatus.CREATED).body(PaymentAnswer.of(r.payment()));
             case RegisterAnswer.Same s -> ResponseEntity.ok(PaymentAnswer.of(s.payment()));
-            case RegisterAnswer.Conflict c ->
-                throw OrderProblem.of(
-                        PaymentRefusal.PAYMENT_CONFLICT,
-                        "payment_id " + paymentId + " was registered with other fields; GET it to see them");
-            case RegisterAnswer.RegisteredAs r -> throw OrderProblem.of(PaymentRefusal.PAYMENT_CONFLICT, r.message());
-            case RegisterAnswer.Malformed m -> throw OrderProblem.of(m.code(), m.fault());
-            case RegisterAnswer.ProviderUnknown p ->
-                throw OrderProblem.of(
-                        PaymentRefusal.PROVIDER_UNKNOWN, "provider: " + p.provider() + " is not configured");
+            case RegisterAnswer.Refused r -> throw OrderProblem.of(r.code(), r.message());
         };
     }
 

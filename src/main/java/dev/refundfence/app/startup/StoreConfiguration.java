@@ -3,6 +3,7 @@ package dev.refundfence.app.startup;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.activity.PaymentReader;
 import dev.refundfence.activity.Providers;
+import dev.refundfence.activity.Registrations;
 import dev.refundfence.app.dispatch.Dispatcher;
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.limits.RequestPools;
@@ -32,7 +33,6 @@ import dev.refundfence.store.operations.Standstills;
 import dev.refundfence.store.outbox.Outbox;
 import dev.refundfence.store.outbox.UndeliveredEvents;
 import dev.refundfence.store.payment.Payments;
-import dev.refundfence.store.payment.Registrations;
 import dev.refundfence.store.query.AuditLog;
 import dev.refundfence.store.query.PaymentQueries;
 import dev.refundfence.store.query.QueuePlaces;
@@ -71,6 +71,7 @@ import org.springframework.context.annotation.Import;
     AuditLog.class,
     OperatorActions.class,
     Payments.class,
+    Registrations.class,
     Cancellations.class,
     DisputeInbox.class,
     LowBalances.class,
@@ -134,15 +135,6 @@ class StoreConfiguration {
                         limits,
                         properties.approval().above())
                 .startingAtOnce(admissions, dispatcher::startAtOnce);
-    }
-
-    @Bean
-    Registrations registrations(Payments payments, Providers providers) {
-        return new Registrations(
-                payments,
-                accounts(providers),
-                (name, payment) -> providers.get(name).requirePaymentId(payment),
-                providers::amountFault);
     }
 
     @Bean

@@ -1,11 +1,15 @@
 package dev.refundfence.app.orders;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.refundfence.activity.Providers;
+import dev.refundfence.activity.Registrations;
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.startup.Problems;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.ledger.LedgerContract;
-import dev.refundfence.provider.ledger.LedgerGateway.LedgerPayment;
+import dev.refundfence.provider.ledger.LedgerProvider;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.SchemaAccess;
@@ -19,11 +23,12 @@ import dev.refundfence.store.inbox.DisputeInbox;
 import dev.refundfence.store.intake.Cancellations;
 import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.payment.Payments;
-import dev.refundfence.store.payment.Registrations;
 import dev.refundfence.store.query.QueuePlaces;
 import dev.refundfence.store.query.RefundQueries;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
@@ -99,11 +104,7 @@ final class IntakeFixture implements AutoCloseable {
         put(
                 beans,
                 Registrations.class,
-                () -> new Registrations(
-                        payments,
-                        IntakeFixture::account,
-                        IntakeFixture::requirePaymentId,
-                        (provider, captured) -> null));
+                () -> new Registrations(payments, new Providers(Map.of("ledger", ledger()))));
         put(beans, RefundIntake.class, () -> new RefundIntake(transactions, name -> LedgerContract.USUAL));
         put(beans, Cancellations.class, () -> new Cancellations(transactions));
         put(beans, Bulkhead.class, () -> new Bulkhead(Duration.ofSeconds(2)));
@@ -143,12 +144,14 @@ final class IntakeFixture implements AutoCloseable {
         beans.registerBean(type, bean);
     }
 
-    private static void requirePaymentId(String provider, String payment) {
-        LedgerPayment.of(payment);
-    }
-
-    private static String account(String provider) {
-        return provider.equals("ledger") ? "default" : null;
+    private static ProviderGateway ledger() {
+        return new LedgerProvider()
+                .open(new ProviderSettings(
+                        URI.create("http://127.0.0.1:1"),
+                        "default",
+                        LedgerContract.USUAL,
+                        List.of(),
+                        Map.of("secret", secretOf("ledger"))));
     }
 
     private static String[] settings() {

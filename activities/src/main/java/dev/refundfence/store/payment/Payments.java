@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jooq.DSLContext;
-import org.jspecify.annotations.Nullable;
 
 /** Registers payments, once each: what was captured never changes afterwards. Thread-safe. */
 public final class Payments {
@@ -70,27 +69,8 @@ public final class Payments {
         /** The same payment was already registered. */
         record Same(StoredPayment payment) implements RegisterAnswer {}
 
-        /** The id is taken by a payment that differs. Nothing was changed. */
-        record Conflict(StoredPayment stored) implements RegisterAnswer {}
-
-        /** The provider's payment is registered already, as {@code paymentId}; null if by another caller. Nothing was stored. */
-        record RegisteredAs(@Nullable String paymentId) implements RegisterAnswer {
-
-            /** The explanation for the caller. */
-            public String message() {
-                if (paymentId == null) {
-                    return "provider_payment_id is registered by another caller; only its owner can refund a payment";
-                }
-                return "provider_payment_id is registered already, as payment_id " + paymentId
-                        + "; one payment has one balance: ask for refunds of that one";
-            }
-        }
-
-        /** The account, the provider's payment id or the currency is invalid; {@code fault} says why. Nothing was stored. */
-        record Malformed(PaymentRefusal code, String fault) implements RegisterAnswer {}
-
-        /** No provider of this name is configured here. Nothing was stored. */
-        record ProviderUnknown(String provider) implements RegisterAnswer {}
+        /** Nothing was stored or changed. {@code message} names the field and the fix, for the caller. */
+        record Refused(PaymentRefusal code, String message) implements RegisterAnswer {}
     }
 
     /** Stores the payment, or returns what is already stored under its id. Idempotent. */
@@ -98,23 +78,31 @@ public final class Payments {
         try {
             return transactions.write(sql -> insert(sql, payment));
         } catch (DuplicateKeyException taken) {
-            return find(payment.scope(), payment.paymentId())
-                    .map(stored -> stored.payment().equals(payment)
-                            ? new RegisterAnswer.Same(stored)
-                            : new RegisterAnswer.Conflict(stored))
-                    .orElseGet(() -> new RegisterAnswer.RegisteredAs(idOf(payment)));
+            StoredPayment stored = find(payment.scope(), payment.paymentId()).orElse(null);
+            if (stored != null && stored.payment().equals(payment)) {
+                return new RegisterAnswer.Same(stored);
+            }
+            return new RegisterAnswer.Refused(
+                    PaymentRefusal.PAYMENT_CONFLICT, stored == null ? registeredAlready(payment) : idTaken(stored.payment()));
         }
     }
 
-    /** Null if the payment belongs to another caller. */
-    private @Nullable String idOf(Payment payment) {
+    private static String idTaken(Payment stored) {
+        return "payment_id stands for another payment: " + stored.captured() + ", taken with "
+                + stored.at().provider() + " as " + stored.at().providerPaymentId();
+    }
+
+    /** Names the payment's other id only if the payment belongs to the same caller. */
+    private String registeredAlready(Payment payment) {
         return transactions
                 .read(sql -> sql.select(PAYMENTS.PAYMENT_ID)
                         .from(PAYMENTS)
                         .where(PAYMENTS.SCOPE.eq(payment.scope().value()))
                         .and(Balances.is(payment.at()))
                         .fetchOptional(PAYMENTS.PAYMENT_ID))
-                .orElse(null);
+                .map(id -> "provider_payment_id is registered already, as payment_id " + id
+                        + "; one payment has one balance: ask for refunds of that one")
+                .orElse("provider_payment_id is registered by another caller; only its owner can refund a payment");
     }
 
     /** The payment with its current balance; empty if this caller has no such payment. */

@@ -5,25 +5,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.ProviderOutcome;
-import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.PaymentRefusal;
-import dev.refundfence.refund.PaymentRequest;
-import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.rules.Decision;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.operations.BookAudit.BookDifference;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments.RegisterAnswer;
 import dev.refundfence.store.payment.Payments.StoredPayment;
-import dev.refundfence.store.payment.Registrations;
-import dev.refundfence.store.query.RefundQueries;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("service")
 class BookAuditTest {
@@ -111,7 +103,7 @@ class BookAuditTest {
         Payment payment = payment("pay-books", 10_000);
         assertThat(store.payments.register(payment)).isInstanceOf(RegisterAnswer.Registered.class);
         assertThat(store.payments.register(payment)).isInstanceOf(RegisterAnswer.Same.class);
-        assertThat(store.payments.register(payment("pay-books", 10_001))).isInstanceOf(RegisterAnswer.Conflict.class);
+        assertThat(store.payments.register(payment("pay-books", 10_001))).isInstanceOf(RegisterAnswer.Refused.class);
         StoredPayment stored =
                 store.payments.find(StoreFixture.SHOP, "pay-books").orElseThrow();
         assertThat(stored.payment()).isEqualTo(payment);
@@ -123,35 +115,6 @@ class BookAuditTest {
     void payment_of_nothing_or_with_a_malformed_id_is_refused() {
         assertThatThrownBy(() -> payment("pay-books", 0)).hasMessageContaining("captured_minor");
         assertThatThrownBy(() -> payment("pay books", 1)).hasMessageContaining("payment_id");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"XXX", "XTS", "XAU", "USN", "DEM", "HRK", "VEF"})
-    void new_payment_needs_a_currency_that_is_in_use(String currency) {
-        assertThat(register("pay-" + currency, currency))
-                .isInstanceOfSatisfying(
-                        RegisterAnswer.Malformed.class,
-                        refused -> assertThat(refused.code()).isEqualTo(PaymentRefusal.CURRENCY_INVALID));
-    }
-
-    @Test
-    void payment_whose_currency_was_withdrawn_later_can_still_be_refunded_and_read() {
-        String payment = store.payment(100, "HRK");
-        RefundRequest refund = StoreFixture.request("kuna", payment, new Money(50, "HRK"));
-
-        assertThat(register(payment, "HRK")).isInstanceOf(RegisterAnswer.Same.class);
-        assertThat(store.acceptances.accept(refund)).isInstanceOf(AcceptAnswer.Accepted.class);
-        assertThat(new RefundQueries(store.transactions).find(refund.key())).isNotNull();
-    }
-
-    private static RegisterAnswer register(String id, String currency) {
-        return new Registrations(
-                        store.payments, StoreFixture::account, (provider, payment) -> {}, (provider, captured) -> null)
-                .register(new PaymentRequest(
-                        StoreFixture.SHOP,
-                        id,
-                        new PaymentRequest.At("ledger", null, "debit-" + id),
-                        new Money(100, currency)));
     }
 
     private static Payment payment(String id, long minor) {

@@ -1,0 +1,57 @@
+package dev.refundfence.activity;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.PaymentRefusal;
+import dev.refundfence.refund.PaymentRequest;
+import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.payment.Payments.RegisterAnswer;
+import dev.refundfence.store.query.RefundQueries;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Tag("service")
+class RegistrationsTest {
+    @AutoClose
+    private static StoreFixture store;
+
+    @BeforeAll
+    static void open() {
+        store = StoreFixture.shared();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"XXX", "XTS", "XAU", "USN", "DEM", "HRK", "VEF"})
+    void new_payment_needs_a_currency_that_is_in_use(String currency) {
+        assertThat(register("pay-" + currency, currency))
+                .isInstanceOfSatisfying(
+                        RegisterAnswer.Refused.class,
+                        refused -> assertThat(refused.code()).isEqualTo(PaymentRefusal.CURRENCY_INVALID));
+    }
+
+    @Test
+    void payment_whose_currency_was_withdrawn_later_can_still_be_refunded_and_read() {
+        String payment = store.payment(100, "HRK");
+        RefundRequest refund = StoreFixture.request("kuna", payment, new Money(50, "HRK"));
+
+        assertThat(register(payment, "HRK")).isInstanceOf(RegisterAnswer.Same.class);
+        assertThat(store.acceptances.accept(refund)).isInstanceOf(AcceptAnswer.Accepted.class);
+        assertThat(new RefundQueries(store.transactions).find(refund.key())).isNotNull();
+    }
+
+    private static RegisterAnswer register(String id, String currency) {
+        return new Registrations(store.payments, new FakeProvider().alone())
+                .register(new PaymentRequest(
+                        StoreFixture.SHOP,
+                        id,
+                        new PaymentRequest.At("ledger", null, "debit-" + id),
+                        new Money(100, currency)));
+    }
+}
