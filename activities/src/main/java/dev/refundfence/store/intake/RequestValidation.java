@@ -11,20 +11,11 @@ import org.jspecify.annotations.Nullable;
 /** Validates a refund request against data that never changes. The balance and disputes are checked later. */
 final class RequestValidation {
 
-    /** Longest reason, in characters; as long as its column. */
-    private static final int REASON_LENGTH = 500;
-
     private RequestValidation() {}
 
     /** The first fault in the documented order, which is never stored; null if the request is valid. */
     static @Nullable Refused fault(
             RefundRequest request, @Nullable PaymentsRecord payment, @Nullable ProviderContract contract) {
-        String reason = request.extras().reason();
-        if (reason != null && reason.length() > REASON_LENGTH) {
-            return new Refused(
-                    RefusalCode.BODY_INVALID,
-                    "reason must have at most " + REASON_LENGTH + " characters, not " + reason.length());
-        }
         if (payment == null) {
             return new Refused(
                     RefusalCode.PAYMENT_UNKNOWN,

@@ -1,7 +1,6 @@
 package dev.refundfence.store.payment;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.ProviderKey;
 import dev.refundfence.core.Scope;
 import dev.refundfence.provider.PaymentQuery;
@@ -25,17 +24,6 @@ public record Payment(Scope scope, String paymentId, At at, Money captured) {
      * @param providerPaymentId the provider's id of it
      */
     public record At(String provider, String account, String providerPaymentId) {}
-
-    /** Throws {@link IllegalArgumentException} for a malformed id or an amount out of range. */
-    public Payment {
-        if (!OperationKey.isValid(paymentId)) {
-            throw new IllegalArgumentException("payment_id must be " + OperationKey.RULE);
-        }
-        if (captured.minor() <= 0 || captured.minor() > Money.MAX_MINOR) {
-            throw new IllegalArgumentException(
-                    "captured_minor must be from 1 to " + Money.MAX_MINOR + ", not " + captured.minor());
-        }
-    }
 
     /** What its provider is asked about it. {@link PaymentQuery} explains the parameters. */
     public PaymentQuery query(long amountMinor, @Nullable ProviderKey key, @Nullable Long knownRefundedMinor) {

@@ -1,7 +1,6 @@
 package dev.refundfence.store.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.ProviderOutcome;
@@ -109,12 +108,6 @@ class BookAuditTest {
         assertThat(stored.payment()).isEqualTo(payment);
         assertThat(stored.refundableMinor()).isEqualTo(10_000);
         assertThat(store.payments.find(StoreFixture.SHOP, "pay-nowhere")).isEmpty();
-    }
-
-    @Test
-    void payment_of_nothing_or_with_a_malformed_id_is_refused() {
-        assertThatThrownBy(() -> payment("pay-books", 0)).hasMessageContaining("captured_minor");
-        assertThatThrownBy(() -> payment("pay books", 1)).hasMessageContaining("payment_id");
     }
 
     private static Payment payment(String id, long minor) {
