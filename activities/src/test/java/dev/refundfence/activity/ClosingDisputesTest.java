@@ -8,7 +8,7 @@ import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.store.review.Proposal;
-import dev.refundfence.store.review.Proposal.Details;
+import dev.refundfence.store.review.ProposalDetails;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
 import dev.refundfence.store.review.Resolutions;
@@ -138,7 +138,7 @@ class ClosingDisputesTest extends ReadablePayment {
                 payment,
                 store.resolutions.standing(payment).version(),
                 Resolution.CLOSE_DISPUTE,
-                Details.ofDispute(disputeId, lostMinor),
+                ProposalDetails.ofDispute(disputeId, lostMinor),
                 new Proposal.Grounds("the dashboard", "decided there"),
                 "ann");
     }

@@ -10,6 +10,7 @@ import dev.refundfence.rules.Outflow;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.inbox.OutflowLookUps;
 import dev.refundfence.store.review.Proposal.Details;
+import dev.refundfence.store.review.ProposalDetails;
 import dev.refundfence.store.review.Resolution;
 import java.util.ArrayList;
 import java.util.List;
@@ -164,7 +165,7 @@ class HiddenChangesTest extends ReadablePayment {
         books.resolve(
                 job,
                 Resolution.ALREADY_PAID,
-                Details.ofOutflow(store.standing(job).suspects().getFirst().id()));
+                ProposalDetails.ofOutflow(store.standing(job).suspects().getFirst().id()));
         recordTransfer(50);
         acceptCases();
 
@@ -183,7 +184,7 @@ class HiddenChangesTest extends ReadablePayment {
         books.resolve(
                 first,
                 Resolution.ALREADY_PAID,
-                Details.ofOutflow(store.standing(first).suspects().getFirst().id()));
+                ProposalDetails.ofOutflow(store.standing(first).suspects().getFirst().id()));
         recordTransfer(50);
         acceptCases();
         long second = books.accept(2_950);
@@ -205,9 +206,9 @@ class HiddenChangesTest extends ReadablePayment {
         books.resolve(
                 first,
                 Resolution.ALREADY_PAID,
-                Details.ofOutflow(outside.getFirst().id()));
+                ProposalDetails.ofOutflow(outside.getFirst().id()));
 
-        outside.forEach(paid -> books.resolve(second, Resolution.ALREADY_PAID, Details.ofOutflow(paid.id())));
+        outside.forEach(paid -> books.resolve(second, Resolution.ALREADY_PAID, ProposalDetails.ofOutflow(paid.id())));
 
         assertThat(store.standing(second).cases())
                 .map(open -> open.reason().word())

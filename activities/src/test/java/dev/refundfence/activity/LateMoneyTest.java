@@ -12,6 +12,7 @@ import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.Proposal.Details;
+import dev.refundfence.store.review.ProposalDetails;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
 import dev.refundfence.store.review.Resolutions;
@@ -367,7 +368,7 @@ class LateMoneyTest extends ReadablePayment {
     private void closeAsAlreadyPaid(long job) {
         assertThat(turn(job)).isEqualTo("manual_review");
         long suspect = store.standing(job).suspects().getLast().id();
-        assertThat(books.resolve(job, Resolution.ALREADY_PAID, Details.ofOutflow(suspect)))
+        assertThat(books.resolve(job, Resolution.ALREADY_PAID, ProposalDetails.ofOutflow(suspect)))
                 .isInstanceOf(ResolutionAnswer.Applied.class);
     }
 

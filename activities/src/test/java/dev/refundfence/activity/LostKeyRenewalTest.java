@@ -325,7 +325,7 @@ class LostKeyRenewalTest {
     private void work() {
         String accountName = account.gateway().account();
         var claims =
-                new Claims(store.transactions, new Claims.Holder("worker", Duration.ofHours(1)), any -> accountName);
+                new Claims(store.transactions, new Claims.Holder("worker", any -> Duration.ofHours(1)), any -> accountName);
         var call = new ProviderCall(
                 new FencedCalls(store.transactions, any -> contract(), any -> accountName, StoreFixture.BEGIN_WITHIN),
                 new Providers(Map.of(LEDGER, account.gateway())),

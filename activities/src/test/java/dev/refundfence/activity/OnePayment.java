@@ -57,7 +57,7 @@ final class OnePayment {
         transactions = store.transactions;
         Providers providers = new Providers(Map.of(LEDGER, provider));
         inbox = new EvidenceInbox(transactions);
-        claims = new Claims(transactions, new Claims.Holder("worker-1", Duration.ofHours(1)), any -> name);
+        claims = new Claims(transactions, new Claims.Holder("worker-1", any -> Duration.ofHours(1)), any -> name);
         FencedCalls calls =
                 new FencedCalls(transactions, any -> provider.contract(), any -> name, StoreFixture.BEGIN_WITHIN);
         call = new ProviderCall(calls, providers, new ProviderControls(transactions), inbox, () -> 0);

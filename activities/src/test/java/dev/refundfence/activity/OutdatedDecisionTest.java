@@ -11,6 +11,7 @@ import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.review.Proposal.Details;
+import dev.refundfence.store.review.ProposalDetails;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
 import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
@@ -64,7 +65,7 @@ class OutdatedDecisionTest extends ReadablePayment {
         refusal = null;
         turn(books.accept(3_000));
         long outflow = store.standing(first).suspects().getLast().id();
-        books.resolve(first, Resolution.ALREADY_PAID, Details.ofOutflow(outflow));
+        books.resolve(first, Resolution.ALREADY_PAID, ProposalDetails.ofOutflow(outflow));
         provider.refunds.getLast().status = Status.FAILED;
         books.tell(provider.event(provider.refunds.getLast(), DashboardProvider.Form.FULL));
         books.lookUp();

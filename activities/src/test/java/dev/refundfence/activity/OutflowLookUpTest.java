@@ -18,7 +18,7 @@ import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.Together;
 import dev.refundfence.store.inbox.OutflowLookUps;
 import dev.refundfence.store.job.Lane;
-import dev.refundfence.store.review.Proposal;
+import dev.refundfence.store.review.ProposalDetails;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ReviewFixture;
 import java.time.Duration;
@@ -312,7 +312,7 @@ class OutflowLookUpTest {
     void a_file_changes_no_amount_that_two_operators_have_confirmed() {
         Refund refund = byHand(1_000);
         var desk = new ReviewFixture(store);
-        var outflow = Proposal.Details.ofOutflow(store.rows.outflow(refund.id).getId());
+        var outflow = ProposalDetails.ofOutflow(store.rows.outflow(refund.id).getId());
         desk.apply(desk.proposal(provider.name, Resolution.CONFIRM_OUTFLOW, outflow));
 
         books.importLine(line(refund, provider.name, 3_000));

@@ -12,6 +12,7 @@ import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.review.Proposal.Details;
+import dev.refundfence.store.review.ProposalDetails;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
 import java.util.List;
@@ -187,7 +188,7 @@ class PaidByHandTest extends ReadablePayment {
         books.resolve(
                 first,
                 Resolution.ALREADY_PAID,
-                Details.ofOutflow(store.standing(first).suspects().getFirst().id()));
+                ProposalDetails.ofOutflow(store.standing(first).suspects().getFirst().id()));
 
         assertThat(books.cases()).contains("not_paid_after_all");
     }
@@ -348,7 +349,7 @@ class PaidByHandTest extends ReadablePayment {
         books.resolve(
                 job,
                 Resolution.ALREADY_PAID,
-                Details.ofOutflow(store.standing(job).suspects().stream()
+                ProposalDetails.ofOutflow(store.standing(job).suspects().stream()
                         .mapToLong(PaymentBooks.Entry::id)
                         .max()
                         .orElseThrow()));

@@ -20,6 +20,7 @@ import dev.refundfence.rules.Outflow;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.Proposal.Details;
+import dev.refundfence.store.review.ProposalDetails;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
 import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
@@ -220,7 +221,7 @@ abstract class ReadablePayment {
                 .id();
         var grounds = new Proposal.Grounds("the dashboard", "seen there");
         return store.decide(
-                new Proposal(payment, standing.version(), resolution, Details.ofOutflow(id), grounds, "ann"));
+                new Proposal(payment, standing.version(), resolution, ProposalDetails.ofOutflow(id), grounds, "ann"));
     }
 
     void recordTransfer(long minor) {
@@ -251,7 +252,7 @@ abstract class ReadablePayment {
                     payment,
                     store.resolutions.standing(payment).version(),
                     Resolution.ACCEPT_DIFFERENCE,
-                    Details.ofCase(open.id()),
+                    ProposalDetails.ofCase(open.id()),
                     new Proposal.Grounds("the ticket", "close enough"),
                     "ann"));
         }

@@ -12,6 +12,7 @@ import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.store.review.Proposal.Details;
+import dev.refundfence.store.review.ProposalDetails;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
 import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
@@ -102,7 +103,7 @@ class SameDebtTest extends ReadablePayment {
         long suspect = store.standing(job).suspects().getFirst().id();
 
         assertThat(books.resolutions.propose(
-                        store.proposal(job, Resolution.ALREADY_PAID, Details.ofOutflow(suspect)),
+                        store.proposal(job, Resolution.ALREADY_PAID, ProposalDetails.ofOutflow(suspect)),
                         Resolutions.Manner.SINGLY))
                 .isInstanceOf(ResolutionAnswer.Refused.class);
         books.lookUp();
@@ -157,7 +158,7 @@ class SameDebtTest extends ReadablePayment {
         books.resolve(
                 job,
                 Resolution.ALREADY_PAID,
-                Details.ofOutflow(store.standing(job).suspects().getFirst().id()));
+                ProposalDetails.ofOutflow(store.standing(job).suspects().getFirst().id()));
 
         assertThat(books.cases()).containsExactly("not_paid_after_all");
     }
@@ -169,7 +170,7 @@ class SameDebtTest extends ReadablePayment {
         books.resolve(
                 job,
                 Resolution.ALREADY_PAID,
-                Details.ofOutflow(store.standing(job).suspects().getFirst().id()));
+                ProposalDetails.ofOutflow(store.standing(job).suspects().getFirst().id()));
         var late = provider.make(store.rows.job(job).getProviderKey(), 3_000);
         books.tell(provider.event(late, DashboardProvider.Form.FULL));
         books.lookUp();
@@ -202,7 +203,7 @@ class SameDebtTest extends ReadablePayment {
                 .findAny()
                 .orElseThrow()
                 .id();
-        books.resolve(job, Resolution.ALREADY_PAID, Details.ofOutflow(byHand));
+        books.resolve(job, Resolution.ALREADY_PAID, ProposalDetails.ofOutflow(byHand));
 
         assertThat(books.cases()).containsExactly("paid_twice");
     }
@@ -212,7 +213,7 @@ class SameDebtTest extends ReadablePayment {
         List<Long> jobs = List.of(failed(), failed());
         refundInDashboard();
         long payout = store.standing(jobs.getFirst()).suspects().getFirst().id();
-        jobs.forEach(job -> books.resolve(job, Resolution.ALREADY_PAID, Details.ofOutflow(payout)));
+        jobs.forEach(job -> books.resolve(job, Resolution.ALREADY_PAID, ProposalDetails.ofOutflow(payout)));
         assertThat(books.cases()).containsExactly("not_paid_after_all", "not_paid_after_all");
 
         acceptCases();
@@ -304,7 +305,7 @@ class SameDebtTest extends ReadablePayment {
         assertThat(List.of(turn(first), turn(second))).containsOnly("manual_review");
         long outflow = store.standing(first).suspects().getFirst().id();
 
-        books.resolve(first, Resolution.ALREADY_PAID, Details.ofOutflow(outflow));
+        books.resolve(first, Resolution.ALREADY_PAID, ProposalDetails.ofOutflow(outflow));
         books.resolve(second, Resolution.CONFIRM_SUCCEEDED, Details.booking(provider.refunds.getFirst().id, null));
 
         assertThat(books.cases()).containsExactly("not_paid_after_all");
@@ -355,7 +356,7 @@ class SameDebtTest extends ReadablePayment {
                 job,
                 resolution,
                 resolution == Resolution.ALREADY_PAID
-                        ? Details.ofOutflow(suspect.id())
+                        ? ProposalDetails.ofOutflow(suspect.id())
                         : Details.booking(suspect.reference(), null));
         provider.refunds.getFirst().status = Status.FAILED;
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.store.review.Proposal.Details;
+import dev.refundfence.store.review.ProposalDetails;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,7 +24,7 @@ class TooSmallPayoutTest extends ReadablePayment {
         books.resolve(
                 job,
                 Resolution.ALREADY_PAID,
-                Details.ofOutflow(store.standing(job).suspects().getLast().id()));
+                ProposalDetails.ofOutflow(store.standing(job).suspects().getLast().id()));
         assertThat(books.cases()).containsExactly("not_paid_after_all");
     }
 
@@ -58,7 +59,7 @@ class TooSmallPayoutTest extends ReadablePayment {
         acceptCases();
 
         long rest = store.standing(other).suspects().getLast().id();
-        assertThat(books.resolve(other, Resolution.ALREADY_PAID, Details.ofOutflow(rest)))
+        assertThat(books.resolve(other, Resolution.ALREADY_PAID, ProposalDetails.ofOutflow(rest)))
                 .isInstanceOf(ResolutionAnswer.Applied.class);
 
         assertThat(books.cases()).contains("not_paid_after_all");

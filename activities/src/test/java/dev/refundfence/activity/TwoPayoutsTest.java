@@ -14,6 +14,7 @@ import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.review.Proposal.Details;
+import dev.refundfence.store.review.ProposalDetails;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
 import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
@@ -306,7 +307,7 @@ class TwoPayoutsTest extends ReadablePayment {
     }
 
     private Details suspect(long job, Predicate<PaymentBooks.Entry> which) {
-        return Details.ofOutflow(store.standing(job).suspects().stream()
+        return ProposalDetails.ofOutflow(store.standing(job).suspects().stream()
                 .filter(which)
                 .mapToLong(PaymentBooks.Entry::id)
                 .findAny()

@@ -22,7 +22,7 @@ class UndecidedBalanceTest {
     private final DashboardProvider provider = new DashboardProvider("undecided");
     private final OnePayment books = new OnePayment(store, provider).register();
     private final DashboardProvider.Refund reported = provider.make(null, 3_000);
-    private final RefundIntake intake = new RefundIntake(store.transactions, name -> StoreFixture.CONTRACT);
+    private final RefundIntake intake = StoreFixture.intake(store.transactions, name -> StoreFixture.CONTRACT);
     private final RefundRequest whole =
             StoreFixture.request(books.balance().payment().paymentId(), 10_000);
 

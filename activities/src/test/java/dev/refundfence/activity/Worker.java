@@ -11,7 +11,6 @@ import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.intake.Cancellations;
-import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
@@ -37,7 +36,7 @@ final class Worker {
         Transactions transactions = new Transactions(database, news::add);
         FencedCalls calls =
                 new FencedCalls(transactions, StoreFixture::contract, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
-        claims = new Claims(transactions, new Claims.Holder("worker-1", Duration.ofSeconds(30)), StoreFixture::account);
+        claims = new Claims(transactions, new Claims.Holder("worker-1", any -> Duration.ofSeconds(30)), StoreFixture::account);
         PermitBalances balances = new PermitBalances();
         call = new ProviderCall(
                 calls,
@@ -47,7 +46,7 @@ final class Worker {
                 nanos::get);
         OrderSteps orders = new OrderSteps(
                 new OrderVerifier(Map.of(), true),
-                new RefundIntake(transactions, StoreFixture::contract),
+                StoreFixture.intake(transactions, StoreFixture::contract),
                 new Cancellations(transactions));
         activities = new RefundActivitiesImpl(
                 orders,

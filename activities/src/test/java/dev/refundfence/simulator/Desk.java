@@ -10,11 +10,13 @@ import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.simulator.Truth.Request;
+import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl;
 import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.review.Proposal;
+import dev.refundfence.store.review.ProposalDetails;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
 import dev.refundfence.store.review.Resolutions;
@@ -42,8 +44,7 @@ final class Desk {
     static final String FIRST = "ann";
     static final String SECOND = "bob";
 
-    private static final Staff STAFF = new Staff(
-            Map.of(FIRST, Set.of(Staff.Role.REVIEWER), SECOND, Set.of(Staff.Role.APPROVER)), Product.THRESHOLDS);
+    private static final Staff STAFF = StoreFixture.staff(Map.of(FIRST, Set.of(Staff.Role.REVIEWER), SECOND, Set.of(Staff.Role.APPROVER)), Product.THRESHOLDS);
 
     /** What the reason of a case tells the person who reads it. */
     enum Topic {
@@ -314,10 +315,10 @@ final class Desk {
         product.tick();
         Proposal.Details details = switch (command.verb()) {
             case BOOK, RECORD_TRANSFER -> Proposal.Details.booking(command.id(), command.number());
-            case ALREADY_PAID, CONFIRM, DISMISS -> Proposal.Details.ofOutflow(command.number());
-            case ACCEPT -> Proposal.Details.ofCase(command.number());
+            case ALREADY_PAID, CONFIRM, DISMISS -> ProposalDetails.ofOutflow(command.number());
+            case ACCEPT -> ProposalDetails.ofCase(command.number());
             case CLOSE_DISPUTE ->
-                Proposal.Details.ofDispute(command.id(), command.number() == 0 ? null : command.number());
+                ProposalDetails.ofDispute(command.id(), command.number() == 0 ? null : command.number());
             default -> Proposal.Details.NONE;
         };
         Proposal proposal = new Proposal(

@@ -23,7 +23,6 @@ import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.inbox.OutflowLookUps;
 import dev.refundfence.store.intake.DailyLimits;
-import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
@@ -33,6 +32,7 @@ import dev.refundfence.store.job.Waits;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.review.Proposal;
+import dev.refundfence.store.review.ProposalDetails;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
 import dev.refundfence.store.review.Resolutions;
@@ -77,7 +77,7 @@ final class Till {
         providers = new Providers(Map.of(account.name, line));
         var inbox = new EvidenceInbox(transactions);
         Duration lease = providers.lease(account.name, Duration.ZERO);
-        claims = new Claims(transactions, new Claims.Holder("worker", lease), any -> line.account());
+        claims = new Claims(transactions, new Claims.Holder("worker", any -> lease), any -> line.account());
         var calls = new FencedCalls(transactions, any -> line.contract(), any -> line.account(), Duration.ofSeconds(5));
         call = new ProviderCall(calls, providers, new ProviderControls(transactions), inbox, () -> 0);
         writes = new FencedWrites(transactions, "worker", any -> line.contract());
@@ -109,7 +109,7 @@ final class Till {
 
     void ask(String name, long whole) {
         tick();
-        new RefundIntake(transactions, any -> line.contract())
+        StoreFixture.intake(transactions, any -> line.contract())
                 .accept(StoreFixture.request(name, PAYMENT, dollars(whole)));
     }
 
@@ -202,7 +202,7 @@ final class Till {
                 switch (resolution) {
                     case CONFIRM_SUCCEEDED -> Proposal.Details.booking(likelyId(name), null);
                     case ALREADY_PAID ->
-                        Proposal.Details.ofOutflow(resolutions
+                        ProposalDetails.ofOutflow(resolutions
                                 .standing(subject)
                                 .suspects()
                                 .getFirst()

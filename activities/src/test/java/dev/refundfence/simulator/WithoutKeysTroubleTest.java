@@ -15,7 +15,6 @@ import dev.refundfence.standin.StandInEcPay;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.Witnesses;
 import dev.refundfence.store.inbox.EvidenceInbox;
-import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.job.LockOuts;
 import dev.refundfence.store.payment.LockedOutflow;
 import dev.refundfence.store.payment.Origin;
@@ -89,7 +88,7 @@ class WithoutKeysTroubleTest extends OnePaymentWithoutKeys {
         String read = account.capture(1_000);
         String mixed = refunded.substring(0, refunded.lastIndexOf('/')) + read.substring(read.lastIndexOf('/'));
         till.register("mixed", mixed, new Money(100_000, "TWD"));
-        new RefundIntake(till.transactions, any -> till.line.contract())
+        StoreFixture.intake(till.transactions, any -> till.line.contract())
                 .accept(StoreFixture.request("a", "mixed", new Money(30_000, "TWD")));
 
         till.pass(ofHours(3));

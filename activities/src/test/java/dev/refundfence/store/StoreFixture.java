@@ -70,6 +70,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jooq.DSLContext;
 
 /** A migrated schema, the store over it as the application's user, and shortcuts that bring refunds into a state. */
@@ -92,7 +94,7 @@ public final class StoreFixture implements AutoCloseable {
 
     /** Each may decide 50.00 EUR alone. */
     public static final Staff STAFF =
-            new Staff(Map.of("ann", BOTH_ROLES, "bob", BOTH_ROLES, "cleo", BOTH_ROLES), Map.of("EUR", 5_000L));
+            staff(Map.of("ann", BOTH_ROLES, "bob", BOTH_ROLES, "cleo", BOTH_ROLES), Map.of("EUR", 5_000L));
 
     static final int CONNECTIONS = 24;
 
@@ -123,7 +125,7 @@ public final class StoreFixture implements AutoCloseable {
         rows = new Rows(transactions);
         payments = new Payments(transactions);
         disputes = new DisputeInbox(transactions);
-        acceptances = new RefundIntake(transactions, StoreFixture::contract);
+        acceptances = intake(transactions, StoreFixture::contract);
         claims = claims(Duration.ofSeconds(30));
         calls = new FencedCalls(transactions, StoreFixture::contract, StoreFixture::account, BEGIN_WITHIN);
         writes = new FencedWrites(transactions, "worker-1", StoreFixture::contract);
@@ -157,6 +159,30 @@ public final class StoreFixture implements AutoCloseable {
     /** The same tables through that proxy, with a single connection, so that the cut hits the operation under test. */
     public StoreFixture over(MysqlLine line) {
         return new StoreFixture(server, access, Databases.pool(line.through(login()), "line", 1));
+    }
+
+    /** Queues every refund. Without daily limits, and without approvals of callers' refunds. */
+    public static RefundIntake intake(Transactions transactions, Function<String, ProviderContract> contracts) {
+        return intake(transactions, contracts, new DailyLimits(Map.of()), Map.of());
+    }
+
+    /** Queues every refund. */
+    public static RefundIntake intake(
+            Transactions transactions,
+            Function<String, ProviderContract> contracts,
+            DailyLimits limits,
+            Map<String, Long> approvalAbove) {
+        return new RefundIntake(transactions, contracts, limits, approvalAbove, null, request -> {});
+    }
+
+    /** With fixed roles, by the name in any case. */
+    public static Staff staff(Map<String, Set<Staff.Role>> roles, Map<String, Long> aloneUpTo) {
+        return new Staff(
+                name -> roles.entrySet().stream()
+                        .filter(entry -> entry.getKey().equalsIgnoreCase(name))
+                        .flatMap(entry -> entry.getValue().stream())
+                        .collect(Collectors.toSet()),
+                aloneUpTo);
     }
 
     public static ProviderContract contract(String provider) {
@@ -195,7 +221,7 @@ public final class StoreFixture implements AutoCloseable {
     }
 
     public Claims claims(Duration lease) {
-        return new Claims(transactions, new Claims.Holder("worker-1", lease), StoreFixture::account);
+        return new Claims(transactions, new Claims.Holder("worker-1", any -> lease), StoreFixture::account);
     }
 
     /** For the ledger, with a time-out that no slow machine outlasts. */

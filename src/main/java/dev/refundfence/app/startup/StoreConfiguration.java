@@ -133,8 +133,7 @@ class StoreConfiguration {
                         transactions,
                         contracts(providers),
                         limits,
-                        properties.approval().above())
-                .startingAtOnce(admissions, dispatcher::startAtOnce);
+                        properties.approval().above(), admissions, dispatcher::startAtOnce);
     }
 
     @Bean

@@ -20,11 +20,11 @@ import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.rules.CallResult;
+import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.inbox.OutflowLookUps;
-import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.job.Admissions;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedCalls;
@@ -53,7 +53,7 @@ public final class RefundScene {
 
     private static final AtomicInteger NUMBER = new AtomicInteger();
 
-    private static final Claims.Holder HOLDER = new Claims.Holder("worker-1", Duration.ofSeconds(30));
+    private static final Claims.Holder HOLDER = new Claims.Holder("worker-1", any -> Duration.ofSeconds(30));
 
     private static final HikariDataSource POOL = Databases.pool(SharedTables.LOGIN, "metrics", 2);
 
@@ -95,7 +95,7 @@ public final class RefundScene {
     }
 
     AcceptAnswer ask(String name, String payment, long minor) {
-        return new RefundIntake(transactions, provider -> LedgerContract.USUAL)
+        return StoreFixture.intake(transactions, provider -> LedgerContract.USUAL)
                 .accept(new RefundRequest(
                         new RefundKey(SHOP, new OperationKey(name)),
                         payment,

@@ -14,6 +14,7 @@ import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.sql.SeenNonces;
+import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.DatabaseLogin;
 import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.MetricEvent;
@@ -105,7 +106,7 @@ final class IntakeFixture implements AutoCloseable {
                 beans,
                 Registrations.class,
                 () -> new Registrations(payments, new Providers(Map.of("ledger", ledger()))));
-        put(beans, RefundIntake.class, () -> new RefundIntake(transactions, name -> LedgerContract.USUAL));
+        put(beans, RefundIntake.class, () -> StoreFixture.intake(transactions, name -> LedgerContract.USUAL));
         put(beans, Cancellations.class, () -> new Cancellations(transactions));
         put(beans, Bulkhead.class, () -> new Bulkhead(Duration.ofSeconds(2)));
         put(beans, DisputeInbox.class, () -> new DisputeInbox(transactions));

@@ -6,6 +6,7 @@ import dev.refundfence.app.operator.RefundRequestService;
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.reviews.Caller.Response;
 import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.review.ResolutionAnswer;
@@ -110,7 +111,7 @@ class ApprovalsApiTest {
                 fixture.bean(Transactions.class),
                 ReviewApiFixture::contract,
                 query -> PaymentRead.NONE,
-                new Staff(Map.of(author, Set.of(Staff.Role.REVIEWER)), Map.of()),
+                StoreFixture.staff(Map.of(author, Set.of(Staff.Role.REVIEWER)), Map.of()),
                 new DailyLimits(Map.of()));
         var body = new ResolutionBody(
                 "confirm_nothing_moved", fixture.as("bob").version(key), "e", "r", null, null, null, null, null, null);

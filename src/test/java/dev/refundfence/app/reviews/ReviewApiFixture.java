@@ -32,6 +32,7 @@ import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.LoginFile;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.store.InMemoryRegistry;
+import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.DatabaseLogin;
 import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Schema;
@@ -92,8 +93,7 @@ final class ReviewApiFixture implements AutoCloseable {
                     Map.of("secret", SECRET)));
     private static final ProviderContract CONTRACT = LEDGER.contract();
     private static final Set<Staff.Role> BOTH_ROLES = Set.of(Staff.Role.values());
-    private static final Staff STAFF = new Staff(
-            Map.of("ann", BOTH_ROLES, "Bob", BOTH_ROLES, "rita", Set.of(Staff.Role.REVIEWER)), Map.of("TWD", 1000L));
+    private static final Staff STAFF = StoreFixture.staff(Map.of("ann", BOTH_ROLES, "Bob", BOTH_ROLES, "rita", Set.of(Staff.Role.REVIEWER)), Map.of("TWD", 1000L));
     private static ReviewApiFixture shared;
 
     final SchemaAccess access = DatabaseServer.shared().freshSchema();
@@ -148,7 +148,7 @@ final class ReviewApiFixture implements AutoCloseable {
 
                     beans.registerBean(PaymentQueries.class, () -> new PaymentQueries(transactions));
                     beans.registerBean(
-                            RefundIntake.class, () -> new RefundIntake(transactions, ReviewApiFixture::contract));
+                            RefundIntake.class, () -> StoreFixture.intake(transactions, ReviewApiFixture::contract));
                     beans.registerBean(RefundQueries.class, () -> refunds);
                     beans.registerBean(
                             Resolutions.class,
@@ -261,7 +261,7 @@ final class ReviewApiFixture implements AutoCloseable {
     String inReview(long minor, String currency) {
         String name = payment(minor, currency);
         AcceptAnswer.Accepted accepted =
-                (AcceptAnswer.Accepted) new RefundIntake(transactions, ReviewApiFixture::contract)
+                (AcceptAnswer.Accepted) StoreFixture.intake(transactions, ReviewApiFixture::contract)
                         .accept(new RefundRequest(
                                 new RefundKey(SHOP, new OperationKey(name)),
                                 "pay-" + name,
@@ -317,7 +317,7 @@ final class ReviewApiFixture implements AutoCloseable {
                 .param(jobId)
                 .query(String.class)
                 .single());
-        Fence fence = new Claims(transactions, new Claims.Holder("w", lease), provider -> "default")
+        Fence fence = new Claims(transactions, new Claims.Holder("w", any -> lease), provider -> "default")
                 .claim(new RefundKey(SHOP, key), UUID.randomUUID())
                 .fence();
         new FencedCalls(transactions, ReviewApiFixture::contract, provider -> "default", lease)

@@ -10,10 +10,10 @@ import dev.refundfence.activity.RefundActivitiesImpl;
 import dev.refundfence.app.metrics.RefundScene;
 import dev.refundfence.provider.ledger.LedgerContract;
 import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.intake.Cancellations;
-import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
@@ -53,7 +53,7 @@ class WorkersTest {
     private final Transactions transactions = scene.transactions;
     private final String queue = UUID.randomUUID().toString();
     private final Claims claims =
-            new Claims(transactions, new Claims.Holder("last", Duration.ofMinutes(5)), provider -> "default");
+            new Claims(transactions, new Claims.Holder("last", any -> Duration.ofMinutes(5)), provider -> "default");
     // It needs no provider, because a claim whose task was lost is too old to begin its call.
     private final ProviderCall calls = new ProviderCall(
             new FencedCalls(
@@ -143,7 +143,7 @@ class WorkersTest {
         return new RefundActivitiesImpl(
                 new OrderSteps(
                         new OrderVerifier(Map.of(), false),
-                        new RefundIntake(transactions, provider -> LedgerContract.USUAL),
+                        StoreFixture.intake(transactions, provider -> LedgerContract.USUAL),
                         new Cancellations(transactions)),
                 claims,
                 scene.admissions,

@@ -12,10 +12,10 @@ import dev.refundfence.http.webhook.Relay;
 import dev.refundfence.http.webhook.WebhookSender;
 import dev.refundfence.provider.ledger.LedgerContract;
 import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.intake.Cancellations;
-import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.outbox.Outbox;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments;
@@ -49,7 +49,7 @@ final class OutboxScene implements AutoCloseable {
                 .register(new Payment(
                         SHOP, "pay-" + key, new Payment.At("ledger", "default", "w/" + key), new Money(1500, "TWD")));
         RefundKey refund = new RefundKey(SHOP, new OperationKey(key));
-        new RefundIntake(transactions, provider -> LedgerContract.USUAL)
+        StoreFixture.intake(transactions, provider -> LedgerContract.USUAL)
                 .accept(new RefundRequest(
                         refund,
                         "pay-" + key,

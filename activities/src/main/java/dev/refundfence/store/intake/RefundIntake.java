@@ -65,47 +65,32 @@ public final class RefundIntake {
     private final @Nullable Admissions admissions;
     private final Consumer<RefundRequest> start;
 
-    /** Without daily limits, and without approvals of callers' refunds. */
-    public RefundIntake(Transactions transactions, Function<String, @Nullable ProviderContract> contracts) {
-        this(transactions, contracts, new DailyLimits(Map.of()), Map.of());
-    }
-
     /**
      * {@code contracts}: the contract of a provider by its name; null for one that is not configured here.
      *
      * @param approvalAbove how many minor units of one payment may be refunded without an approval, by upper-case currency. If it is
      *     empty there is no limit; otherwise the limit of an unlisted currency is zero
+     * @param admissions lets a new refund pass the queue if nothing waits; null if every refund is to be queued
+     * @param start starts the workflow of a refund that has passed the queue, after the commit; must not block
      */
     public RefundIntake(
             Transactions transactions,
             Function<String, @Nullable ProviderContract> contracts,
             DailyLimits limits,
-            Map<String, Long> approvalAbove) {
+            Map<String, Long> approvalAbove,
+            @Nullable Admissions admissions,
+            Consumer<RefundRequest> start) {
         this.approvalAbove = Map.copyOf(approvalAbove);
         this.transactions = transactions;
         this.limits = limits;
         this.contracts = contracts;
-        this.admissions = null;
-        this.start = request -> {};
-    }
-
-    private RefundIntake(RefundIntake other, @Nullable Admissions admissions, Consumer<RefundRequest> start) {
-        this.approvalAbove = other.approvalAbove;
-        this.transactions = other.transactions;
-        this.limits = other.limits;
-        this.contracts = other.contracts;
         this.admissions = admissions;
         this.start = start;
     }
 
-    /** A copy that lets a new refund pass the queue if nothing waits. {@code start} starts its workflow after the commit, and must not block. */
-    public RefundIntake startingAtOnce(Admissions admissions, Consumer<RefundRequest> start) {
-        return new RefundIntake(this, admissions, start);
-    }
-
     /** A copy for a refund's own workflow, which needs no start. */
     public RefundIntake inItsWorkflow() {
-        return new RefundIntake(this, admissions, request -> {});
+        return new RefundIntake(transactions, contracts, limits, approvalAbove, admissions, request -> {});
     }
 
     /**

@@ -44,13 +44,7 @@ public final class Claims {
      * @param worker its name in the history; at most 128 characters
      * @param leases by provider, how long no other claim can take a refund over, by the database's clock
      */
-    public record Holder(String worker, Function<String, Duration> leases) {
-
-        /** With the same lease for all providers. */
-        public Holder(String worker, Duration lease) {
-            this(worker, provider -> lease);
-        }
-    }
+    public record Holder(String worker, Function<String, Duration> leases) {}
 
     /** {@code accounts}: the merchant account that this process is configured for, by provider; null where it has none. */
     public Claims(Transactions transactions, Holder holder, Function<String, @Nullable String> accounts) {

@@ -69,22 +69,9 @@ public record Proposal(
 
         public static final Details NONE = new Details(null, null, null, null, null, null);
 
-        /** {@code lostMinor}: what the dispute took, in the payment's currency; null if it was won. */
-        public static Details ofDispute(String id, @Nullable Long lostMinor) {
-            return new Details(null, lostMinor, null, null, null, id);
-        }
-
         /** For {@code confirm_succeeded} in the ordered currency. */
         public static Details booking(String providerRefundId, @Nullable Long movedMinor) {
             return new Details(providerRefundId, movedMinor, null, null, null, null);
-        }
-
-        public static Details ofOutflow(long id) {
-            return new Details(null, null, null, id, null, null);
-        }
-
-        public static Details ofCase(long id) {
-            return new Details(null, null, null, null, id, null);
         }
 
         Money moved(Money ordered) {

@@ -30,16 +30,6 @@ public record Staff(Function<String, Set<Role>> roles, Map<String, Long> aloneUp
                         entry -> entry.getKey().toUpperCase(Locale.ROOT), Map.Entry::getValue, Math::min));
     }
 
-    /** With fixed roles, by the name in any case. */
-    public Staff(Map<String, Set<Role>> roles, Map<String, Long> aloneUpTo) {
-        this(
-                name -> roles.entrySet().stream()
-                        .filter(entry -> entry.getKey().equalsIgnoreCase(name))
-                        .flatMap(entry -> entry.getValue().stream())
-                        .collect(Collectors.toSet()),
-                aloneUpTo);
-    }
-
     public boolean has(String operator, Role role) {
         return roles.apply(operator.toLowerCase(Locale.ROOT)).contains(role);
     }

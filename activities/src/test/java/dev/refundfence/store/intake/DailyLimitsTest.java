@@ -28,7 +28,7 @@ class DailyLimitsTest {
     private String ask(RefundRequest request) {
         DailyLimits limits = new DailyLimits(Map.of("shop", Map.of("EUR", 1000L)));
         AcceptAnswer answer =
-                new RefundIntake(store.transactions, StoreFixture::contract, limits, Map.of()).accept(request);
+                StoreFixture.intake(store.transactions, StoreFixture::contract, limits, Map.of()).accept(request);
         return answer instanceof AcceptAnswer.Refused refused
                 ? refused.code().word()
                 : answer.getClass().getSimpleName();

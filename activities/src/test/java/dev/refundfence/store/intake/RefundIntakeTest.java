@@ -137,7 +137,7 @@ class RefundIntakeTest {
     @Test
     void part_of_a_payment_is_refused_where_the_provider_promises_no_partial_refunds() {
         Terms wholeOnly = new Terms(false, false, Map.of());
-        RefundIntake strict = new RefundIntake(store.transactions, provider -> StoreFixture.CONTRACT.with(wholeOnly));
+        RefundIntake strict = StoreFixture.intake(store.transactions, provider -> StoreFixture.CONTRACT.with(wholeOnly));
         String payment = store.payment(10_000, "EUR");
         Refused part = (Refused) strict.accept(StoreFixture.request("k-part", payment, eur(9_999)));
         assertThat(part.code()).isEqualTo(RefusalCode.AMOUNT_INVALID);
@@ -207,7 +207,7 @@ class RefundIntakeTest {
 
     @Test
     void provider_that_is_not_configured_here_is_named_and_refuses_nothing_for_ever() {
-        RefundIntake elsewhere = new RefundIntake(store.transactions, provider -> null);
+        RefundIntake elsewhere = StoreFixture.intake(store.transactions, provider -> null);
         RefundRequest request = StoreFixture.request(store.payment(), 1_500);
         assertThat(elsewhere.accept(request)).isInstanceOfSatisfying(Refused.class, refused -> {
             assertThat(refused.code()).isEqualTo(RefusalCode.PROVIDER_UNKNOWN);

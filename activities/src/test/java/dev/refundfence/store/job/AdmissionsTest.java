@@ -29,6 +29,7 @@ import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.payment.Payment;
 import java.time.Duration;
@@ -39,6 +40,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -345,7 +347,7 @@ class AdmissionsTest {
     @Test
     void a_new_refund_starts_at_once_only_while_nothing_waits() {
         List<RefundRequest> started = new ArrayList<>();
-        RefundIntake intake = store.acceptances.startingAtOnce(admissions, started::add);
+        RefundIntake intake = startingAtOnce(started::add);
         RefundRequest first = StoreFixture.request(store.payment(), 1_500);
         admissions.admitDueWork();
 
@@ -361,9 +363,14 @@ class AdmissionsTest {
         assertThat(started).containsExactly(first);
     }
 
+    private RefundIntake startingAtOnce(Consumer<RefundRequest> start) {
+        return new RefundIntake(
+                store.transactions, StoreFixture::contract, new DailyLimits(Map.of()), Map.of(), admissions, start);
+    }
+
     @Test
     void repeated_requests_use_none_of_the_limit() {
-        RefundIntake intake = store.acceptances.startingAtOnce(admissions, request -> {});
+        RefundIntake intake = startingAtOnce(request -> {});
         RefundRequest request = StoreFixture.request(store.payment(), 1_500);
         admissions.admitDueWork();
         intake.accept(request);

@@ -126,7 +126,7 @@ class ClaimsTest {
     @Test
     void account_of_another_process_is_paused_for_sends_and_look_ups() {
         Claims other = new Claims(
-                store.transactions, new Claims.Holder("worker-2", Duration.ofSeconds(30)), provider -> "acct_other");
+                store.transactions, new Claims.Holder("worker-2", any -> Duration.ofSeconds(30)), provider -> "acct_other");
         Fence lost = store.held();
         store.rows.leaseIsOver(lost.jobId());
         assertPaused(other.claim(store.rows.key(lost.jobId()), UUID.randomUUID()), "wrong_account");
@@ -156,7 +156,7 @@ class ClaimsTest {
     /** Claims a refund that has been due for over an hour, and returns its state after the write. */
     private static RefundState turnAtAnotherAccount(long job) {
         store.rows.changeTime(job, REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6) - INTERVAL 61 MINUTE");
-        var holder = new Claims.Holder("worker-2", Duration.ofSeconds(30));
+        var holder = new Claims.Holder("worker-2", any -> Duration.ofSeconds(30));
         ClaimAnswer claim = new Claims(store.transactions, holder, provider -> "acct_other")
                 .claim(store.rows.key(job), UUID.randomUUID());
         var calls = new FencedCalls(

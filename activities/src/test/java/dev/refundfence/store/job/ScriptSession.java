@@ -26,7 +26,7 @@ final class ScriptSession {
 
     ScriptSession(Transactions transactions, ProviderContract contract) {
         this.contract = contract;
-        Claims.Holder holder = new Claims.Holder("worker-1", LEASE);
+        Claims.Holder holder = new Claims.Holder("worker-1", any -> LEASE);
         claims = new Claims(transactions, holder, StoreFixture::account);
         calls = new FencedCalls(transactions, provider -> contract, StoreFixture::account, LEASE);
         writes = new FencedWrites(transactions, holder.worker(), provider -> contract);

@@ -19,6 +19,7 @@ import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.operations.BookAudit;
 import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.Proposal.Details;
+import dev.refundfence.store.review.ProposalDetails;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
 import dev.refundfence.store.review.Resolutions;
@@ -175,14 +176,14 @@ class TransitionsTest {
                 payment,
                 standing.version(),
                 Resolution.CONFIRM_OUTFLOW,
-                Details.ofOutflow(standing.outflows().getFirst().id()),
+                ProposalDetails.ofOutflow(standing.outflows().getFirst().id()),
                 new Proposal.Grounds("the bank statement", "seen there"),
                 "ann"));
         return decided(store.returned(job), Resolution.PAID_ANOTHER_WAY, Details.NONE);
     }
 
     private static long alreadyPaid(long job) {
-        return decided(job, Resolution.ALREADY_PAID, Details.ofOutflow(suspectOf(job)));
+        return decided(job, Resolution.ALREADY_PAID, ProposalDetails.ofOutflow(suspectOf(job)));
     }
 
     private static long bothOwed() {

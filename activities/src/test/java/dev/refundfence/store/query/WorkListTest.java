@@ -11,6 +11,7 @@ import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.operations.BacklogCounts;
 import dev.refundfence.store.query.WorkList.Item;
 import dev.refundfence.store.review.Proposal.Details;
+import dev.refundfence.store.review.ProposalDetails;
 import dev.refundfence.store.review.ReviewFixture;
 import dev.refundfence.store.review.Subject;
 import java.util.List;
@@ -119,7 +120,7 @@ class WorkListTest {
 
     private String withProposal(String operator) {
         String payment = store.payment();
-        Details hint = Details.ofOutflow(desk.outside(payment, 700, false));
+        Details hint = ProposalDetails.ofOutflow(desk.outside(payment, 700, false));
         desk.waiting(desk.proposal(new Subject.OfPayment(StoreFixture.SHOP, payment), DISMISS_OUTFLOW, hint, operator));
         return payment;
     }

@@ -25,7 +25,6 @@ import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.inbox.OutflowLookUps;
 import dev.refundfence.store.intake.DailyLimits;
-import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.job.FencedWrites;
 import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.payment.Payment;
@@ -141,7 +140,7 @@ final class OutflowScene {
                         .register(new Payment(
                                 SHOP, payment, new Payment.At(LEDGER, ACCOUNT, payment), new Money(10_000, "EUR"))));
             case NEW_REFUND ->
-                RaceStep.word(new RefundIntake(over, StoreFixture::contract)
+                RaceStep.word(StoreFixture.intake(over, StoreFixture::contract)
                         .accept(StoreFixture.request(payment, AMOUNT.minor())));
             case WRITE -> RaceStep.word(new FencedWrites(over, "worker-1", StoreFixture::contract).write(holder));
             case OWN_HINT -> store(over, event(true, Status.SUCCEEDED), false);

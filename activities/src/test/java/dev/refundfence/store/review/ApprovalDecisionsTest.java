@@ -34,7 +34,7 @@ class ApprovalDecisionsTest {
     private final Waiting shown = approvals.look(key);
 
     private Approver withStaff(Map<String, Set<Staff.Role>> roles) {
-        return new Approver(store.transactions, new DailyLimits(Map.of()), new Staff(roles, Map.of()));
+        return new Approver(store.transactions, new DailyLimits(Map.of()), StoreFixture.staff(roles, Map.of()));
     }
 
     private RefundKey asked() {

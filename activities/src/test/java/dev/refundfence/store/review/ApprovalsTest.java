@@ -46,8 +46,7 @@ class ApprovalsTest {
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();
 
-    private final RefundIntake intake = new RefundIntake(
-            store.transactions, StoreFixture::contract, new DailyLimits(Map.of()), Map.of("EUR", 1_000L));
+    private final RefundIntake intake = StoreFixture.intake(store.transactions, StoreFixture::contract, new DailyLimits(Map.of()), Map.of("EUR", 1_000L));
     private final Approver approvals = new Approver(store.transactions);
     private final long job = accepted(new Money(1_500, "EUR"), "ann");
     private final RefundKey key = store.rows.key(job);
@@ -94,7 +93,7 @@ class ApprovalsTest {
     @Test
     void operators_request_that_is_withdrawn_costs_the_caller_neither_its_key_nor_its_daily_limit() {
         RefundIntake limited =
-                new RefundIntake(store.transactions, StoreFixture::contract, dailyLimit(10_000), Map.of());
+                StoreFixture.intake(store.transactions, StoreFixture::contract, dailyLimit(10_000), Map.of());
         String payment = store.payment();
         RefundRequest whole = StoreFixture.request(payment, 10_000);
         RefundRequest ofCaller = StoreFixture.request(payment, 10_000);
@@ -129,7 +128,7 @@ class ApprovalsTest {
         assertThat(limited.approve(shown, "bob")).isEqualTo("repeated");
 
         RefundIntake ofCaller =
-                new RefundIntake(store.transactions, StoreFixture::contract, dailyLimit(2_000), Map.of());
+                StoreFixture.intake(store.transactions, StoreFixture::contract, dailyLimit(2_000), Map.of());
         assertThat(Stream.of(501, 500)
                         .map(minor -> brief(ofCaller.accept(StoreFixture.request(store.payment(), minor)))))
                 .containsExactly("daily_limit_exceeded", "Accepted");
@@ -316,7 +315,7 @@ class ApprovalsTest {
     @Test
     void preview_stores_nothing_and_answers_as_the_intake_does() {
         RefundIntake limited =
-                new RefundIntake(store.transactions, StoreFixture::contract, dailyLimit(12_000), Map.of());
+                StoreFixture.intake(store.transactions, StoreFixture::contract, dailyLimit(12_000), Map.of());
         String first = store.payment();
         String second = store.payment();
         String disputed = store.payment();

@@ -69,7 +69,7 @@ class CasesTest {
         String payment = store.payment();
         List<Long> jobs =
                 Stream.generate(() -> desk.inReview(payment)).limit(refunds).toList();
-        Details outflow = Details.ofOutflow(desk.outside(payment, minor, true));
+        Details outflow = ProposalDetails.ofOutflow(desk.outside(payment, minor, true));
 
         jobs.forEach(job -> desk.apply(store.proposal(job, ALREADY_PAID, outflow)));
 

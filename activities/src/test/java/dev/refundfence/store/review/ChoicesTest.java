@@ -135,13 +135,13 @@ class ChoicesTest {
                                 .orElse("typed-" + UUID.randomUUID()),
                         null);
             case ALREADY_PAID, CONFIRM_OUTFLOW, DISMISS_OUTFLOW ->
-                Details.ofOutflow(shown.isEmpty() ? 0 : shown.getFirst().id());
+                ProposalDetails.ofOutflow(shown.isEmpty() ? 0 : shown.getFirst().id());
             case ACCEPT_DIFFERENCE ->
-                Details.ofCase(
+                ProposalDetails.ofCase(
                         standing.cases().isEmpty()
                                 ? 0
                                 : standing.cases().getFirst().id());
-            case CLOSE_DISPUTE -> Details.ofDispute("none", null);
+            case CLOSE_DISPUTE -> ProposalDetails.ofDispute("none", null);
             case RECORD_TRANSFER -> new Details(null, 700L, null, null, null, null);
             default -> Details.NONE;
         };

@@ -125,7 +125,7 @@ class MovedMoneyTest {
         assertThat(obstacle(desk.propose(desk.proposal(job, resolution)))).isEqualTo(Obstacle.OUTFLOW_COUNTS);
 
         Details hint =
-                Details.ofOutflow(store.standing(job).outflows().getFirst().id());
+                ProposalDetails.ofOutflow(store.standing(job).outflows().getFirst().id());
         desk.apply(desk.proposal(desk.paymentOf(job), DISMISS_OUTFLOW, hint));
 
         assertThat(store.decide(desk.proposal(job, resolution))).isInstanceOf(Applied.class);

@@ -86,7 +86,7 @@ public class PaidAnotherWayTest {
         assertThat(desk.reasons()).containsExactly("paid_twice");
 
         Details difference =
-                Details.ofCase(store.standing(job).cases().getFirst().id());
+                ProposalDetails.ofCase(store.standing(job).cases().getFirst().id());
         desk.apply(desk.proposal(desk.paymentOf(job), ACCEPT_DIFFERENCE, difference));
         assertThat(desk.reasons()).isEmpty();
     }
@@ -142,7 +142,7 @@ public class PaidAnotherWayTest {
         assertThat(desk.reasons()).containsExactly("transfer_unapproved");
 
         Details transfer =
-                Details.ofOutflow(store.standing(job).outflows().getFirst().id());
+                ProposalDetails.ofOutflow(store.standing(job).outflows().getFirst().id());
         desk.apply(desk.proposal(desk.paymentOf(job), DISMISS_OUTFLOW, transfer));
         desk.apply(desk.proposal(job, SEND_AGAIN));
         assertThat(store.begin(store.claimed(job), NextAction.SEND)).isInstanceOf(BeginAnswer.Begun.class);

@@ -30,7 +30,7 @@ class PaymentDecisionsTest {
 
     @Test
     void hint_counts_until_two_operators_dismiss_it() {
-        Details hint = Details.ofOutflow(desk.outside(payment, 700, false));
+        Details hint = ProposalDetails.ofOutflow(desk.outside(payment, 700, false));
         long id = desk.waiting(desk.proposal(payment, DISMISS_OUTFLOW, hint));
         assertThat(desk.refundable(payment)).isEqualTo(9_300);
 
@@ -43,7 +43,7 @@ class PaymentDecisionsTest {
 
     @Test
     void dismissed_outflow_can_be_confirmed_again_but_only_once() {
-        Details outflow = Details.ofOutflow(desk.outside(payment, 700, true));
+        Details outflow = ProposalDetails.ofOutflow(desk.outside(payment, 700, true));
         desk.outside(payment, 100, false);
         desk.apply(desk.proposal(payment, DISMISS_OUTFLOW, outflow));
 
@@ -57,8 +57,8 @@ class PaymentDecisionsTest {
     @Test
     void outflow_or_case_of_another_payment_is_refused() {
         String other = store.payment();
-        Details outflow = Details.ofOutflow(desk.outside(other, 10_001, true));
-        Details itsCase = Details.ofCase(desk.standing(other).cases().getFirst().id());
+        Details outflow = ProposalDetails.ofOutflow(desk.outside(other, 10_001, true));
+        Details itsCase = ProposalDetails.ofCase(desk.standing(other).cases().getFirst().id());
         desk.outside(payment, 10_001, true);
 
         assertThat(List.of(
@@ -72,7 +72,7 @@ class PaymentDecisionsTest {
     void dismissing_what_paid_a_succeeded_refund_returns_it() {
         long job = desk.succeeded();
         Details booked =
-                Details.ofOutflow(store.standing(job).outflows().getFirst().id());
+                ProposalDetails.ofOutflow(store.standing(job).outflows().getFirst().id());
 
         ResolutionAnswer answer = store.decide(desk.proposal(desk.paymentOf(job), DISMISS_OUTFLOW, booked));
 
@@ -119,7 +119,7 @@ class PaymentDecisionsTest {
                 .isEqualTo(Obstacle.NOT_APPLICABLE);
 
         long outflow = desk.standing(payment).cases().getFirst().outflow();
-        desk.apply(desk.proposal(payment, DISMISS_OUTFLOW, Details.ofOutflow(outflow)));
+        desk.apply(desk.proposal(payment, DISMISS_OUTFLOW, ProposalDetails.ofOutflow(outflow)));
 
         assertThat(desk.refundable(payment)).isEqualTo(10_000);
         assertThat(desk.reasons()).isEmpty();
@@ -149,6 +149,6 @@ class PaymentDecisionsTest {
     }
 
     private Details firstCase() {
-        return Details.ofCase(desk.standing(payment).cases().getFirst().id());
+        return ProposalDetails.ofCase(desk.standing(payment).cases().getFirst().id());
     }
 }

@@ -64,7 +64,7 @@ class ProposalsTest {
                 store.transactions,
                 StoreFixture::contract,
                 query -> PaymentRead.NONE,
-                new Staff(roles, aloneUpTo),
+                StoreFixture.staff(roles, aloneUpTo),
                 new DailyLimits(Map.of()));
     }
 
@@ -302,7 +302,7 @@ class ProposalsTest {
         assertThat(store.resolutions.standing(payment)).isNull();
         assertThat(List.of(
                         desk.propose(new Proposal(refund, "v", LOOK_UP_AGAIN, Details.NONE, grounds, "ann")),
-                        desk.propose(new Proposal(payment, "v", DISMISS_OUTFLOW, Details.ofOutflow(1), grounds, "ann")),
+                        desk.propose(new Proposal(payment, "v", DISMISS_OUTFLOW, ProposalDetails.ofOutflow(1), grounds, "ann")),
                         store.resolutions.approve(0, "none", "bob", Manner.SINGLY),
                         store.resolutions.reject(0, "no", "bob")))
                 .map(ReviewFixture::obstacle)

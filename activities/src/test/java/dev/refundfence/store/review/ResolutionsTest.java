@@ -219,7 +219,7 @@ class ResolutionsTest {
         long job = stoppedBySuspect();
         String payment = desk.paymentOf(job);
         Details suspect =
-                Details.ofOutflow(store.standing(job).suspects().getFirst().id());
+                ProposalDetails.ofOutflow(store.standing(job).suspects().getFirst().id());
 
         desk.apply(store.proposal(job, ALREADY_PAID, suspect));
 
@@ -240,7 +240,7 @@ class ResolutionsTest {
         long job = stoppedBySuspect();
 
         assertThat(List.of(desk.outside(desk.paymentOf(job), 1_500, false), desk.outside(store.payment(), 1_500, true)))
-                .map(id -> obstacle(desk.propose(store.proposal(job, ALREADY_PAID, Details.ofOutflow(id)))))
+                .map(id -> obstacle(desk.propose(store.proposal(job, ALREADY_PAID, ProposalDetails.ofOutflow(id)))))
                 .containsOnly(Obstacle.NOT_APPLICABLE);
     }
 

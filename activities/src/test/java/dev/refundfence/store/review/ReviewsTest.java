@@ -122,7 +122,7 @@ class ReviewsTest {
     @Test
     void case_of_a_payment_is_listed_once_with_its_amount_and_its_proposal() {
         String payment = store.payment();
-        Details outflow = Details.ofOutflow(desk.outside(payment, 10_200, true));
+        Details outflow = ProposalDetails.ofOutflow(desk.outside(payment, 10_200, true));
 
         long id = desk.waiting(desk.proposal(payment, DISMISS_OUTFLOW, outflow));
 
@@ -150,7 +150,7 @@ class ReviewsTest {
     void proposal_without_a_review_or_a_case_is_listed_until_it_is_decided() {
         long job = desk.failed();
         String payment = desk.paymentOf(job);
-        Details outflow = Details.ofOutflow(desk.outside(payment, 1_500, true));
+        Details outflow = ProposalDetails.ofOutflow(desk.outside(payment, 1_500, true));
         long ofRefund = desk.waiting(store.proposal(job, ALREADY_PAID, outflow));
         long ofPayment = desk.waiting(desk.proposal(payment, DISMISS_OUTFLOW, outflow));
         assertThat(desk.listed())

@@ -23,6 +23,7 @@ import dev.refundfence.services.StackClient;
 import dev.refundfence.store.database.DatabaseLogin;
 import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedCalls;
@@ -73,10 +74,10 @@ record LateWorker(Stack stack, LedgerShop ledger, OurRecords records, PrintStrea
         var calls = new FencedCalls(database, any -> provider.contract(), any -> provider.account(), LEASE);
         // Or else B's dispatcher could take the refund between its acceptance and A's claim.
         records.useUpRateLimit(PAID.provider(), Duration.ofSeconds(5));
-        new RefundIntake(database, any -> provider.contract())
+        new RefundIntake(database, any -> provider.contract(), new DailyLimits(Map.of()), Map.of(), null, request -> {})
                 .accept(new RefundRequest(key, NAME, AMOUNT, RefundRequest.Extras.NONE));
         Fence fence =
-                Objects.requireNonNull(new Claims(database, new Claims.Holder("A", LEASE), any -> provider.account())
+                Objects.requireNonNull(new Claims(database, new Claims.Holder("A", any -> LEASE), any -> provider.account())
                         .claim(key, UUID.randomUUID())
                         .fence());
         BeginAnswer answer = calls.begin(fence, NextAction.SEND, provider::render);
