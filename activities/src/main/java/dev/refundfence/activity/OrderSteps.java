@@ -35,24 +35,18 @@ public record OrderSteps(OrderVerifier verifier, RefundIntake acceptances, Cance
         RefundOrder plain =
                 order.encryptedText() == null ? order : verifier.decrypt(order).orElse(order);
         return switch (RefundOrders.parse(plain)) {
-            case RefundOrders.Parsed parsed -> accept(parsed.request(), plain, intake, unsigned);
+            case RefundOrders.Parsed(RefundRequest request) -> {
+                AcceptAnswer.Refused refusal =
+                        verifier.refusal(request.key().scope(), plain.signature(), signer -> signer.refund(request));
+                if (refusal == null && plain.encryptedText() != null) {
+                    refusal = new AcceptAnswer.Refused(
+                            RefusalCode.SIGNATURE_INVALID,
+                            "encryptedText: it was not made for this order; let RefundClient set it");
+                }
+                yield refusal == null ? intake.accept(request) : unsigned.apply(request, refusal);
+            }
             case RefundOrders.Refused refused -> new AcceptAnswer.Refused(refused.code(), refused.message());
         };
-    }
-
-    private AcceptAnswer accept(
-            RefundRequest request,
-            RefundOrder order,
-            RefundIntake intake,
-            BiFunction<RefundRequest, AcceptAnswer.Refused, AcceptAnswer> unsigned) {
-        AcceptAnswer.Refused refusal =
-                verifier.refusal(request.key().scope(), order.signature(), signer -> signer.refund(request));
-        if (refusal == null && order.encryptedText() != null) {
-            refusal = new AcceptAnswer.Refused(
-                    RefusalCode.SIGNATURE_INVALID,
-                    "encryptedText: it was not made for this order; let RefundClient set it");
-        }
-        return refusal == null ? intake.accept(request) : unsigned.apply(request, refusal);
     }
 
     CancelAnswer cancel(RefundOrder stored) {

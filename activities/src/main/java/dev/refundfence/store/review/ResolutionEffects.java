@@ -31,8 +31,8 @@ import dev.refundfence.store.payment.Origin;
 import dev.refundfence.store.payment.Outflows;
 import dev.refundfence.store.payment.PaymentReads;
 import dev.refundfence.store.review.ResolutionAnswer.Applied;
+import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -243,13 +243,9 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
     private LockedOutflow transfer() {
         Situation situation = rules.situation();
         RefundHistory job = situation.job();
-        Optional<Outflow> made = job == null
-                ? Optional.empty()
-                : situation.books().paying(situation.refund()).stream()
-                        .filter(outflow -> outflow.kind() == Outflow.Kind.TRANSFER)
-                        .findFirst();
-        if (made.isPresent()) {
-            return LockedOutflow.lock(sql(), made.get().id());
+        List<Outflow> made = job == null ? List.of() : situation.own(Outflow.Kind.TRANSFER);
+        if (!made.isEmpty()) {
+            return LockedOutflow.lock(sql(), made.getFirst().id());
         }
         LockedOutflow transfer = LockedOutflow.lockOrAdd(
                 sql(),
