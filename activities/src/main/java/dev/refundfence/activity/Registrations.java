@@ -34,7 +34,8 @@ public final class Registrations {
         Refused invalid = fault(request);
         RegisterAnswer answer = invalid != null
                 ? invalid
-                : payments.register(payment(request, providers.get(request.at().provider()).account()));
+                : payments.register(
+                        payment(request, providers.get(request.at().provider()).account()));
         if (!(answer instanceof Refused)) {
             return answer;
         }

@@ -165,7 +165,8 @@ class HiddenChangesTest extends ReadablePayment {
         books.resolve(
                 job,
                 Resolution.ALREADY_PAID,
-                ProposalDetails.ofOutflow(store.standing(job).suspects().getFirst().id()));
+                ProposalDetails.ofOutflow(
+                        store.standing(job).suspects().getFirst().id()));
         recordTransfer(50);
         acceptCases();
 
@@ -184,7 +185,8 @@ class HiddenChangesTest extends ReadablePayment {
         books.resolve(
                 first,
                 Resolution.ALREADY_PAID,
-                ProposalDetails.ofOutflow(store.standing(first).suspects().getFirst().id()));
+                ProposalDetails.ofOutflow(
+                        store.standing(first).suspects().getFirst().id()));
         recordTransfer(50);
         acceptCases();
         long second = books.accept(2_950);

@@ -324,8 +324,8 @@ class LostKeyRenewalTest {
     /** Claims, calls and writes until the refund is closed, is in review or is only polled. */
     private void work() {
         String accountName = account.gateway().account();
-        var claims =
-                new Claims(store.transactions, new Claims.Holder("worker", any -> Duration.ofHours(1)), any -> accountName);
+        var claims = new Claims(
+                store.transactions, new Claims.Holder("worker", any -> Duration.ofHours(1)), any -> accountName);
         var call = new ProviderCall(
                 new FencedCalls(store.transactions, any -> contract(), any -> accountName, StoreFixture.BEGIN_WITHIN),
                 new Providers(Map.of(LEDGER, account.gateway())),

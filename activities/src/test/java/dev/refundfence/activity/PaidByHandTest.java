@@ -188,7 +188,8 @@ class PaidByHandTest extends ReadablePayment {
         books.resolve(
                 first,
                 Resolution.ALREADY_PAID,
-                ProposalDetails.ofOutflow(store.standing(first).suspects().getFirst().id()));
+                ProposalDetails.ofOutflow(
+                        store.standing(first).suspects().getFirst().id()));
 
         assertThat(books.cases()).contains("not_paid_after_all");
     }

@@ -158,7 +158,8 @@ class SameDebtTest extends ReadablePayment {
         books.resolve(
                 job,
                 Resolution.ALREADY_PAID,
-                ProposalDetails.ofOutflow(store.standing(job).suspects().getFirst().id()));
+                ProposalDetails.ofOutflow(
+                        store.standing(job).suspects().getFirst().id()));
 
         assertThat(books.cases()).containsExactly("not_paid_after_all");
     }
@@ -170,7 +171,8 @@ class SameDebtTest extends ReadablePayment {
         books.resolve(
                 job,
                 Resolution.ALREADY_PAID,
-                ProposalDetails.ofOutflow(store.standing(job).suspects().getFirst().id()));
+                ProposalDetails.ofOutflow(
+                        store.standing(job).suspects().getFirst().id()));
         var late = provider.make(store.rows.job(job).getProviderKey(), 3_000);
         books.tell(provider.event(late, DashboardProvider.Form.FULL));
         books.lookUp();

@@ -24,7 +24,8 @@ class TooSmallPayoutTest extends ReadablePayment {
         books.resolve(
                 job,
                 Resolution.ALREADY_PAID,
-                ProposalDetails.ofOutflow(store.standing(job).suspects().getLast().id()));
+                ProposalDetails.ofOutflow(
+                        store.standing(job).suspects().getLast().id()));
         assertThat(books.cases()).containsExactly("not_paid_after_all");
     }
 

@@ -36,7 +36,8 @@ final class Worker {
         Transactions transactions = new Transactions(database, news::add);
         FencedCalls calls =
                 new FencedCalls(transactions, StoreFixture::contract, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
-        claims = new Claims(transactions, new Claims.Holder("worker-1", any -> Duration.ofSeconds(30)), StoreFixture::account);
+        claims = new Claims(
+                transactions, new Claims.Holder("worker-1", any -> Duration.ofSeconds(30)), StoreFixture::account);
         PermitBalances balances = new PermitBalances();
         call = new ProviderCall(
                 calls,

@@ -44,7 +44,8 @@ final class Desk {
     static final String FIRST = "ann";
     static final String SECOND = "bob";
 
-    private static final Staff STAFF = StoreFixture.staff(Map.of(FIRST, Set.of(Staff.Role.REVIEWER), SECOND, Set.of(Staff.Role.APPROVER)), Product.THRESHOLDS);
+    private static final Staff STAFF = StoreFixture.staff(
+            Map.of(FIRST, Set.of(Staff.Role.REVIEWER), SECOND, Set.of(Staff.Role.APPROVER)), Product.THRESHOLDS);
 
     /** What the reason of a case tells the person who reads it. */
     enum Topic {

@@ -130,10 +130,12 @@ class StoreConfiguration {
             Dispatcher dispatcher,
             RefundsProperties properties) {
         return new RefundIntake(
-                        transactions,
-                        contracts(providers),
-                        limits,
-                        properties.approval().above(), admissions, dispatcher::startAtOnce);
+                transactions,
+                contracts(providers),
+                limits,
+                properties.approval().above(),
+                admissions,
+                dispatcher::startAtOnce);
     }
 
     @Bean

@@ -102,10 +102,7 @@ final class IntakeFixture implements AutoCloseable {
         put(beans, RefundQueries.class, () -> refunds);
         put(beans, QueuePlaces.class, () -> new QueuePlaces(transactions));
         put(beans, Payments.class, () -> payments);
-        put(
-                beans,
-                Registrations.class,
-                () -> new Registrations(payments, new Providers(Map.of("ledger", ledger()))));
+        put(beans, Registrations.class, () -> new Registrations(payments, new Providers(Map.of("ledger", ledger()))));
         put(beans, RefundIntake.class, () -> StoreFixture.intake(transactions, name -> LedgerContract.USUAL));
         put(beans, Cancellations.class, () -> new Cancellations(transactions));
         put(beans, Bulkhead.class, () -> new Bulkhead(Duration.ofSeconds(2)));

@@ -93,7 +93,8 @@ final class ReviewApiFixture implements AutoCloseable {
                     Map.of("secret", SECRET)));
     private static final ProviderContract CONTRACT = LEDGER.contract();
     private static final Set<Staff.Role> BOTH_ROLES = Set.of(Staff.Role.values());
-    private static final Staff STAFF = StoreFixture.staff(Map.of("ann", BOTH_ROLES, "Bob", BOTH_ROLES, "rita", Set.of(Staff.Role.REVIEWER)), Map.of("TWD", 1000L));
+    private static final Staff STAFF = StoreFixture.staff(
+            Map.of("ann", BOTH_ROLES, "Bob", BOTH_ROLES, "rita", Set.of(Staff.Role.REVIEWER)), Map.of("TWD", 1000L));
     private static ReviewApiFixture shared;
 
     final SchemaAccess access = DatabaseServer.shared().freshSchema();

@@ -148,7 +148,8 @@ public final class RefundIntake {
         try {
             answer = transactions.run(sql -> {
                 alongside.accept(sql);
-                AcceptAnswer stored = store(sql, lock(sql, request), request, null).value();
+                AcceptAnswer stored =
+                        store(sql, lock(sql, request), request, null).value();
                 return stored instanceof Accepted
                         ? TransactionResult.commit(stored)
                         : TransactionResult.rollBack(stored);
@@ -204,7 +205,11 @@ public final class RefundIntake {
         for (RefundRequest request : ofPayment) {
             // Read first, because a duplicate key would end the transaction.
             AcceptAnswer stored = replayIfStored(sql, request);
-            answers.put(request.key(), stored != null ? stored : store(sql, payment, request, operator).value());
+            answers.put(
+                    request.key(),
+                    stored != null
+                            ? stored
+                            : store(sql, payment, request, operator).value());
         }
         return answers;
     }
@@ -250,7 +255,8 @@ public final class RefundIntake {
             return null;
         }
         long taken = row.getReservedMinor() + row.getRefundedMinor() + row.getOutsideMinor();
-        long undecided = Balances.undecided(payment.sql, row) + payment.books().sums().reported();
+        long undecided =
+                Balances.undecided(payment.sql, row) + payment.books().sums().reported();
         return taken - undecided + amountMinor <= row.getCapturedMinor()
                 ? RefusalCode.BALANCE_UNDECIDED
                 : RefusalCode.EXCEEDS_REFUNDABLE;
@@ -327,7 +333,8 @@ public final class RefundIntake {
     }
 
     /** A key conflict is reported before any other fault, so that the caller sees its real mistake. */
-    private static TransactionResult<AcceptAnswer> refuseUnstored(DSLContext sql, RefundRequest request, Refused refusal) {
+    private static TransactionResult<AcceptAnswer> refuseUnstored(
+            DSLContext sql, RefundRequest request, Refused refusal) {
         return TransactionResult.rollBack(Objects.requireNonNullElse(replayIfStored(sql, request), refusal));
     }
 

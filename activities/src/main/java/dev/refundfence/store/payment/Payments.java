@@ -83,7 +83,8 @@ public final class Payments {
                 return new RegisterAnswer.Same(stored);
             }
             return new RegisterAnswer.Refused(
-                    PaymentRefusal.PAYMENT_CONFLICT, stored == null ? registeredAlready(payment) : idTaken(stored.payment()));
+                    PaymentRefusal.PAYMENT_CONFLICT,
+                    stored == null ? registeredAlready(payment) : idTaken(stored.payment()));
         }
     }
 

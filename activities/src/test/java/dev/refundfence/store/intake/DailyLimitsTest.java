@@ -27,8 +27,8 @@ class DailyLimitsTest {
 
     private String ask(RefundRequest request) {
         DailyLimits limits = new DailyLimits(Map.of("shop", Map.of("EUR", 1000L)));
-        AcceptAnswer answer =
-                StoreFixture.intake(store.transactions, StoreFixture::contract, limits, Map.of()).accept(request);
+        AcceptAnswer answer = StoreFixture.intake(store.transactions, StoreFixture::contract, limits, Map.of())
+                .accept(request);
         return answer instanceof AcceptAnswer.Refused refused
                 ? refused.code().word()
                 : answer.getClass().getSimpleName();

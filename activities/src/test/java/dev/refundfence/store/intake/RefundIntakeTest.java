@@ -137,7 +137,8 @@ class RefundIntakeTest {
     @Test
     void part_of_a_payment_is_refused_where_the_provider_promises_no_partial_refunds() {
         Terms wholeOnly = new Terms(false, false, Map.of());
-        RefundIntake strict = StoreFixture.intake(store.transactions, provider -> StoreFixture.CONTRACT.with(wholeOnly));
+        RefundIntake strict =
+                StoreFixture.intake(store.transactions, provider -> StoreFixture.CONTRACT.with(wholeOnly));
         String payment = store.payment(10_000, "EUR");
         Refused part = (Refused) strict.accept(StoreFixture.request("k-part", payment, eur(9_999)));
         assertThat(part.code()).isEqualTo(RefusalCode.AMOUNT_INVALID);

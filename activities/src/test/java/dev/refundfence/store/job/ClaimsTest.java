@@ -126,7 +126,9 @@ class ClaimsTest {
     @Test
     void account_of_another_process_is_paused_for_sends_and_look_ups() {
         Claims other = new Claims(
-                store.transactions, new Claims.Holder("worker-2", any -> Duration.ofSeconds(30)), provider -> "acct_other");
+                store.transactions,
+                new Claims.Holder("worker-2", any -> Duration.ofSeconds(30)),
+                provider -> "acct_other");
         Fence lost = store.held();
         store.rows.leaseIsOver(lost.jobId());
         assertPaused(other.claim(store.rows.key(lost.jobId()), UUID.randomUUID()), "wrong_account");

@@ -176,7 +176,8 @@ class DisputesTest {
     private long selectsOfAClaim(Transactions session, String key) {
         RefundRequest request = StoreFixture.request(key, "pay", new Money(5, "EUR"));
         store.acceptances.accept(request);
-        var claims = new Claims(session, new Claims.Holder("worker-1", any -> Duration.ofMinutes(1)), StoreFixture::account);
+        var claims =
+                new Claims(session, new Claims.Holder("worker-1", any -> Duration.ofMinutes(1)), StoreFixture::account);
         long before = selects(session);
         assertThat(claims.claim(request.key(), UUID.randomUUID()).result()).isEqualTo(ClaimAnswer.Result.CLAIMED);
         return selects(session) - before;

@@ -46,7 +46,8 @@ class ApprovalsTest {
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();
 
-    private final RefundIntake intake = StoreFixture.intake(store.transactions, StoreFixture::contract, new DailyLimits(Map.of()), Map.of("EUR", 1_000L));
+    private final RefundIntake intake = StoreFixture.intake(
+            store.transactions, StoreFixture::contract, new DailyLimits(Map.of()), Map.of("EUR", 1_000L));
     private final Approver approvals = new Approver(store.transactions);
     private final long job = accepted(new Money(1_500, "EUR"), "ann");
     private final RefundKey key = store.rows.key(job);
@@ -338,8 +339,9 @@ class ApprovalsTest {
         Map<RefundKey, AcceptAnswer> preview = limited.preview(requests, "ann");
 
         assertThat(rowCounts()).isEqualTo(rowsBefore);
-        List<String> predicted =
-                requests.stream().map(request -> brief(preview.get(request.key()))).toList();
+        List<String> predicted = requests.stream()
+                .map(request -> brief(preview.get(request.key())))
+                .toList();
 
         assertThat(predicted)
                 .containsExactly(

@@ -124,8 +124,8 @@ class MovedMoneyTest {
         store.toReview(store.claimed(job));
         assertThat(obstacle(desk.propose(desk.proposal(job, resolution)))).isEqualTo(Obstacle.OUTFLOW_COUNTS);
 
-        Details hint =
-                ProposalDetails.ofOutflow(store.standing(job).outflows().getFirst().id());
+        Details hint = ProposalDetails.ofOutflow(
+                store.standing(job).outflows().getFirst().id());
         desk.apply(desk.proposal(desk.paymentOf(job), DISMISS_OUTFLOW, hint));
 
         assertThat(store.decide(desk.proposal(job, resolution))).isInstanceOf(Applied.class);

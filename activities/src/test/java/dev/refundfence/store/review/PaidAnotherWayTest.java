@@ -141,8 +141,8 @@ public class PaidAnotherWayTest {
         store.writes.write(send);
         assertThat(desk.reasons()).containsExactly("transfer_unapproved");
 
-        Details transfer =
-                ProposalDetails.ofOutflow(store.standing(job).outflows().getFirst().id());
+        Details transfer = ProposalDetails.ofOutflow(
+                store.standing(job).outflows().getFirst().id());
         desk.apply(desk.proposal(desk.paymentOf(job), DISMISS_OUTFLOW, transfer));
         desk.apply(desk.proposal(job, SEND_AGAIN));
         assertThat(store.begin(store.claimed(job), NextAction.SEND)).isInstanceOf(BeginAnswer.Begun.class);

@@ -58,7 +58,8 @@ class PaymentDecisionsTest {
     void outflow_or_case_of_another_payment_is_refused() {
         String other = store.payment();
         Details outflow = ProposalDetails.ofOutflow(desk.outside(other, 10_001, true));
-        Details itsCase = ProposalDetails.ofCase(desk.standing(other).cases().getFirst().id());
+        Details itsCase =
+                ProposalDetails.ofCase(desk.standing(other).cases().getFirst().id());
         desk.outside(payment, 10_001, true);
 
         assertThat(List.of(
@@ -71,8 +72,8 @@ class PaymentDecisionsTest {
     @Test
     void dismissing_what_paid_a_succeeded_refund_returns_it() {
         long job = desk.succeeded();
-        Details booked =
-                ProposalDetails.ofOutflow(store.standing(job).outflows().getFirst().id());
+        Details booked = ProposalDetails.ofOutflow(
+                store.standing(job).outflows().getFirst().id());
 
         ResolutionAnswer answer = store.decide(desk.proposal(desk.paymentOf(job), DISMISS_OUTFLOW, booked));
 

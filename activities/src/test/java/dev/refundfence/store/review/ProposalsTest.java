@@ -302,7 +302,8 @@ class ProposalsTest {
         assertThat(store.resolutions.standing(payment)).isNull();
         assertThat(List.of(
                         desk.propose(new Proposal(refund, "v", LOOK_UP_AGAIN, Details.NONE, grounds, "ann")),
-                        desk.propose(new Proposal(payment, "v", DISMISS_OUTFLOW, ProposalDetails.ofOutflow(1), grounds, "ann")),
+                        desk.propose(new Proposal(
+                                payment, "v", DISMISS_OUTFLOW, ProposalDetails.ofOutflow(1), grounds, "ann")),
                         store.resolutions.approve(0, "none", "bob", Manner.SINGLY),
                         store.resolutions.reject(0, "no", "bob")))
                 .map(ReviewFixture::obstacle)

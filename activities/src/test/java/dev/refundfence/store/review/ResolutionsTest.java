@@ -218,8 +218,8 @@ class ResolutionsTest {
     void already_paid_ends_the_refund_without_new_money_and_is_a_case_if_that_money_comes_back() {
         long job = stoppedBySuspect();
         String payment = desk.paymentOf(job);
-        Details suspect =
-                ProposalDetails.ofOutflow(store.standing(job).suspects().getFirst().id());
+        Details suspect = ProposalDetails.ofOutflow(
+                store.standing(job).suspects().getFirst().id());
 
         desk.apply(store.proposal(job, ALREADY_PAID, suspect));
 

@@ -12,6 +12,7 @@ import dev.refundfence.demo.ShopFiles.PaidOrder;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.ledger.LedgerProvider;
+import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.WriteAnswer;
@@ -74,12 +75,12 @@ record LateWorker(Stack stack, LedgerShop ledger, OurRecords records, PrintStrea
         var calls = new FencedCalls(database, any -> provider.contract(), any -> provider.account(), LEASE);
         // Or else B's dispatcher could take the refund between its acceptance and A's claim.
         records.useUpRateLimit(PAID.provider(), Duration.ofSeconds(5));
-        new RefundIntake(database, any -> provider.contract(), new DailyLimits(Map.of()), Map.of(), null, request -> {})
-                .accept(new RefundRequest(key, NAME, AMOUNT, RefundRequest.Extras.NONE));
-        Fence fence =
-                Objects.requireNonNull(new Claims(database, new Claims.Holder("A", any -> LEASE), any -> provider.account())
-                        .claim(key, UUID.randomUUID())
-                        .fence());
+        var noLimits = new DailyLimits(Map.of());
+        var intake = new RefundIntake(database, any -> provider.contract(), noLimits, Map.of(), null, request -> {});
+        intake.accept(new RefundRequest(key, NAME, AMOUNT, RefundRequest.Extras.NONE));
+        var claims = new Claims(database, new Claims.Holder("A", any -> LEASE), any -> provider.account());
+        ClaimAnswer claim = claims.claim(key, UUID.randomUUID());
+        Fence fence = Objects.requireNonNull(claim.fence());
         BeginAnswer answer = calls.begin(fence, NextAction.SEND, provider::render);
         if (!(answer instanceof BeginAnswer.Begun begun)) {
             throw new IllegalStateException("worker A may not send: " + answer);
