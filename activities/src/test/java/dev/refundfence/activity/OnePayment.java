@@ -127,7 +127,7 @@ final class OnePayment {
                 "",
                 false,
                 null);
-        inbox.storeUnmatched(source(), List.of(settled));
+        inbox.store(source(), settled);
     }
 
     /** Skips the refund's wait, then claims, calls and writes once. Returns the answer to the claim. */

@@ -361,7 +361,7 @@ class WithoutKeysTroubleTest extends OnePaymentWithoutKeys {
                 false,
                 null);
         new EvidenceInbox(till.transactions)
-                .storeUnmatched(new EvidenceInbox.EvidenceSource("ecpay", till.line.account(), false), List.of(line));
+                .store(new EvidenceInbox.EvidenceSource("ecpay", till.line.account(), false), line);
 
         passHours(8);
 

@@ -52,7 +52,6 @@ class ArchitectureTest {
             "payment.LockedOutflow",
             "payment.Origin",
             "payment.Outflows",
-            "payment.UnmatchedLines",
             "outbox.RefundEvent",
             "job.CancelRule",
             "job.EvidenceRule",

@@ -23,7 +23,7 @@ public final class ObservationLog {
 
     private static final int STATUS_WORD_LENGTH = 64;
     /** Our keys are shorter. A longer one belongs to another system and is truncated. */
-    public static final int PROVIDER_KEY_LENGTH = 64;
+    private static final int PROVIDER_KEY_LENGTH = 64;
 
     private static final int REFUND_ID_LENGTH = 255;
 

@@ -4,7 +4,6 @@ import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
-import dev.refundfence.core.Bounded;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.Json;
@@ -22,25 +21,19 @@ import dev.refundfence.schema.tables.records.OutflowsRecord;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DuplicateKeyException;
 import dev.refundfence.store.database.MetricEvent;
-import dev.refundfence.store.database.PlainSql;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.evidence.NewObservation;
 import dev.refundfence.store.evidence.Observation;
 import dev.refundfence.store.evidence.ObservationLog;
-import dev.refundfence.store.evidence.OutcomeColumns;
 import dev.refundfence.store.job.EvidenceRule;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.LockedRefund;
-import dev.refundfence.store.payment.LockedOutflow;
 import dev.refundfence.store.payment.LockedPayment;
 import dev.refundfence.store.payment.Origin;
 import dev.refundfence.store.payment.Outflows;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.PaymentReads;
-import dev.refundfence.store.payment.UnmatchedLines;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import org.jooq.DSLContext;
@@ -56,8 +49,8 @@ public final class EvidenceInbox {
     /** The longest id that fits {@code dedup_key} after the account. Longer ids are hashed. */
     private static final int LONGEST_ID = 100;
 
-    // Their payments stay locked until the COMMIT, and others wait two seconds for a lock.
-    private static final int LINES_AT_ONCE = 50;
+    // Their payment stays locked until the COMMIT, and others wait two seconds for a lock.
+    private static final int CONFIRMED_AT_ONCE = 50;
 
     private final Transactions transactions;
 
@@ -140,51 +133,6 @@ public final class EvidenceInbox {
         });
     }
 
-    /** Stores lines that match none of our refunds, many with each statement; those of our payments count as made outside. Idempotent. */
-    public void storeUnmatched(EvidenceSource source, List<SettlementLine> lines) {
-        for (int from = 0; from < lines.size(); from += LINES_AT_ONCE) {
-            List<SettlementLine> part = lines.subList(from, Math.min(from + LINES_AT_ONCE, lines.size()));
-            transactions.write(sql -> insertUnmatched(sql, source, part));
-        }
-    }
-
-    private static int insertUnmatched(DSLContext sql, EvidenceSource source, List<SettlementLine> lines) {
-        List<@Nullable Object> values = new ArrayList<>();
-        for (SettlementLine line : lines) {
-            Collections.addAll(
-                    values,
-                    source.provider(),
-                    source.account(),
-                    dedupKey(source, line),
-                    Bounded.orNull(line.providerKey(), ObservationLog.PROVIDER_KEY_LENGTH),
-                    line.providerRefundId(),
-                    line.reported().outcome().word(),
-                    OutcomeColumns.detail(line.reported().outcome()),
-                    line.status().word(),
-                    line.amount().minor(),
-                    line.amount().currency());
-        }
-        String row = "(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 'settlement', FALSE, '{}', UTC_TIMESTAMP(6))";
-        int stored = PlainSql.execute(
-                sql,
-                "INSERT IGNORE INTO provider_observations (provider, provider_account, dedup_key, provider_key,"
-                        + " provider_refund_id, outcome, detail, status_word, amount_minor, currency, kind, verified,"
-                        + " payload, received_at) VALUES " + String.join(", ", Collections.nCopies(lines.size(), row)),
-                values.toArray());
-        for (int i = 0; i < stored; i++) {
-            Transactions.reportAfterCommit(sql, new MetricEvent.Observed("settlement", false));
-        }
-        Origin origin = source.origin(Outflow.Source.SETTLEMENT).as(Origin.Grade.HINT);
-
-        for (ReportedRefund line : UnmatchedLines.add(
-                sql, origin, lines.stream().map(SettlementLine::reported).toList())) {
-            LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.REFUND, line.providerRefundId());
-            outflow.learn(line, origin, null);
-            outflow.save();
-        }
-        return stored;
-    }
-
     private static String dedupKey(EvidenceSource source, SettlementLine line) {
         return "settlement/"
                 + Sha256.hex(String.join(
@@ -231,8 +179,8 @@ public final class EvidenceInbox {
                 .toList();
         List<ProviderEvent> news =
                 outside.isEmpty() ? outside : transactions.read(sql -> ListedRefunds.news(sql, origin, outside));
-        for (int from = 0; from < news.size(); from += LINES_AT_ONCE) {
-            List<ProviderEvent> part = news.subList(from, Math.min(from + LINES_AT_ONCE, news.size()));
+        for (int from = 0; from < news.size(); from += CONFIRMED_AT_ONCE) {
+            List<ProviderEvent> part = news.subList(from, Math.min(from + CONFIRMED_AT_ONCE, news.size()));
             transactions.write(sql -> {
                 LockedPayment.lock(sql, query.provider(), query.account(), List.of(query.providerPaymentId()));
                 part.forEach(event -> ListedRefunds.confirm(sql, origin, event));

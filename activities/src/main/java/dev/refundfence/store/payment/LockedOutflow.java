@@ -205,7 +205,12 @@ public final class LockedOutflow {
                 && !onlyPeople
                 && row.getScope() != null
                 && !paymentOf(row).equals(List.of(job.getScope(), job.getPaymentId()));
-        if (names && !staysPlaced && (fromProvider ? providerMayPlace(told) : fileMayPlace(told, onlyPeople))) {
+        // A line that names only the charge must not erase the other id, under which its payment may be registered.
+        boolean addsNoId = job == null
+                && row.getScope() == null
+                && Outflows.paymentIds(row).containsAll(told.providerPaymentIds());
+        boolean mayPlace = fromProvider ? providerMayPlace(told) : !addsNoId && fileMayPlace(told, onlyPeople);
+        if (names && !staysPlaced && mayPlace) {
             boolean idsDecide = fromProvider
                     && job != null
                     && Outflows.namesAnotherPayment(sql, row, told, job.getScope(), job.getPaymentId());

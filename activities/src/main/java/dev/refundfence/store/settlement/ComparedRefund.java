@@ -60,11 +60,6 @@ record ComparedRefund(
                 && here.getFirst().providerRefundId().equals(books.providerRefundId());
     }
 
-    /** Whether it is a refund that we sent. */
-    boolean isOurs() {
-        return books != null && books.operationKey() != null;
-    }
-
     /**
      * The lines to store as evidence, payouts first. A payout that our records lack is always among them, whatever another
      * line says: anybody with the role can write a line, so only a look-up may show that the money came back.

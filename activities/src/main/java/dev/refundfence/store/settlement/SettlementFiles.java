@@ -178,17 +178,9 @@ public final class SettlementFiles {
         // A dispute that was won can still be lost.
         EvidenceSource ofDisputes = new EvidenceSource(source.provider(), source.account(), false, false);
         new Comparison(transactions, file).forEachBatch(null, batch -> {
-            List<SettlementLine> others = new ArrayList<>();
             for (ComparedRefund refund : batch.others().refunds()) {
-                for (SettlementLine line : refund.evidence()) {
-                    if (!refund.isOurs()) {
-                        others.add(line);
-                    } else {
-                        inbox.store(source, line);
-                    }
-                }
+                refund.evidence().forEach(line -> inbox.store(source, line));
             }
-            inbox.storeUnmatched(source, others);
             for (ComparedDispute dispute : batch.others().disputes()) {
                 dispute.evidence().forEach(line -> inbox.storeChargeback(ofDisputes, line.reported()));
             }
