@@ -7,6 +7,7 @@ import dev.refundfence.provider.ProviderGateway.PaymentResult;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.StopReason;
+import dev.refundfence.store.evidence.Origin;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.job.LockOuts;
 import java.time.Duration;
@@ -34,16 +35,16 @@ public final class PaymentReader {
     public PaymentRead readBeforePaying(PaymentQuery query) {
         PaymentResult result = read(query);
         PaymentRead read = result.read();
-        var source = new EvidenceInbox.EvidenceSource(
+        var origin = Origin.ofWebhooks(
                 query.provider(),
                 query.account(),
                 providers.get(query.provider()).contract());
         if (read instanceof PaymentRead.NoAnswer missing && missing.hint() != null) {
-            inbox.store(source, missing.hint());
+            inbox.store(origin, missing.hint());
         } else if (read instanceof PaymentRead.Shown shown
                 && shown.refunds() == PaymentRead.Refunds.UNEXPLAINED
                 && shown.total() == null) {
-            inbox.followUp(source, query, result.refunds(), shown.hint());
+            inbox.followUp(origin, query, result.refunds(), shown.hint());
         }
         return read;
     }

@@ -7,7 +7,6 @@ import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.store.StoreFixture;
-import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.review.Resolution;
 import java.time.Instant;
@@ -149,9 +148,7 @@ class ChangingDisputesTest extends ReadablePayment {
     @Test
     void a_dispute_that_a_file_showed_before_a_refusal_is_a_suspect_once_it_is_lost() {
         disputes = List.of(dispute(Dispute.Status.OPEN));
-        books.inbox.storeChargeback(
-                books.source(),
-                new ReportedRefund("dp", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
+        books.importChargeback(new ReportedRefund("dp", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
         books.lookUp();
         assertThat(books.accept(2_500)).as("refused").isZero();
 
@@ -180,9 +177,7 @@ class ChangingDisputesTest extends ReadablePayment {
             report(Dispute.Status.LOST, 0);
             report(Dispute.Status.WON, 1);
         }
-        books.inbox.storeChargeback(
-                new EvidenceInbox.EvidenceSource(StoreFixture.LEDGER, provider.name, false, false),
-                new ReportedRefund("dp", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
+        books.importChargeback(new ReportedRefund("dp", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
         overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.DISPUTE);
 
         disputes = List.of(dispute(Dispute.Status.LOST));
@@ -195,9 +190,7 @@ class ChangingDisputesTest extends ReadablePayment {
     void a_repeat_of_the_old_win_does_not_reverse_a_second_chargeback() {
         report(Dispute.Status.LOST, 0);
         report(Dispute.Status.WON, 1);
-        books.inbox.storeChargeback(
-                new EvidenceInbox.EvidenceSource(StoreFixture.LEDGER, provider.name, false, false),
-                new ReportedRefund("dp", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
+        books.importChargeback(new ReportedRefund("dp", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
 
         report(Dispute.Status.WON, 1);
 
@@ -220,9 +213,7 @@ class ChangingDisputesTest extends ReadablePayment {
         report(Dispute.Status.LOST, 0);
         report(Dispute.Status.WON, 1);
         books.lookUp();
-        books.inbox.storeChargeback(
-                new EvidenceInbox.EvidenceSource(StoreFixture.LEDGER, provider.name, false, false),
-                new ReportedRefund("dp", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
+        books.importChargeback(new ReportedRefund("dp", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
         disputes = List.of(dispute(Dispute.Status.LOST));
 
         books.show(dispute(Dispute.Status.WON));
@@ -270,9 +261,7 @@ class ChangingDisputesTest extends ReadablePayment {
         report(Dispute.Status.WON, 0);
         disputes = List.of(dispute(Dispute.Status.LOST));
 
-        books.inbox.storeChargeback(
-                new EvidenceInbox.EvidenceSource(StoreFixture.LEDGER, provider.name, false, false),
-                new ReportedRefund("dp", List.of(), THIRTY, ReportedRefund.Status.SUCCEEDED));
+        books.importChargeback(new ReportedRefund("dp", List.of(), THIRTY, ReportedRefund.Status.SUCCEEDED));
         books.lookUp();
 
         assertThat(books.entries()).contains("confirmed 3000");
@@ -311,9 +300,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     private void chargeBack() {
-        books.inbox.storeChargeback(
-                books.source(),
-                new ReportedRefund("dp", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
+        books.importChargeback(new ReportedRefund("dp", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
     }
 
     private void loseOnOtherPayment() {

@@ -155,9 +155,7 @@ class HalfAnswersTest extends ReadablePayment {
     void a_reversal_of_an_unknown_dispute_makes_a_read_at_the_registration() {
         String late = provider.name + "-late";
         disputes = List.of(new Dispute("dp", List.of(late), Dispute.Status.LOST, THIRTY, null));
-        books.inbox.storeChargeback(
-                books.source(),
-                new ReportedRefund("dp", List.of(late), new Money(1_000, "EUR"), ReportedRefund.Status.FAILED));
+        books.importChargeback(new ReportedRefund("dp", List.of(late), new Money(1_000, "EUR"), ReportedRefund.Status.FAILED));
         var at = new Payment.At(StoreFixture.LEDGER, provider.name, late);
         store.payments.register(new Payment(StoreFixture.SHOP, late, at, new Money(10_000, "EUR")));
 
@@ -170,9 +168,7 @@ class HalfAnswersTest extends ReadablePayment {
     @Test
     void a_reversal_of_an_unknown_dispute_makes_a_read() {
         disputes = List.of(dispute(Dispute.Status.LOST));
-        books.inbox.storeChargeback(
-                books.source(),
-                new ReportedRefund(
+        books.importChargeback(new ReportedRefund(
                         "dp", List.of(provider.name), new Money(1_000, "EUR"), ReportedRefund.Status.FAILED));
 
         books.lookUp();
@@ -188,9 +184,7 @@ class HalfAnswersTest extends ReadablePayment {
         books.lookUp();
         disputes = List.of(dispute(Dispute.Status.LOST));
 
-        books.inbox.storeChargeback(
-                books.source(),
-                new ReportedRefund(
+        books.importChargeback(new ReportedRefund(
                         "dp", List.of(provider.name), new Money(1_000, "EUR"), ReportedRefund.Status.FAILED));
         books.lookUp();
 
@@ -205,9 +199,7 @@ class HalfAnswersTest extends ReadablePayment {
         if (eventIsFirst) {
             books.inbox.store(books.source(), lost);
         }
-        books.inbox.storeChargeback(
-                books.source(),
-                new ReportedRefund("dp", List.of(provider.name, charge), THIRTY, ReportedRefund.Status.SUCCEEDED));
+        books.importChargeback(new ReportedRefund("dp", List.of(provider.name, charge), THIRTY, ReportedRefund.Status.SUCCEEDED));
         if (!eventIsFirst) {
             confirm(Outflow.Kind.DISPUTE);
             books.inbox.store(books.source(), lost);
@@ -218,13 +210,9 @@ class HalfAnswersTest extends ReadablePayment {
 
     @Test
     void a_payment_is_read_when_its_dismissed_line_moves_to_another() {
-        books.inbox.storeChargeback(
-                books.source(),
-                new ReportedRefund("other", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
+        books.importChargeback(new ReportedRefund("other", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
         overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.DISPUTE);
-        books.inbox.storeChargeback(
-                books.source(),
-                new ReportedRefund("other", List.of("another"), THIRTY, ReportedRefund.Status.SUCCEEDED));
+        books.importChargeback(new ReportedRefund("other", List.of("another"), THIRTY, ReportedRefund.Status.SUCCEEDED));
         disputes = List.of(dispute(Dispute.Status.LOST));
 
         books.lookUp();

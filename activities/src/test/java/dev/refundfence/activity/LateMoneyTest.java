@@ -7,9 +7,9 @@ import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.rules.Outflow;
+import dev.refundfence.store.Reports;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.DatabaseClock;
-import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.ProposalDetails;
@@ -202,7 +202,7 @@ class LateMoneyTest extends ReadablePayment {
         overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.REFUND);
 
         books.inbox.store(
-                new EvidenceInbox.EvidenceSource(StoreFixture.LEDGER, provider.name, true),
+                Reports.webhooks(StoreFixture.LEDGER, provider.name, true),
                 provider.event(provider.refunds.getFirst(), DashboardProvider.Form.FULL));
 
         assertThat(books.entries()).containsExactly("confirmed 3000");
@@ -257,8 +257,7 @@ class LateMoneyTest extends ReadablePayment {
     void the_callers_loss_is_in_doubt_whether_the_win_comes_before_or_after_it(String source, boolean winFirst) {
         Runnable win = source.equals("event")
                 ? () -> books.inbox.store(books.source(), dispute(Dispute.Status.WON))
-                : () -> books.inbox.storeChargeback(
-                        books.source(), new ReportedRefund("dp", List.of(provider.name), THIRTY, Status.FAILED));
+                : () -> books.importChargeback(new ReportedRefund("dp", List.of(provider.name), THIRTY, Status.FAILED));
         Runnable loss = () -> store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", 3_000L, false);
         (winFirst ? List.of(win, loss) : List.of(loss, win)).forEach(Runnable::run);
 

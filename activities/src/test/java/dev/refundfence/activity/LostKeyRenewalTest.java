@@ -18,6 +18,7 @@ import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.standin.StandIn;
 import dev.refundfence.standin.StandInStripe;
 import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.evidence.Origin;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.inbox.OutflowLookUps;
 import dev.refundfence.store.intake.DailyLimits;
@@ -356,7 +357,7 @@ class LostKeyRenewalTest {
         String body = fake.events().get(number - 1);
         var message = (WebhookMessage.Authentic)
                 account.hear(fake.signed(body).headers(), body).getFirst();
-        inbox.store(new EvidenceInbox.EvidenceSource(LEDGER, account.gateway().account(), contract()), message.event());
+        inbox.store(Origin.ofWebhooks(LEDGER, account.gateway().account(), contract()), message.event());
         work();
     }
 

@@ -12,10 +12,12 @@ import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.store.Reports;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.evidence.Origin;
+import dev.refundfence.store.inbox.DisputeInbox;
 import dev.refundfence.store.inbox.EvidenceInbox;
-import dev.refundfence.store.inbox.EvidenceInbox.EvidenceSource;
 import dev.refundfence.store.inbox.OutflowLookUps;
 import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.job.Claims;
@@ -102,8 +104,8 @@ final class OnePayment {
         return job;
     }
 
-    EvidenceSource source() {
-        return new EvidenceSource(LEDGER, name, false);
+    Origin source() {
+        return Reports.webhooks(LEDGER, name, false);
     }
 
     void tell(ProviderEvent event) {
@@ -127,7 +129,12 @@ final class OnePayment {
                 "",
                 false,
                 null);
-        inbox.store(source(), settled);
+        inbox.store(LEDGER, name, settled);
+    }
+
+    /** The same for a line about a dispute. */
+    void importChargeback(ReportedRefund line) {
+        new DisputeInbox(transactions).storeChargeback(LEDGER, name, line);
     }
 
     /** Skips the refund's wait, then claims, calls and writes once. Returns the answer to the claim. */

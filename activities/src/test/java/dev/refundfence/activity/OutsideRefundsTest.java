@@ -19,7 +19,6 @@ import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.store.Reports;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.Together;
-import dev.refundfence.store.inbox.EvidenceInbox.EvidenceSource;
 import dev.refundfence.store.inbox.OrphanMatcher;
 import dev.refundfence.store.job.Lane;
 import dev.refundfence.store.review.Proposal;
@@ -118,10 +117,10 @@ class OutsideRefundsTest {
     @Test
     void the_same_payment_id_at_another_account_is_another_payment() {
         books.inbox.store(
-                new EvidenceSource(LEDGER, "before", false), provider.event(provider.make(null, 1), Form.FULL));
+                Reports.webhooks(LEDGER, "before", false), provider.event(provider.make(null, 1), Form.FULL));
         books.register();
         books.inbox.store(
-                new EvidenceSource(LEDGER, "after", false), provider.event(provider.make(null, 1), Form.FULL));
+                Reports.webhooks(LEDGER, "after", false), provider.event(provider.make(null, 1), Form.FULL));
 
         assertThat(books.entries()).isEmpty();
     }

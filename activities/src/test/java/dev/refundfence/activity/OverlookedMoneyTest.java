@@ -11,6 +11,7 @@ import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.rules.Outflow;
+import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
@@ -30,12 +31,12 @@ class OverlookedMoneyTest extends ReadablePayment {
         turn(job);
         var paid = provider.refunds.getFirst();
         var line = new SettlementLine(1, null, paid.id, THIRTY, SettlementLine.Status.RETURNED);
-        books.inbox.store(books.source(), line);
+        books.inbox.store(StoreFixture.LEDGER, provider.name, line);
         books.lookUp();
         assertThat(books.lookUp()).as("the false line is refuted").isFalse();
 
         paid.status = Status.FAILED;
-        books.inbox.store(books.source(), line);
+        books.inbox.store(StoreFixture.LEDGER, provider.name, line);
         books.lookUp();
 
         assertThat(store.rows.job(job).getState()).isEqualTo("returned");

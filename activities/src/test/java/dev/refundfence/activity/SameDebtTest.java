@@ -11,6 +11,7 @@ import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.rules.Outflow;
+import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.ProposalDetails;
 import dev.refundfence.store.review.Resolution;
@@ -243,7 +244,7 @@ class SameDebtTest extends ReadablePayment {
         provider.refunds.getFirst().status = Status.FAILED;
 
         String key = store.rows.job(job).getProviderKey();
-        books.inbox.store(books.source(), new SettlementLine(1, key, "own", THIRTY, SettlementLine.Status.RETURNED));
+        books.inbox.store(StoreFixture.LEDGER, provider.name, new SettlementLine(1, key, "own", THIRTY, SettlementLine.Status.RETURNED));
         books.lookUp();
 
         assertThat(store.rows.job(job).getState()).isEqualTo("returned");
@@ -319,7 +320,7 @@ class SameDebtTest extends ReadablePayment {
         long job = books.accept(3_000);
         turn(job);
         String key = store.rows.job(job).getProviderKey();
-        books.inbox.store(books.source(), new SettlementLine(1, key, "other", THIRTY, SettlementLine.Status.SUCCEEDED));
+        books.inbox.store(StoreFixture.LEDGER, provider.name, new SettlementLine(1, key, "other", THIRTY, SettlementLine.Status.SUCCEEDED));
         confirm(Outflow.Kind.REFUND);
         store.rows.execute(
                 "UPDATE refund_jobs SET state = 'manual_review', review_reason = 'outcome_unknown', next_run_at = NULL WHERE id = "

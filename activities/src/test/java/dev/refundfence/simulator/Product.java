@@ -38,6 +38,7 @@ import dev.refundfence.simulator.Truth.Request;
 import dev.refundfence.store.InMemoryRegistry;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.evidence.Origin;
 import dev.refundfence.store.inbox.DisputeInbox;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.inbox.OrphanMatcher;
@@ -377,7 +378,7 @@ class Product {
     }
 
     private void store(WebhookMessage message) {
-        var source = new EvidenceInbox.EvidenceSource(PROVIDER, account(), gateway.contract());
+        var source = Origin.ofWebhooks(PROVIDER, account(), gateway.contract());
         switch (message) {
             case WebhookMessage.Unverifiable unverifiable -> throw new IllegalStateException(unverifiable.why());
             case WebhookMessage.Batch batch -> batch.messages().forEach(this::store);

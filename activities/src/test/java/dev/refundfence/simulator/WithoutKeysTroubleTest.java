@@ -14,10 +14,10 @@ import dev.refundfence.simulator.Line.Fault;
 import dev.refundfence.standin.StandInEcPay;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.Witnesses;
+import dev.refundfence.store.evidence.Origin;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.job.LockOuts;
 import dev.refundfence.store.payment.LockedOutflow;
-import dev.refundfence.store.payment.Origin;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
 import java.time.Duration;
@@ -361,7 +361,7 @@ class WithoutKeysTroubleTest extends OnePaymentWithoutKeys {
                 false,
                 null);
         new EvidenceInbox(till.transactions)
-                .store(new EvidenceInbox.EvidenceSource("ecpay", till.line.account(), false), line);
+                .store("ecpay", till.line.account(), line);
 
         passHours(8);
 

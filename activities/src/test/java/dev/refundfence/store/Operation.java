@@ -202,7 +202,7 @@ enum Operation {
                 new ProviderEvent.About(store.rows.job(job).getProviderKey(), null),
                 order -> says,
                 new Reply("OK", null, "{}"));
-        var source = new EvidenceInbox.EvidenceSource(StoreFixture.LEDGER, StoreFixture.ACCOUNT, proof);
+        var source = Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, proof);
         return new Question(job, asked -> new EvidenceInbox(asked.transactions).store(source, event));
     }
 }

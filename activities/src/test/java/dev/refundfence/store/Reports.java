@@ -3,13 +3,20 @@ package dev.refundfence.store;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.rules.Outflow;
+import dev.refundfence.store.evidence.Origin;
 import dev.refundfence.store.inbox.EvidenceInbox;
-import dev.refundfence.store.inbox.EvidenceInbox.EvidenceSource;
 import java.util.UUID;
 
 /** Stores webhooks that describe a provider's refund and do not have our key. */
 public final class Reports {
     private Reports() {}
+
+    /** The origin of an account's webhooks, at a provider whose failures are final. */
+    public static Origin webhooks(String provider, String account, boolean areProof) {
+        return new Origin(
+                provider, account, Outflow.Source.EVENT, areProof ? Origin.Grade.PROOF : Origin.Grade.HINT, true);
+    }
 
     public static void hint(StoreFixture store, ReportedRefund told) {
         deliver(store, told, false);
@@ -27,6 +34,6 @@ public final class Reports {
                 new Reply(told.status().word(), told.amount(), "{}"),
                 told);
         new EvidenceInbox(store.transactions)
-                .store(new EvidenceSource(StoreFixture.LEDGER, StoreFixture.ACCOUNT, proof), event);
+                .store(webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, proof), event);
     }
 }

@@ -402,7 +402,7 @@ public final class StoreFixture implements AutoCloseable {
                 order -> outcome,
                 new Reply(outcome.word(), null, "{}"));
         var answer = new EvidenceInbox(transactions)
-                .store(new EvidenceInbox.EvidenceSource(LEDGER, ACCOUNT, verified), event);
+                .store(Reports.webhooks(LEDGER, ACCOUNT, verified), event);
         return ((EvidenceInbox.InboxAnswer.Matched) answer).observationId();
     }
 

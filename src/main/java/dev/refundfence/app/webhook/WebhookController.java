@@ -12,8 +12,8 @@ import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.provider.WebhookReader;
+import dev.refundfence.store.evidence.Origin;
 import dev.refundfence.store.inbox.EvidenceInbox;
-import dev.refundfence.store.inbox.EvidenceInbox.EvidenceSource;
 import dev.refundfence.store.inbox.EvidenceInbox.InboxAnswer;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Collections;
@@ -47,8 +47,8 @@ class WebhookController {
     private final EvidenceInbox inbox;
     private final Bulkhead bulkhead;
 
-    /** {@code source}: the provider and account that its evidence is stored under. */
-    private record Endpoint(EvidenceSource source, WebhookReader reader) {}
+    /** {@code origin}: the provider and account that its evidence is stored under. */
+    private record Endpoint(Origin origin, WebhookReader reader) {}
 
     /** What only a webhook can be answered. */
     private enum WebhookProblem implements ProblemCode {
@@ -72,10 +72,10 @@ class WebhookController {
         properties.enabledProviders().forEach((name, provider) -> {
             ProviderSettings settings = provider.settings();
             if (!settings.webhookSecrets().isEmpty()) {
-                var source = new EvidenceSource(
+                var origin = Origin.ofWebhooks(
                         name, settings.account(), providers.get(name).contract());
                 endpoints.put(
-                        name, new Endpoint(source, provider.installedType().webhooks(settings)));
+                        name, new Endpoint(origin, provider.installedType().webhooks(settings)));
             }
         });
         this.providerNames = properties.enabledProviders().keySet();
@@ -142,7 +142,7 @@ class WebhookController {
     }
 
     private void store(Endpoint endpoint, WebhookMessage message) {
-        String provider = endpoint.source().provider();
+        String provider = endpoint.origin().provider();
         switch (message) {
             case WebhookMessage.Batch batch -> batch.messages().forEach(each -> store(endpoint, each));
             case WebhookMessage.Rejected rejected -> {
@@ -151,13 +151,13 @@ class WebhookController {
             }
             case WebhookMessage.Authentic authentic -> store(endpoint, authentic.event());
             case WebhookMessage.Disputed(Dispute dispute) -> {
-                if (inbox.store(endpoint.source(), dispute)) {
+                if (inbox.store(endpoint.origin(), dispute)) {
                     LOG.warn("payment_disputed: {} reported {}", provider, dispute);
                 }
             }
-            case WebhookMessage.Hinted hinted -> inbox.store(endpoint.source(), hinted.hint());
-            case WebhookMessage.Uncollected uncollected -> inbox.store(endpoint.source(), uncollected);
-            case WebhookMessage.Collected collected -> inbox.store(endpoint.source(), collected);
+            case WebhookMessage.Hinted hinted -> inbox.store(endpoint.origin(), hinted.hint());
+            case WebhookMessage.Uncollected uncollected -> inbox.store(endpoint.origin(), uncollected);
+            case WebhookMessage.Collected collected -> inbox.store(endpoint.origin(), collected);
             case WebhookMessage.Ignored ignored
             when ignored.warning() != null ->
                 LOG.warn("A webhook for {} was ignored, and could not be verified: {}", provider, ignored.warning());
@@ -166,8 +166,8 @@ class WebhookController {
     }
 
     private void store(Endpoint endpoint, ProviderEvent event) {
-        String provider = endpoint.source().provider();
-        switch (inbox.store(endpoint.source(), event)) {
+        String provider = endpoint.origin().provider();
+        switch (inbox.store(endpoint.origin(), event)) {
             // Normal: such a webhook often arrives before the reply that contains the id.
             case InboxAnswer.Unmatched stored
             when event.onlyNamesItsRefund() ->

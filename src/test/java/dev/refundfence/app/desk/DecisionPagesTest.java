@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.app.desk.DeskClient.Page;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.PaymentHint;
+import dev.refundfence.store.Reports;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import java.util.List;
@@ -50,7 +51,7 @@ class DecisionPagesTest {
 
         new EvidenceInbox(store.transactions)
                 .store(
-                        new EvidenceInbox.EvidenceSource(StoreFixture.LEDGER, StoreFixture.ACCOUNT, true),
+                        Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, true),
                         new PaymentHint(List.of("debit-" + desk.payment(refund)), null));
 
         assertThat(ann.open(desk.page("refund", refund)).text())

@@ -8,6 +8,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.store.Reports;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
@@ -157,7 +158,7 @@ final class DeskFixture {
     void dispute(long refund, Dispute.Status status) {
         new EvidenceInbox(store.transactions)
                 .store(
-                        new EvidenceInbox.EvidenceSource(StoreFixture.LEDGER, StoreFixture.ACCOUNT, true),
+                        Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, true),
                         new Dispute(
                                 "dp-" + refund,
                                 List.of("debit-" + payment(refund)),

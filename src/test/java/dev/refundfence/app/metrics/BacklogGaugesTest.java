@@ -9,6 +9,8 @@ import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.Fence;
+import dev.refundfence.store.Reports;
+import dev.refundfence.store.evidence.Origin;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.review.Reviews;
 import io.micrometer.core.instrument.Gauge;
@@ -20,8 +22,8 @@ import org.junit.jupiter.api.Test;
 class BacklogGaugesTest {
 
     private static final Reply HEARD = new Reply("ok", null, "{}");
-    private static final EvidenceInbox.EvidenceSource LEDGER =
-            new EvidenceInbox.EvidenceSource("ledger", "default", false);
+    private static final Origin LEDGER =
+            Reports.webhooks("ledger", "default", false);
 
     private final RefundScene scene = new RefundScene();
     private final BacklogGauges gauges = new BacklogGauges(scene.transactions, scene.registry);

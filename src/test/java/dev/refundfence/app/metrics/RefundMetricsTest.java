@@ -16,6 +16,7 @@ import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.rules.Decision;
 import dev.refundfence.rules.Decision.Why;
 import dev.refundfence.store.AnswerWord;
+import dev.refundfence.store.Reports;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import java.time.Duration;
 import java.util.List;
@@ -130,7 +131,7 @@ class RefundMetricsTest {
 
         new EvidenceInbox(scene.transactions)
                 .store(
-                        new EvidenceInbox.EvidenceSource("ledger", "default", false),
+                        Reports.webhooks("ledger", "default", false),
                         new ProviderEvent("e-1", ProviderEvent.About.NONE, order -> new Succeeded("pr-2"), HEARD));
 
         assertThat(scene.count("refund.observations", "kind", "send", "matched", "true"))

@@ -20,6 +20,7 @@ import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.rules.CallResult;
+import dev.refundfence.store.Reports;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Transactions;
@@ -138,7 +139,7 @@ public final class RefundScene {
         String key = new RefundQueries(transactions).find(key(fence.jobId())).providerKey();
         new EvidenceInbox(transactions)
                 .store(
-                        new EvidenceInbox.EvidenceSource("ledger", "default", true),
+                        Reports.webhooks("ledger", "default", true),
                         new ProviderEvent(
                                 UUID.randomUUID().toString(),
                                 new ProviderEvent.About(key, null),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.app.settlement.SeededBooks;
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.Dispute;
+import dev.refundfence.store.Reports;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import java.sql.SQLException;
@@ -334,7 +335,7 @@ class ChargebackStatementTest {
     private void report(Dispute.Status status, Money amount) {
         new EvidenceInbox(fixture.bean(Transactions.class))
                 .store(
-                        new EvidenceInbox.EvidenceSource("cards", ACCOUNT, true),
+                        Reports.webhooks("cards", ACCOUNT, true),
                         new Dispute("du_" + name, List.of("pi_" + name), status, amount, null));
     }
 

@@ -32,6 +32,7 @@ import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.LoginFile;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.store.InMemoryRegistry;
+import dev.refundfence.store.Reports;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.DatabaseLogin;
 import dev.refundfence.store.database.Databases;
@@ -292,7 +293,7 @@ final class ReviewApiFixture implements AutoCloseable {
         Money amount = new Money(minor, "TWD");
         new EvidenceInbox(transactions)
                 .store(
-                        new EvidenceInbox.EvidenceSource("ledger", "default", true),
+                        Reports.webhooks("ledger", "default", true),
                         new ProviderEvent(
                                 providerRefundId,
                                 new ProviderEvent.About(withOurKey ? providerKey(key) : null, providerRefundId),

@@ -11,6 +11,7 @@ import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.Stack;
+import dev.refundfence.store.Reports;
 import dev.refundfence.store.database.DatabaseLogin;
 import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Transactions;
@@ -173,7 +174,7 @@ class DeskFindIT {
                 ReportedRefund.Status.SUCCEEDED);
         new EvidenceInbox(owner)
                 .store(
-                        new EvidenceInbox.EvidenceSource("ledger", "default", true),
+                        Reports.webhooks("ledger", "default", true),
                         new ProviderEvent(
                                 "evt-7735",
                                 new ProviderEvent.About(null, SCRIPT),
@@ -207,7 +208,7 @@ class DeskFindIT {
     private static void dispute(String id, Dispute.Status status, long minor) {
         new EvidenceInbox(owner)
                 .store(
-                        new EvidenceInbox.EvidenceSource("ledger", "default", false),
+                        Reports.webhooks("ledger", "default", false),
                         new Dispute(
                                 id, List.of("wallet-order-7735/order-7735"), status, new Money(minor, "EUR"), null));
     }

@@ -5,6 +5,7 @@ import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 
 import dev.refundfence.core.Bounded;
 import dev.refundfence.core.Money;
+import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.rules.CallResult;
@@ -29,12 +30,31 @@ public final class ObservationLog {
 
     private ObservationLog() {}
 
-    /** Stores an observation and returns its id. A repeat fails with a duplicate key (MySQL error 1062). */
-    public static long append(DSLContext sql, NewObservation observation) {
-        NewObservation.Source source = observation.source();
-        Reply reply = observation.reply();
+    /**
+     * Which refund an observation is about, as far as is known.
+     *
+     * @param jobId the row; null if none matches yet
+     * @param attempt the attempt whose call got it; null if it is not a reply
+     * @param providerKey our key at the provider; null if unknown
+     * @param providerRefundId the provider's id, used if the outcome has none; null if unknown
+     */
+    public record About(
+            @Nullable Long jobId,
+            @Nullable Long attempt,
+            @Nullable String providerKey,
+            @Nullable String providerRefundId) {}
+
+    /**
+     * Stores an observation and returns its id. It is verified if its origin is a proof and it was compared with a refund. A repeat fails
+     * with a duplicate key (MySQL error 1062).
+     *
+     * @param origin its source must be a send, a look-up, an event or a settlement file
+     * @param dedupKey the same for every repeat of this observation; unique per provider
+     */
+    public static long append(
+            DSLContext sql, Origin origin, String dedupKey, About about, ProviderOutcome outcome, Reply reply) {
         Money amount = reply.amount();
-        Declined declined = observation.outcome() instanceof Declined refusal ? refusal : null;
+        Declined declined = outcome instanceof Declined refusal ? refusal : null;
 
         return PlainSql.insert(
                 sql,
@@ -42,24 +62,24 @@ public final class ObservationLog {
                         + "job_id, attempt, provider_key, outcome, provider_refund_id, detail, status_word, "
                         + "amount_minor, currency, bank_reference, payload, reason, review_reason, replayed, received_at) "
                         + "VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, UTC_TIMESTAMP(6))",
-                source.provider(),
-                source.account(),
-                source.dedupKey(),
-                source.kind(),
-                source.verified(),
-                observation.about().jobId(),
-                observation.about().attempt(),
-                Bounded.orNull(observation.about().providerKey(), PROVIDER_KEY_LENGTH),
-                observation.outcome().word(),
-                refundId(observation),
-                OutcomeColumns.detail(observation.outcome()),
+                origin.provider(),
+                origin.account(),
+                dedupKey,
+                origin.source().word(),
+                origin.isProof() && about.jobId() != null,
+                about.jobId(),
+                about.attempt(),
+                Bounded.orNull(about.providerKey(), PROVIDER_KEY_LENGTH),
+                outcome.word(),
+                refundId(about, outcome, reply),
+                OutcomeColumns.detail(outcome),
                 Bounded.text(reply.statusWord(), STATUS_WORD_LENGTH),
                 amount == null ? null : amount.minor(),
                 amount == null ? null : amount.currency(),
                 reply.bankReference(),
                 reply.payload(),
                 reply.reason(),
-                OutcomeColumns.reviewReason(observation.outcome()),
+                OutcomeColumns.reviewReason(outcome),
                 declined != null && declined.replayed());
     }
 
@@ -110,11 +130,11 @@ public final class ObservationLog {
                 DSL.select(ids.field(PROVIDER_OBSERVATIONS.ID)).from(ids));
     }
 
-    private static @Nullable String refundId(NewObservation observation) {
-        String named = observation.outcome().namedRefundId();
-        String shown = observation.about().providerRefundId() == null
-                ? observation.reply().providerRefundId()
-                : observation.about().providerRefundId();
+    private static @Nullable String refundId(About about, ProviderOutcome outcome, Reply reply) {
+        String named = outcome.namedRefundId();
+        String shown = about.providerRefundId() == null
+                ? reply.providerRefundId()
+                : about.providerRefundId();
         return named == null ? Bounded.orNull(shown, REFUND_ID_LENGTH) : named;
     }
 }

@@ -7,13 +7,13 @@ import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.OutflowStatus;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.evidence.Origin;
 import dev.refundfence.store.job.EvidenceRule;
 import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.payment.DisputeReports;
 import dev.refundfence.store.payment.Disputes;
 import dev.refundfence.store.payment.LockedOutflow;
 import dev.refundfence.store.payment.LockedPayment;
-import dev.refundfence.store.payment.Origin;
 import dev.refundfence.store.payment.Outflows;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.PaymentReads;
@@ -137,8 +137,18 @@ public final class DisputeInbox {
         });
     }
 
+    /**
+     * Counts a chargeback that a settlement file shows, until the provider or two operators have confirmed or refuted it. Its status
+     * is {@code FAILED} if the file shows that the money came back.
+     */
+    public void storeChargeback(String provider, String account, ReportedRefund chargeback) {
+        // No failure is final, because a dispute that was won can still be lost.
+        var origin = new Origin(provider, account, Outflow.Source.SETTLEMENT, Origin.Grade.HINT, false);
+        transactions.write(sql -> storeLine(sql, origin, chargeback));
+    }
+
     /** Applies a settlement file's line about a dispute, in the caller's transaction. Returns whether our records have changed. */
-    static boolean storeLine(DSLContext sql, Origin origin, ReportedRefund chargeback) {
+    private static boolean storeLine(DSLContext sql, Origin origin, ReportedRefund chargeback) {
         LockedPayment.lock(sql, origin.provider(), origin.account(), chargeback.providerPaymentIds());
         LockedOutflow outflow =
                 LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.DISPUTE, chargeback.providerRefundId());

@@ -22,14 +22,13 @@ import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DuplicateKeyException;
 import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.database.Transactions;
-import dev.refundfence.store.evidence.NewObservation;
 import dev.refundfence.store.evidence.Observation;
 import dev.refundfence.store.evidence.ObservationLog;
+import dev.refundfence.store.evidence.Origin;
 import dev.refundfence.store.job.EvidenceRule;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.LockedRefund;
 import dev.refundfence.store.payment.LockedPayment;
-import dev.refundfence.store.payment.Origin;
 import dev.refundfence.store.payment.Outflows;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.PaymentReads;
@@ -56,32 +55,6 @@ public final class EvidenceInbox {
 
     public EvidenceInbox(Transactions transactions) {
         this.transactions = transactions;
-    }
-
-    /**
-     * The provider account that evidence comes from.
-     *
-     * @param provider the provider's configured name
-     * @param account the merchant account
-     * @param isProof whether the contract accepts its webhooks as proof; otherwise they are hints, to be looked up
-     * @param failureIsFinal as {@link ProviderContract#isFailureFinal}
-     */
-    public record EvidenceSource(String provider, String account, boolean isProof, boolean failureIsFinal) {
-
-        /** For a provider whose failures are final. */
-        public EvidenceSource(String provider, String account, boolean isProof) {
-            this(provider, account, isProof, true);
-        }
-
-        /** For the webhooks of a provider with this contract. */
-        public EvidenceSource(String provider, String account, ProviderContract contract) {
-            this(provider, account, contract.terms().webhookIsProof(), contract.isFailureFinal());
-        }
-
-        private Origin origin(Outflow.Source source) {
-            return new Origin(
-                    provider, account, source, isProof ? Origin.Grade.PROOF : Origin.Grade.HINT, failureIsFinal);
-        }
     }
 
     /** The result of storing a webhook or settlement line. */
@@ -111,18 +84,16 @@ public final class EvidenceInbox {
     }
 
     /** Stores a webhook and applies it to its refund. Idempotent, also after a {@link CommitUnknownException}. */
-    public InboxAnswer store(EvidenceSource source, ProviderEvent event) {
-        return store(source.origin(Outflow.Source.EVENT), dedupKey(source, event.id()), event);
+    public InboxAnswer store(Origin origin, ProviderEvent event) {
+        return store(origin, dedupKey(origin, event.id()), event);
     }
 
     /** Stores a line of a settlement file, as a hint. One that an earlier file had is only looked up again. */
-    public InboxAnswer store(EvidenceSource source, SettlementLine line) {
-        Origin origin = source.origin(Outflow.Source.SETTLEMENT).as(Origin.Grade.HINT);
-        InboxAnswer answer = store(origin, dedupKey(source, line), line.event());
-        if (answer instanceof InboxAnswer.SeenBefore) {
+    public void store(String provider, String account, SettlementLine line) {
+        var origin = new Origin(provider, account, Outflow.Source.SETTLEMENT, Origin.Grade.HINT, true);
+        if (store(origin, dedupKey(origin, line), line.event()) instanceof InboxAnswer.SeenBefore) {
             countAgain(origin, line.event().about(), line.reported());
         }
-        return answer;
     }
 
     // The earlier report of this refund may have been refuted or dismissed, and the repeat may still be true.
@@ -133,11 +104,11 @@ public final class EvidenceInbox {
         });
     }
 
-    private static String dedupKey(EvidenceSource source, SettlementLine line) {
+    private static String dedupKey(Origin origin, SettlementLine line) {
         return "settlement/"
                 + Sha256.hex(String.join(
                         "\n",
-                        source.account(),
+                        origin.account(),
                         line.providerRefundId(),
                         Objects.requireNonNullElse(line.providerKey(), ""),
                         line.status().word(),
@@ -149,7 +120,7 @@ public final class EvidenceInbox {
         if (listed.isEmpty()) {
             return;
         }
-        var origin = new Origin(provider, account, Outflow.Source.LOOKUP, Origin.Grade.HINT, contract.isFailureFinal());
+        var origin = Origin.ofLookUp(provider, account, contract, Origin.Grade.HINT);
         for (ProviderEvent event : transactions.read(sql -> ListedRefunds.news(sql, origin, listed))) {
             String status = event.reply().statusWord();
             InboxAnswer answer =
@@ -168,12 +139,7 @@ public final class EvidenceInbox {
      * overrules no earlier proof, no decision of operators and no hint of a failure. Idempotent.
      */
     public void confirmListed(PaymentQuery query, ProviderContract contract, List<ProviderEvent> listed) {
-        var origin = new Origin(
-                query.provider(),
-                query.account(),
-                Outflow.Source.LOOKUP,
-                Origin.Grade.PROOF,
-                contract.isFailureFinal());
+        var origin = Origin.ofLookUp(query.provider(), query.account(), contract, Origin.Grade.PROOF);
         List<ProviderEvent> outside = listed.stream()
                 .filter(event -> ListedRefunds.isPaidOutside(event, query))
                 .toList();
@@ -208,20 +174,20 @@ public final class EvidenceInbox {
      * @param total null if it is unknown, or not above the list
      */
     public void followUp(
-            EvidenceSource source, PaymentQuery query, List<ProviderEvent> listed, @Nullable PaymentHint total) {
+            Origin origin, PaymentQuery query, List<ProviderEvent> listed, @Nullable PaymentHint total) {
         transactions.write(sql -> {
             LockedPayment.lock(sql, query.provider(), query.account(), List.of(query.providerPaymentId()))
                     .forEach(payment ->
-                            ListedRefunds.followUp(payment, source.origin(Outflow.Source.EVENT), listed, total));
+                            ListedRefunds.followUp(payment, origin, listed, total));
             return true;
         });
     }
 
     /** Counts a provider's word about a payment's money, if the payment is ours, until the payment has been read. */
-    public void store(EvidenceSource source, PaymentHint hint) {
+    public void store(Origin origin, PaymentHint hint) {
         transactions.write(sql -> {
             // A total that equals our records writes nothing, so there is nothing to witness.
-            if (!count(sql, source.origin(Outflow.Source.EVENT), hint)) {
+            if (!count(sql, origin, hint)) {
                 Transactions.skipHeartbeat(sql);
             }
             return true;
@@ -229,17 +195,17 @@ public final class EvidenceInbox {
     }
 
     /** Counts a payment that was never collected as unexplained money, now or once it is registered, until operators decide. */
-    public void store(EvidenceSource source, WebhookMessage.Uncollected event) {
+    public void store(Origin origin, WebhookMessage.Uncollected event) {
         transactions.write(sql -> {
-            Outflows.uncollected(sql, source.origin(Outflow.Source.EVENT).as(Origin.Grade.HINT), event);
+            Outflows.uncollected(sql, origin.as(Origin.Grade.HINT), event);
             return true;
         });
     }
 
     /** Ends what an {@link WebhookMessage.Uncollected} message has counted. Does nothing if none was stored. */
-    public void store(EvidenceSource source, WebhookMessage.Collected event) {
+    public void store(Origin origin, WebhookMessage.Collected event) {
         transactions.write(sql -> {
-            Outflows.collected(sql, source.provider(), source.account(), event);
+            Outflows.collected(sql, origin.provider(), origin.account(), event);
             return true;
         });
     }
@@ -264,27 +230,18 @@ public final class EvidenceInbox {
     }
 
     /**
-     * Counts a chargeback that a settlement file shows, until the provider or two operators have confirmed or refuted it. Its status
-     * is {@code FAILED} if the file shows that the money came back. Idempotent.
-     */
-    public void storeChargeback(EvidenceSource source, ReportedRefund chargeback) {
-        Origin origin = source.origin(Outflow.Source.SETTLEMENT).as(Origin.Grade.HINT);
-        transactions.write(sql -> DisputeInbox.storeLine(sql, origin, chargeback));
-    }
-
-    /**
      * Stores a report of a dispute, and applies it to its payment and that payment's waiting refunds. Idempotent.
      *
      * @return whether the report is new and about a registered payment
      */
-    public boolean store(EvidenceSource source, Dispute dispute) {
+    public boolean store(Origin origin, Dispute dispute) {
         DisputeInbox.Stored stored =
-                new DisputeInbox(transactions).storeEvent(source.provider(), source.account(), dispute);
+                new DisputeInbox(transactions).storeEvent(origin.provider(), origin.account(), dispute);
         if (stored == DisputeInbox.Stored.UNPLACED) {
             // Listed among the orphans, so that people see it.
             String status = dispute.status().word();
             store(
-                    source,
+                    origin,
                     ProviderEvent.unreadable(
                             "dispute/" + dispute.id() + "/" + status,
                             "{\"dispute_without_payment\":%s,\"status\":\"%s\"}"
@@ -311,7 +268,7 @@ public final class EvidenceInbox {
         ReportedRefund told = event.refund();
         InboxAnswer answer;
         if (refund == null) {
-            long id = appendUnmatched(sql, origin.logged(dedupKey, false), event);
+            long id = appendUnmatched(sql, origin, dedupKey, event);
             ReportedRefund news = told == null ? changeOfCountedRefund(sql, origin, event.about()) : told;
             boolean ours = news != null
                     && EvidenceRule.count(sql, null, news, origin, news.outcome())
@@ -321,7 +278,7 @@ public final class EvidenceInbox {
             answer = ours ? new InboxAnswer.Outside(id) : new InboxAnswer.Unmatched(id);
         } else {
             ProviderOutcome outcome = event.meaning().apply(refund.order());
-            answer = apply(refund, origin.logged(dedupKey, origin.grade() != Origin.Grade.HINT), event);
+            answer = apply(refund, origin, dedupKey, event);
             if (told == null) {
                 EvidenceRule.count(refund, outcome, event.reply(), origin);
             } else {
@@ -358,34 +315,35 @@ public final class EvidenceInbox {
     }
 
     /** The event keeps what it reports, for the refund that it may be matched to later. */
-    static long appendUnmatched(DSLContext sql, NewObservation.Source origin, ProviderEvent event) {
+    static long appendUnmatched(DSLContext sql, Origin origin, String dedupKey, ProviderEvent event) {
         ReportedRefund reported = event.refund();
         ProviderOutcome outcome = reported == null ? ProviderEvent.CHANGED : reported.outcome();
-        return append(sql, origin, event, null, event.about().providerKey(), outcome);
+        return append(sql, origin, dedupKey, event, null, event.about().providerKey(), outcome);
     }
 
-    static InboxAnswer.Matched apply(LockedRefund refund, NewObservation.Source origin, ProviderEvent event) {
+    static InboxAnswer.Matched apply(LockedRefund refund, Origin origin, String dedupKey, ProviderEvent event) {
         ProviderOutcome outcome = event.meaning().apply(refund.order());
-        long id = append(refund.sql, origin, event, refund.row.getId(), refund.row.getProviderKey(), outcome);
+        long id = append(refund.sql, origin, dedupKey, event, refund.row.getId(), refund.row.getProviderKey(), outcome);
         if (!refund.state().isClosed()) {
             EvidenceRule.arrived(
                     refund,
-                    new Observation(id, origin.kind(), null, outcome, outcome.namedRefundId(), origin.verified()));
+                    new Observation(id, origin.source().word(), null, outcome, outcome.namedRefundId(), origin.isProof()));
         }
         return new InboxAnswer.Matched(id, Jobs.request(refund.row));
     }
 
     private static long append(
             DSLContext sql,
-            NewObservation.Source origin,
+            Origin origin,
+            String dedupKey,
             ProviderEvent event,
             @Nullable Long jobId,
             @Nullable String providerKey,
             ProviderOutcome outcome) {
-        Transactions.reportAfterCommit(sql, new MetricEvent.Observed(origin.kind(), jobId != null));
+        Transactions.reportAfterCommit(sql, new MetricEvent.Observed(origin.source().word(), jobId != null));
         var about =
-                new NewObservation.About(jobId, null, providerKey, event.about().providerRefundId());
-        return ObservationLog.append(sql, new NewObservation(origin, about, outcome, event.reply()));
+                new ObservationLog.About(jobId, null, providerKey, event.about().providerRefundId());
+        return ObservationLog.append(sql, origin, dedupKey, about, outcome, event.reply());
     }
 
     /** The refund that has this key, or else the one that this provider's refund pays; null if there is neither. */
@@ -411,7 +369,7 @@ public final class EvidenceInbox {
                         REFUND_JOBS.PROVIDER_REFUND_ID.eq(providerRefundId)));
     }
 
-    private static String dedupKey(EvidenceSource source, String id) {
-        return "event/" + source.account() + "/" + (id.length() <= LONGEST_ID ? id : Sha256.hex(id));
+    private static String dedupKey(Origin origin, String id) {
+        return "event/" + origin.account() + "/" + (id.length() <= LONGEST_ID ? id : Sha256.hex(id));
     }
 }

@@ -11,10 +11,10 @@ import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.OutflowStatus;
+import dev.refundfence.store.evidence.Origin;
 import dev.refundfence.store.payment.Cases;
 import dev.refundfence.store.payment.LockedOutflow;
 import dev.refundfence.store.payment.LockedPayment;
-import dev.refundfence.store.payment.Origin;
 import dev.refundfence.store.payment.Outflows;
 import dev.refundfence.store.payment.PaymentReads;
 import java.util.List;
@@ -111,7 +111,7 @@ final class ListedRefunds {
         if (known.status().proven() == null && !known.watched() && known.pays() == null && !mayHaveFailed) {
             outflow.learn(told, origin, null);
             outflow.save();
-            EvidenceInbox.appendUnmatched(sql, origin.logged("outflow/" + UUID.randomUUID(), false), event);
+            EvidenceInbox.appendUnmatched(sql, origin, "outflow/" + UUID.randomUUID(), event);
         }
     }
 }

@@ -24,13 +24,13 @@ import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.evidence.Origin;
 import dev.refundfence.store.job.EvidenceRule;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.LockedRefund;
 import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.payment.LockedOutflow;
 import dev.refundfence.store.payment.LockedPayment;
-import dev.refundfence.store.payment.Origin;
 import dev.refundfence.store.payment.Outflows;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.PaymentReads;
@@ -108,12 +108,7 @@ public final class OutflowLookUps {
             LockedPayment owner = locked.payment();
             Payment payment = owner == null ? null : Balances.payment(owner.row);
             CallOrder order = job == null || owner == null ? null : Jobs.order(job, owner.row.getProviderPaymentId());
-            var origin = new Origin(
-                    row.getProvider(),
-                    row.getProviderAccount(),
-                    Outflow.Source.LOOKUP,
-                    Origin.Grade.CURRENT,
-                    contract.isFailureFinal());
+            var origin = Origin.ofLookUp(row.getProvider(), row.getProviderAccount(), contract, Origin.Grade.CURRENT);
             return TransactionResult.commit(
                     Optional.of(new Claim(locked.outflow(), row.getAttempt(), origin, payment, order)));
         });
@@ -161,9 +156,9 @@ public final class OutflowLookUps {
                 lookForHiddenMoney(payment, before.id(), changed && refund == null, hint);
             }
             // A poll that shows nothing new is not kept: it would reopen a review each time.
-            var source = origin.logged("outflow/" + UUID.randomUUID(), refund != null);
+            String dedupKey = "outflow/" + UUID.randomUUID();
             if (refund != null && changed) {
-                EvidenceInbox.apply(refund, source, shown);
+                EvidenceInbox.apply(refund, origin, dedupKey, shown);
                 if (told.status() == Status.FAILED && contract.terms().readsPayment()) {
                     // Somebody may now pay it another way, so find out first whether it failed because of other money.
                     var unknown = new PaymentHint(List.of(), new Money(0, refund.row.getCurrency()));
@@ -171,7 +166,7 @@ public final class OutflowLookUps {
                 }
             } else if (changed && payment != null) {
                 // Nothing is kept about other payments' refunds beyond their first report.
-                EvidenceInbox.appendUnmatched(sql, source, shown);
+                EvidenceInbox.appendUnmatched(sql, origin, dedupKey, shown);
             }
             return true;
         });

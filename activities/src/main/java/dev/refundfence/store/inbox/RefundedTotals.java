@@ -11,10 +11,10 @@ import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.evidence.Origin;
 import dev.refundfence.store.job.EvidenceRule;
 import dev.refundfence.store.job.LockOuts;
 import dev.refundfence.store.payment.LockedPayment;
-import dev.refundfence.store.payment.Origin;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -82,8 +82,8 @@ public final class RefundedTotals {
         var reply = new Reply("total", amount, total.evidence());
         EvidenceInbox.appendUnmatched(
                 payment.sql,
-                payment.origin(Outflow.Source.LOOKUP, Origin.Grade.CURRENT, true)
-                        .logged("outflow/" + UUID.randomUUID(), false),
+                payment.origin(Outflow.Source.LOOKUP, Origin.Grade.CURRENT, true),
+                "outflow/" + UUID.randomUUID(),
                 new ProviderEvent(id, new ProviderEvent.About(null, id), order -> told.outcome(), reply, told));
     }
 }

@@ -17,12 +17,11 @@ import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.database.PausePoint;
 import dev.refundfence.store.database.PlainSql;
 import dev.refundfence.store.database.Transactions;
-import dev.refundfence.store.evidence.NewObservation;
 import dev.refundfence.store.evidence.Observation;
 import dev.refundfence.store.evidence.ObservationLog;
+import dev.refundfence.store.evidence.Origin;
 import dev.refundfence.store.evidence.OutcomeColumns;
 import dev.refundfence.store.job.FencedCalls.Stored;
-import dev.refundfence.store.payment.Origin;
 import dev.refundfence.store.payment.Outflows;
 import java.time.Duration;
 import java.util.Collections;
@@ -125,12 +124,10 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
     }
 
     /** Appends the call's reply to the evidence log, as a proof unless its origin is a hint. Returns its id. */
-    private static long log(DSLContext sql, Origin origin, NewObservation.About about, CallResult result) {
+    private static long log(DSLContext sql, Origin origin, ObservationLog.About about, CallResult result) {
         String key = ObservationLog.replyKey(
                 origin.source().word(), result.fence().claimId().toString());
-        var source = origin.logged(key, origin.grade() != Origin.Grade.HINT);
-        return ObservationLog.append(
-                sql, new NewObservation(source, about, result.outcome(), Objects.requireNonNull(result.reply())));
+        return ObservationLog.append(sql, origin, key, about, result.outcome(), Objects.requireNonNull(result.reply()));
     }
 
     /** Stores the reply for a refund that the database has lost, as a hint about its payment. Returns the observation's id. */
@@ -145,7 +142,7 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
         return log(
                 sql,
                 origin,
-                new NewObservation.About(null, null, order.providerKey().value(), null),
+                new ObservationLog.About(null, null, order.providerKey().value(), null),
                 result);
     }
 
@@ -158,7 +155,7 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
                 late ? Origin.Grade.PROOF : Origin.Grade.CURRENT,
                 contract == null || contract.isFailureFinal());
         long id = log(
-                refund.sql, origin, new NewObservation.About(row.getId(), attempt, row.getProviderKey(), null), result);
+                refund.sql, origin, new ObservationLog.About(row.getId(), attempt, row.getProviderKey(), null), result);
         Transactions.reportAfterCommit(
                 refund.sql, new MetricEvent.Observed(origin.source().word(), true));
         if (late) {

@@ -11,6 +11,7 @@ import dev.refundfence.schema.tables.records.OutflowsRecord;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.PlainSql;
+import dev.refundfence.store.evidence.Origin;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;

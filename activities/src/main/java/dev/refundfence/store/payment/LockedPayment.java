@@ -7,6 +7,7 @@ import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.store.database.PlainSql;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.evidence.Origin;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;

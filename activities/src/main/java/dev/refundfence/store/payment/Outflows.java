@@ -16,6 +16,7 @@ import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.schema.tables.records.OutflowsRecord;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.evidence.Origin;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

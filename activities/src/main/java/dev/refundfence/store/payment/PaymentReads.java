@@ -14,6 +14,7 @@ import dev.refundfence.schema.tables.records.OutflowsRecord;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.evidence.Origin;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

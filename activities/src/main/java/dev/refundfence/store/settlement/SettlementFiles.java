@@ -8,8 +8,8 @@ import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.database.PlainSql;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.inbox.DisputeInbox;
 import dev.refundfence.store.inbox.EvidenceInbox;
-import dev.refundfence.store.inbox.EvidenceInbox.EvidenceSource;
 import dev.refundfence.store.settlement.SettlementFile.Content;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,10 +35,12 @@ public final class SettlementFiles {
 
     private final Transactions transactions;
     private final EvidenceInbox inbox;
+    private final DisputeInbox disputes;
 
     public SettlementFiles(Transactions transactions) {
         this.transactions = transactions;
         this.inbox = new EvidenceInbox(transactions);
+        this.disputes = new DisputeInbox(transactions);
     }
 
     /** Records that the file is brought now, and returns it as far as it is stored. */
@@ -173,16 +175,15 @@ public final class SettlementFiles {
      * look-up.
      */
     public void compare(SettlementFile file) {
-        EvidenceSource source =
-                new EvidenceSource(file.content().provider(), file.content().account(), false);
-        // A dispute that was won can still be lost.
-        EvidenceSource ofDisputes = new EvidenceSource(source.provider(), source.account(), false, false);
+        Content account = file.content();
         new Comparison(transactions, file).forEachBatch(null, batch -> {
             for (ComparedRefund refund : batch.others().refunds()) {
-                refund.evidence().forEach(line -> inbox.store(source, line));
+                refund.evidence().forEach(line -> inbox.store(account.provider(), account.account(), line));
             }
             for (ComparedDispute dispute : batch.others().disputes()) {
-                dispute.evidence().forEach(line -> inbox.storeChargeback(ofDisputes, line.reported()));
+                for (SettlementLine line : dispute.evidence()) {
+                    disputes.storeChargeback(account.provider(), account.account(), line.reported());
+                }
             }
             transactions.write(
                     sql -> progress(sql, file.id(), batch.linesDone(), SETTLEMENT_FILES.COMPARED_AT.isNull()));

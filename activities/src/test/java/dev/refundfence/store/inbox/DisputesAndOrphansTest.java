@@ -7,7 +7,9 @@ import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.Reply;
+import dev.refundfence.store.Reports;
 import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.evidence.Origin;
 import dev.refundfence.store.inbox.EvidenceInbox.InboxAnswer;
 import dev.refundfence.store.operations.BacklogCounts;
 import dev.refundfence.store.payment.Payment;
@@ -24,8 +26,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("service")
 class DisputesAndOrphansTest {
-    private static final EvidenceInbox.EvidenceSource LEDGER =
-            new EvidenceInbox.EvidenceSource(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false);
+    private static final Origin LEDGER =
+            Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false);
     static StoreFixture store;
     private final EvidenceInbox events = new EvidenceInbox(store.transactions);
     private final Reviews reviews = new Reviews(store.transactions);

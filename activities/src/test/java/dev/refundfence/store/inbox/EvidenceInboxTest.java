@@ -18,9 +18,10 @@ import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.schema.tables.records.ProviderObservationsRecord;
 import dev.refundfence.store.ExpectedVersion;
+import dev.refundfence.store.Reports;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.evidence.Observation;
-import dev.refundfence.store.inbox.EvidenceInbox.EvidenceSource;
+import dev.refundfence.store.evidence.Origin;
 import dev.refundfence.store.inbox.EvidenceInbox.InboxAnswer;
 import dev.refundfence.store.job.Lane;
 import dev.refundfence.store.job.RefundHistory;
@@ -38,8 +39,8 @@ import org.junit.jupiter.api.Test;
 @Tag("service")
 class EvidenceInboxTest {
 
-    private static final EvidenceSource HINTING = new EvidenceSource(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false);
-    private static final EvidenceSource PROVING = new EvidenceSource(StoreFixture.LEDGER, StoreFixture.ACCOUNT, true);
+    private static final Origin HINTING = Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false);
+    private static final Origin PROVING = Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, true);
 
     static StoreFixture store;
 
@@ -188,7 +189,7 @@ class EvidenceInboxTest {
     @Test
     void event_of_another_account_is_not_about_our_refund() {
         Fence fence = store.sending();
-        EvidenceSource other = new EvidenceSource(StoreFixture.LEDGER, "another", true);
+        Origin other = Reports.webhooks(StoreFixture.LEDGER, "another", true);
         unmatched(other, succeeded("other-" + fence.jobId(), fence));
         assertThat(store.rows.count(UNREAD_EVIDENCE, fence.jobId())).isZero();
     }
@@ -218,13 +219,13 @@ class EvidenceInboxTest {
         return new EvidenceInbox(store.transactions);
     }
 
-    private static InboxAnswer.Matched stored(EvidenceSource teller, ProviderEvent event) {
+    private static InboxAnswer.Matched stored(Origin teller, ProviderEvent event) {
         InboxAnswer answer = events().store(teller, event);
         assertThat(answer).isInstanceOf(InboxAnswer.Matched.class);
         return (InboxAnswer.Matched) answer;
     }
 
-    private static InboxAnswer.Unmatched unmatched(EvidenceSource teller, ProviderEvent event) {
+    private static InboxAnswer.Unmatched unmatched(Origin teller, ProviderEvent event) {
         InboxAnswer answer = events().store(teller, event);
         assertThat(answer).isInstanceOf(InboxAnswer.Unmatched.class);
         return (InboxAnswer.Unmatched) answer;

@@ -14,9 +14,10 @@ import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.rules.Decision;
 import dev.refundfence.rules.Decision.Why;
+import dev.refundfence.store.Reports;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.Together;
-import dev.refundfence.store.inbox.EvidenceInbox.EvidenceSource;
+import dev.refundfence.store.evidence.Origin;
 import dev.refundfence.store.inbox.EvidenceInbox.InboxAnswer.Unmatched;
 import dev.refundfence.store.review.Reviews;
 import java.time.Duration;
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.Test;
 @Tag("service")
 class OrphanMatcherTest {
 
-    private static final EvidenceSource LEDGER = new EvidenceSource(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false);
+    private static final Origin LEDGER = Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false);
 
     private StoreFixture store;
     private OrphanMatcher orphans;
@@ -80,7 +81,7 @@ class OrphanMatcherTest {
         Fence fence = store.held();
         var line = new SettlementLine(
                 1, null, "pr-" + fence.jobId(), new Money(1_500, "EUR"), SettlementLine.Status.RETURNED);
-        new EvidenceInbox(store.transactions).store(LEDGER, line);
+        new EvidenceInbox(store.transactions).store(StoreFixture.LEDGER, StoreFixture.ACCOUNT, line);
         store.conclude(fence, NextAction.SEND, StoreFixture.succeeded(fence));
         assertThat(orphans.matchNext(10)).isEqualTo(1);
         assertThat(store.rows.outflow("pr-" + fence.jobId()).getNextLookUpAt()).isNotNull();
@@ -102,7 +103,7 @@ class OrphanMatcherTest {
     void another_accounts_id_and_an_id_beside_anothers_key_are_not_ours() {
         Fence fence = store.sending();
         String id = "pr-" + fence.jobId();
-        told(new EvidenceSource(StoreFixture.LEDGER, "another", false), null, id);
+        told(Reports.webhooks(StoreFixture.LEDGER, "another", false), null, id);
         told(LEDGER, "anothers-key", id);
         idTurnsUp(fence);
 
@@ -142,7 +143,7 @@ class OrphanMatcherTest {
         assertThat(byWhat).containsExactly("provider_refund_id", "provider_refund_id");
     }
 
-    private long told(EvidenceSource teller, @Nullable String key, String id) {
+    private long told(Origin teller, @Nullable String key, String id) {
         ProviderEvent event = new ProviderEvent(
                 UUID.randomUUID().toString(),
                 new About(key, id),

@@ -19,6 +19,7 @@ import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.rules.Decision;
 import dev.refundfence.rules.Hold;
 import dev.refundfence.store.AnswerWord;
+import dev.refundfence.store.Reports;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.operations.BacklogCounts;
@@ -170,7 +171,7 @@ class HoldsTest {
     private void report(Dispute.Status status) {
         new EvidenceInbox(store.transactions)
                 .store(
-                        new EvidenceInbox.EvidenceSource(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false),
+                        Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false),
                         new Dispute("dp-1", List.of("debit-" + payment), status, new Money(1_500, "EUR"), null));
     }
 }

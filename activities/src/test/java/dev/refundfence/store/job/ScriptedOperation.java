@@ -18,9 +18,10 @@ import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.rules.CallResult;
 import dev.refundfence.rules.Decision;
 import dev.refundfence.rules.Decision.Why;
+import dev.refundfence.rules.Outflow;
 import dev.refundfence.store.AnswerWord;
 import dev.refundfence.store.StoreFixture;
-import dev.refundfence.store.inbox.EvidenceInbox;
+import dev.refundfence.store.evidence.Origin;
 import dev.refundfence.store.inbox.EvidenceInbox.InboxAnswer;
 import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.Resolution;
@@ -169,8 +170,12 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
                         ? CallOutcome.SUCCEEDED
                         : CallOutcome.FAILED);
         InboxAnswer answer = session.events.store(
-                new EvidenceInbox.EvidenceSource(
-                        StoreFixture.LEDGER, StoreFixture.ACCOUNT, proof, session.contract.isFailureFinal()),
+                new Origin(
+                        StoreFixture.LEDGER,
+                        StoreFixture.ACCOUNT,
+                        Outflow.Source.EVENT,
+                        proof ? Origin.Grade.PROOF : Origin.Grade.HINT,
+                        session.contract.isFailureFinal()),
                 new ProviderEvent(
                         refund.id + "-" + event,
                         new ProviderEvent.About(refund.providerKey, null),

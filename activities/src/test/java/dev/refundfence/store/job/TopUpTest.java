@@ -24,6 +24,7 @@ import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.store.Reports;
 import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.evidence.Origin;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.job.LowBalances.LowBalance;
 import dev.refundfence.store.operations.ProviderControls;
@@ -57,8 +58,8 @@ class TopUpTest {
 
     private static final Money AMOUNT = new Money(1_500, "EUR");
 
-    private static final EvidenceInbox.EvidenceSource WEBHOOKS =
-            new EvidenceInbox.EvidenceSource(StoreFixture.LEDGER, StoreFixture.ACCOUNT, true);
+    private static final Origin WEBHOOKS =
+            Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, true);
 
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();
@@ -191,7 +192,7 @@ class TopUpTest {
 
         var line = new SettlementLine(
                 1, first, "pr-1", AMOUNT, SettlementLine.Status.RETURNED, List.of(), "", false, null);
-        new EvidenceInbox(store.transactions).store(WEBHOOKS, line);
+        new EvidenceInbox(store.transactions).store(StoreFixture.LEDGER, StoreFixture.ACCOUNT, line);
 
         Outflow paid = store.transactions.read(
                 sql -> Outflows.of(Outflows.findRefund(sql, StoreFixture.LEDGER, StoreFixture.ACCOUNT, "pr-2")));

@@ -8,10 +8,12 @@ import dev.refundfence.provider.Dispute;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.rules.PaymentBooks;
+import dev.refundfence.store.Reports;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.Together;
 import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.evidence.Origin;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.operations.BookAudit;
@@ -34,8 +36,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A step is {@code status:dispute:amount:time}, about a payment of 100 minor units. */
 @Tag("service")
 class DisputesTest {
-    private static final EvidenceInbox.EvidenceSource SOURCE =
-            new EvidenceInbox.EvidenceSource(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false);
+    private static final Origin SOURCE =
+            Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false);
 
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();

@@ -6,6 +6,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.evidence.Origin;
 import dev.refundfence.store.job.LockedRefund;
 import java.time.Instant;
 import java.util.List;

@@ -19,6 +19,7 @@ import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.schema.tables.records.OutflowsRecord;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
+import dev.refundfence.store.Reports;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
@@ -182,7 +183,7 @@ final class OutflowScene {
 
     private static String store(Transactions over, ProviderEvent event, boolean proof) {
         return RaceStep.word(
-                new EvidenceInbox(over).store(new EvidenceInbox.EvidenceSource(LEDGER, ACCOUNT, proof), event));
+                new EvidenceInbox(over).store(Reports.webhooks(LEDGER, ACCOUNT, proof), event));
     }
 
     /** The payment's rows, without ids and times, sorted. */

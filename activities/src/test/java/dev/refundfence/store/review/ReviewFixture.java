@@ -8,6 +8,7 @@ import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.store.Reports;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.operations.BookAudit;
@@ -72,7 +73,7 @@ public record ReviewFixture(StoreFixture store) {
         var dispute =
                 new Dispute("dp-" + payment, List.of(at.providerPaymentId()), status, new Money(1_500, "EUR"), null);
         new EvidenceInbox(store.transactions)
-                .store(new EvidenceInbox.EvidenceSource(at.provider(), at.account(), false), dispute);
+                .store(Reports.webhooks(at.provider(), at.account(), false), dispute);
     }
 
     private void report(String key, String payment, String id, long minor, boolean proof) {
@@ -85,7 +86,7 @@ public record ReviewFixture(StoreFixture store) {
                 new Reply("succeeded", amount, "{}"),
                 refund);
         new EvidenceInbox(store.transactions)
-                .store(new EvidenceInbox.EvidenceSource(StoreFixture.LEDGER, StoreFixture.ACCOUNT, proof), event);
+                .store(Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, proof), event);
     }
 
     public Standing standing(String payment) {

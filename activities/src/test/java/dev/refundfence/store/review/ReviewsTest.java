@@ -15,6 +15,7 @@ import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.store.ExpectedVersion;
+import dev.refundfence.store.Reports;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.inbox.EvidenceInbox;
@@ -231,7 +232,7 @@ class ReviewsTest {
                 order -> new Succeeded("never asked"),
                 new Reply("OK", null, words));
         InboxAnswer.Unmatched told = (InboxAnswer.Unmatched) new EvidenceInbox(store.transactions)
-                .store(new EvidenceInbox.EvidenceSource(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false), event);
+                .store(Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false), event);
         assertThat(reviews.orphans(told.observationId() - 1, 10).items())
                 .singleElement()
                 .satisfies(orphan -> {

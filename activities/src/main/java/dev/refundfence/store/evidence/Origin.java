@@ -1,0 +1,50 @@
+package dev.refundfence.store.evidence;
+
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.rules.Outflow;
+
+/**
+ * Where a report about a refund or another outflow comes from, and how much it proves.
+ *
+ * @param provider the provider's configured name
+ * @param account the merchant account
+ * @param failureIsFinal as {@link ProviderContract#isFailureFinal}; true where the contract is not at hand, because a look-up follows
+ */
+public record Origin(String provider, String account, Outflow.Source source, Grade grade, boolean failureIsFinal) {
+
+    /** How much a report proves. */
+    public enum Grade {
+        /** It only adds, and causes a look-up. */
+        HINT,
+        /** It was true once. */
+        PROOF,
+        /** It is newer than every other proof. */
+        CURRENT
+    }
+
+    /** Of the account's webhooks. They are hints, to be looked up, unless the contract accepts them as proof. */
+    public static Origin ofWebhooks(String provider, String account, ProviderContract contract) {
+        Grade grade = contract.terms().webhookIsProof() ? Grade.PROOF : Grade.HINT;
+        return new Origin(provider, account, Outflow.Source.EVENT, grade, contract.isFailureFinal());
+    }
+
+    /** Of what the provider has answered when it was asked. */
+    public static Origin ofLookUp(String provider, String account, ProviderContract contract, Grade grade) {
+        return new Origin(provider, account, Outflow.Source.LOOKUP, grade, contract.isFailureFinal());
+    }
+
+    /** Whether its reports are authentic and, by the contract, enough as proof. */
+    public boolean isProof() {
+        return grade != Grade.HINT;
+    }
+
+    /** The same origin with another grade. */
+    public Origin as(Grade other) {
+        return new Origin(provider, account, source, other, failureIsFinal);
+    }
+
+    /** The same origin with a more exact source. */
+    public Origin as(Outflow.Source exact) {
+        return new Origin(provider, account, exact, grade, failureIsFinal);
+    }
+}
