@@ -398,7 +398,6 @@ CREATE INDEX ix_provider_observations_bank_reference ON provider_observations (b
 CREATE TABLE observation_matches (
     observation_id BIGINT      NOT NULL,
     job_id         BIGINT      NOT NULL,
-    by_what        VARCHAR(32) NOT NULL,
     at             DATETIME(6) NOT NULL,
     CONSTRAINT pk_observation_matches PRIMARY KEY (observation_id)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;

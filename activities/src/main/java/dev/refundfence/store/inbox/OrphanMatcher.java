@@ -61,10 +61,7 @@ public final class OrphanMatcher {
                     .flatMap(scan -> scan.next(sql, IS_NEW_MATCH, limit).stream())
                     .map(row -> row.get(PROVIDER_OBSERVATIONS.ID))
                     .toList();
-            return sql.select(
-                            PROVIDER_OBSERVATIONS.ID,
-                            MATCHING_REFUND,
-                            DSL.nvl2(PROVIDER_OBSERVATIONS.PROVIDER_KEY, "provider_key", "provider_refund_id"))
+            return sql.select(PROVIDER_OBSERVATIONS.ID, MATCHING_REFUND)
                     .from(PROVIDER_OBSERVATIONS)
                     .where(PROVIDER_OBSERVATIONS.ID.in(ids), IS_NEW_MATCH)
                     .orderBy(PROVIDER_OBSERVATIONS.ID)
@@ -73,7 +70,7 @@ public final class OrphanMatcher {
         return (int) found.stream().filter(this::store).count();
     }
 
-    private record Match(long observationId, long jobId, String byWhat) {}
+    private record Match(long observationId, long jobId) {}
 
     private static RollingScan newestFirst() {
         return new RollingScan(
@@ -95,7 +92,7 @@ public final class OrphanMatcher {
         try {
             return transactions.write(sql -> {
                 LockedRefund refund = LockedRefund.lock(sql, match.jobId());
-                store(refund, List.of(match.observationId()), match.byWhat());
+                store(refund, List.of(match.observationId()));
                 if (refund.state().isClosed()) {
                     lookUpOutflow(refund, refund.history().observation(match.observationId()));
                 }
@@ -134,17 +131,16 @@ public final class OrphanMatcher {
                 .and(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID.eq(providerRefundId))
                 .and(PROVIDER_OBSERVATIONS.JOB_ID.isNull())
                 .fetch(PROVIDER_OBSERVATIONS.ID);
-        store(refund, orphans, "provider_refund_id");
+        store(refund, orphans);
     }
 
     // All matches are inserted first, because the refund's history is read only once.
-    private static void store(LockedRefund refund, List<Long> observationIds, String byWhat) {
+    private static void store(LockedRefund refund, List<Long> observationIds) {
         for (long id : observationIds) {
             refund.sql
                     .insertInto(OBSERVATION_MATCHES)
                     .set(OBSERVATION_MATCHES.OBSERVATION_ID, id)
                     .set(OBSERVATION_MATCHES.JOB_ID, refund.row.getId())
-                    .set(OBSERVATION_MATCHES.BY_WHAT, byWhat)
                     .set(OBSERVATION_MATCHES.AT, DatabaseClock.NOW)
                     .execute();
         }

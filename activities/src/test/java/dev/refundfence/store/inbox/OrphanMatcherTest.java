@@ -1,7 +1,6 @@
 package dev.refundfence.store.inbox;
 
 import static dev.refundfence.refund.ClaimAnswer.Result.CLAIMED;
-import static dev.refundfence.schema.Tables.OBSERVATION_MATCHES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
@@ -138,9 +137,6 @@ class OrphanMatcherTest {
 
         assertThat(orphans.matchNext(1)).isEqualTo(1);
         assertThat(orphans.matchNext(10)).isEqualTo(1);
-        List<String> byWhat = store.transactions.read(
-                sql -> sql.selectFrom(OBSERVATION_MATCHES).fetch(OBSERVATION_MATCHES.BY_WHAT));
-        assertThat(byWhat).containsExactly("provider_refund_id", "provider_refund_id");
     }
 
     private long told(Origin teller, @Nullable String key, String id) {
