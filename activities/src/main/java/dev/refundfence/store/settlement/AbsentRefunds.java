@@ -5,7 +5,6 @@ import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.SETTLEMENT_FILES;
 import static dev.refundfence.schema.Tables.SETTLEMENT_LINES;
 
-import dev.refundfence.core.Money;
 import dev.refundfence.provider.SettlementLine.Status;
 import dev.refundfence.provider.ShownRefund;
 import dev.refundfence.refund.RefundState;
@@ -81,15 +80,7 @@ record AbsentRefunds(Transactions transactions, Content account) {
         Stream<Status> showing = isReturn
                 ? Stream.of(Status.FAILED, Status.RETURNED)
                 : Stream.of(Status.SUCCEEDED, Status.FAILED, Status.RETURNED);
-        return sql.select(
-                        OUTFLOWS.REFERENCE,
-                        REFUND_JOBS.SCOPE,
-                        REFUND_JOBS.OPERATION_KEY,
-                        REFUND_JOBS.PAYMENT_ID,
-                        REFUND_JOBS.STATE,
-                        DSL.coalesce(OUTFLOWS.AMOUNT_MINOR, REFUND_JOBS.AMOUNT_MINOR),
-                        DSL.coalesce(OUTFLOWS.CURRENCY, REFUND_JOBS.CURRENCY),
-                        bookedAt)
+        return sql.select(OUTFLOWS.REFERENCE, Books.job(OUTFLOWS.AMOUNT_MINOR, OUTFLOWS.CURRENCY), bookedAt)
                 .from(bookings)
                 .where(which, bookedAt.isNotNull(), OUTFLOWS.KIND.eq(Outflow.Kind.REFUND.word()))
                 // No file can name a refund that has no id at its provider.
@@ -105,15 +96,6 @@ record AbsentRefunds(Transactions transactions, Content account) {
                         .and(SETTLEMENT_LINES.STATUS.in(
                                 showing.map(Status::word).toList())))
                 .orderBy(bookedAt)
-                .fetch(row -> new Absent(
-                        row.value1(),
-                        new InBooks(
-                                row.value2(),
-                                row.value3(),
-                                row.value4(),
-                                row.value5(),
-                                new Money(row.value6(), row.value7())),
-                        isReturn,
-                        row.value8()));
+                .fetch(row -> new Absent(row.value1(), row.value2(), isReturn, row.value3()));
     }
 }

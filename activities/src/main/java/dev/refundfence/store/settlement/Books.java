@@ -9,6 +9,7 @@ import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.schema.tables.records.OutflowsRecord;
 import dev.refundfence.store.payment.Outflows;
+import dev.refundfence.store.settlement.Statement.InBooks;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
@@ -19,6 +20,7 @@ import java.util.stream.Collectors;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
+import org.jooq.SelectField;
 import org.jooq.Table;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
@@ -32,24 +34,24 @@ record Books(DSLContext sql, String provider, String account) {
     /**
      * A refund in our records.
      *
-     * @param operationKey null for a refund that was made outside
+     * @param shown its state is as in {@code refund_jobs}, and for one made outside also {@code reported}; its amount is what was booked,
+     *     else what was ordered
      * @param providerRefundId null while it is unknown
-     * @param state as in {@code refund_jobs}; for one made outside also {@code reported}
-     * @param amount what was booked, else what was ordered
      * @param bookedAt null unless it was booked
      */
-    record Refund(
-            String scope,
-            @Nullable String operationKey,
-            String paymentId,
-            @Nullable String providerRefundId,
-            String state,
-            Money amount,
-            @Nullable Instant bookedAt) {
+    record Refund(InBooks shown, @Nullable String providerRefundId, @Nullable Instant bookedAt) {}
 
-        Statement.InBooks shown() {
-            return new Statement.InBooks(scope, operationKey, paymentId, state, amount);
-        }
+    /** Selects a row of {@code refund_jobs} as a statement shows it. Where the booked amount is null, it has the ordered one. */
+    static SelectField<InBooks> job(Field<Long> bookedMinor, Field<String> bookedCurrency) {
+        return DSL.row(
+                        REFUND_JOBS.SCOPE,
+                        REFUND_JOBS.OPERATION_KEY,
+                        REFUND_JOBS.PAYMENT_ID,
+                        REFUND_JOBS.STATE,
+                        DSL.coalesce(bookedMinor, REFUND_JOBS.AMOUNT_MINOR),
+                        DSL.coalesce(bookedCurrency, REFUND_JOBS.CURRENCY))
+                .mapping((scope, key, paymentId, state, minor, currency) ->
+                        new InBooks(scope, key, paymentId, state, new Money(minor, currency)));
     }
 
     /** The lines' refunds by the provider's id in the line. Found by that id, else by our key, else among the outflows. */
@@ -113,13 +115,11 @@ record Books(DSLContext sql, String provider, String account) {
     /** An outflow of a registered payment, as one that was made outside. */
     static Refund refund(OutflowsRecord row, Money inFile) {
         Outflow outflow = Outflows.of(row);
+        String state = outflow.isConfirmed() ? "succeeded" : outflow.counts() ? row.getState() : "failed";
+        Money amount = Objects.requireNonNullElse(outflow.amount(), inFile);
         return new Refund(
-                row.getScope(),
-                null,
-                row.getPaymentId(),
+                new InBooks(row.getScope(), null, row.getPaymentId(), state, amount),
                 row.getReference(),
-                outflow.isConfirmed() ? "succeeded" : outflow.counts() ? row.getState() : "failed",
-                Objects.requireNonNullElse(outflow.amount(), inFile),
                 outflow.isConfirmed() ? row.getCountedAt() : null);
     }
 
@@ -135,34 +135,15 @@ record Books(DSLContext sql, String provider, String account) {
     }
 
     private Map<String, Refund> jobs(Field<String> column, Table<?> jobs, Collection<String> values) {
-        Map<String, Refund> found = new HashMap<>();
-        if (values.isEmpty()) {
-            return found;
-        }
-        sql.select(
+        return sql.select(
                         column.as("found_by"),
-                        REFUND_JOBS.SCOPE,
-                        REFUND_JOBS.OPERATION_KEY,
-                        REFUND_JOBS.PAYMENT_ID,
+                        job(REFUND_JOBS.MOVED_MINOR, REFUND_JOBS.MOVED_CURRENCY),
                         REFUND_JOBS.PROVIDER_REFUND_ID,
-                        REFUND_JOBS.STATE,
-                        DSL.coalesce(REFUND_JOBS.MOVED_MINOR, REFUND_JOBS.AMOUNT_MINOR),
-                        DSL.coalesce(REFUND_JOBS.MOVED_CURRENCY, REFUND_JOBS.CURRENCY),
                         DSL.when(REFUND_JOBS.MOVED_MINOR.isNotNull(), REFUND_JOBS.CLOSED_AT))
                 .from(jobs)
                 .where(REFUND_JOBS.PROVIDER.eq(provider))
                 .and(REFUND_JOBS.PROVIDER_ACCOUNT.eq(account))
                 .and(column.in(values))
-                .forEach(row -> found.put(
-                        row.value1(),
-                        new Refund(
-                                row.value2(),
-                                row.value3(),
-                                row.value4(),
-                                row.value5(),
-                                row.value6(),
-                                new Money(row.value7(), row.value8()),
-                                row.value9())));
-        return found;
+                .fetchMap(row -> row.value1(), row -> new Refund(row.value2(), row.value3(), row.value4()));
     }
 }

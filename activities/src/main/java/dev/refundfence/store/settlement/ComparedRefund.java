@@ -39,7 +39,7 @@ record ComparedRefund(
             }
             return movedNothing() ? null : DifferenceKind.TWICE;
         }
-        return switch (books.state()) {
+        return switch (books.shown().state()) {
             case "succeeded" -> isUndone(everywhere) ? DifferenceKind.CAME_BACK : unlessAmountDiffers(null);
             case "returned" -> unlessAmountDiffers(isUndone(here) ? DifferenceKind.CAME_BACK : null);
             case "failed", "cancelled" -> withoutBooking();
@@ -121,7 +121,7 @@ record ComparedRefund(
     /** Than our records have; without books, than another line in its currency has. */
     private boolean hasOtherAmount(SettlementLine line) {
         if (books != null) {
-            return line.differsFrom(books.amount());
+            return line.differsFrom(books.shown().amount());
         }
         return everywhere.stream()
                 .map(SettlementLine::amount)

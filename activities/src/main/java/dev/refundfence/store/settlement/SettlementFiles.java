@@ -63,16 +63,8 @@ public final class SettlementFiles {
     /** Does nothing if another request has just inserted the same file. */
     private static void insert(DSLContext sql, Content content, String operator) {
         int inserted = sql.insertInto(SETTLEMENT_FILES)
-                .set(SETTLEMENT_FILES.PROVIDER, content.provider())
+                .set(sql.newRecord(SETTLEMENT_FILES, content))
                 .set(SETTLEMENT_FILES.PROVIDER_ACCOUNT, content.account())
-                .set(SETTLEMENT_FILES.SHA256, content.sha256())
-                .set(SETTLEMENT_FILES.FORMAT, content.format())
-                .set(SETTLEMENT_FILES.NAME, content.name())
-                .set(SETTLEMENT_FILES.REFUND_LINES, content.refundLines())
-                .set(SETTLEMENT_FILES.PERIOD_FROM, content.periodFrom())
-                .set(SETTLEMENT_FILES.PERIOD_UNTIL, content.periodUntil())
-                .set(SETTLEMENT_FILES.OVERRULED, content.overruled())
-                .set(SETTLEMENT_FILES.PASSED_OVER, content.passedOver())
                 .set(SETTLEMENT_FILES.BROUGHT_BY, operator)
                 .set(SETTLEMENT_FILES.BROUGHT_AT, DatabaseClock.NOW)
                 .set(SETTLEMENT_FILES.PROGRESS_AT, DatabaseClock.NOW)

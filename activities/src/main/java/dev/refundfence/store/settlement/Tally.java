@@ -72,12 +72,12 @@ final class Tally {
             return;
         }
         if (ComparedRefund.has(refund.here(), Status.SUCCEEDED)) {
-            add(Column.REFUNDED_IN_BOOKS, books.amount());
+            add(Column.REFUNDED_IN_BOOKS, books.shown().amount());
         }
-        if (ComparedRefund.has(refund.here(), Status.RETURNED) && books.state().equals("returned")) {
-            add(Column.CAME_BACK_IN_BOOKS, books.amount());
+        if (ComparedRefund.has(refund.here(), Status.RETURNED) && books.shown().state().equals("returned")) {
+            add(Column.CAME_BACK_IN_BOOKS, books.shown().amount());
         }
-        if (!refund.here().getFirst().isComparableTo(books.amount())) {
+        if (!refund.here().getFirst().isComparableTo(books.shown().amount())) {
             notCompared++;
         }
         booked(books.bookedAt());
