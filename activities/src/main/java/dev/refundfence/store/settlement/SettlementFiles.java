@@ -168,17 +168,17 @@ public final class SettlementFiles {
      */
     public void compare(SettlementFile file) {
         Content account = file.content();
-        new Comparison(transactions, file).forEachBatch(null, batch -> {
-            for (ComparedRefund refund : batch.others().refunds()) {
+        new Comparison(transactions, file).forEachBatch((batch, linesDone) -> {
+            for (ComparedRefund refund : batch.refunds()) {
                 refund.evidence().forEach(line -> inbox.store(account.provider(), account.account(), line));
             }
-            for (ComparedDispute dispute : batch.others().disputes()) {
+            for (ComparedDispute dispute : batch.disputes()) {
                 for (SettlementLine line : dispute.evidence()) {
                     disputes.storeChargeback(account.provider(), account.account(), line.reported());
                 }
             }
             transactions.write(
-                    sql -> progress(sql, file.id(), batch.linesDone(), SETTLEMENT_FILES.COMPARED_AT.isNull()));
+                    sql -> progress(sql, file.id(), linesDone, SETTLEMENT_FILES.COMPARED_AT.isNull()));
         });
         transactions.write(sql -> sql.update(SETTLEMENT_FILES)
                 .set(SETTLEMENT_FILES.COMPARED_AT, DatabaseClock.NOW)

@@ -58,10 +58,9 @@ public final class Statements {
     public Statement of(SettlementFile file, Duration delay, @Nullable Instant since) {
         Instant now = transactions.read(DatabaseClock::read);
         Tally tally = new Tally();
-        new Comparison(transactions, file).forEachBatch(since, batch -> {
-            batch.agreeing().forEach(tally::add);
+        new Comparison(transactions, file).forEachBatch((batch, linesDone) -> {
             List<Difference> found = new ArrayList<>();
-            for (ComparedRefund refund : batch.others().refunds()) {
+            for (ComparedRefund refund : batch.refunds()) {
                 if (isBefore(refund.here(), since)) {
                     tally.leaveOut();
                 } else {
@@ -69,7 +68,7 @@ public final class Statements {
                     difference(refund).forEach(found::add);
                 }
             }
-            batch.others().disputes().stream()
+            batch.disputes().stream()
                     .filter(dispute -> !isBefore(dispute.here(), since))
                     .flatMap(Statements::difference)
                     .forEach(found::add);

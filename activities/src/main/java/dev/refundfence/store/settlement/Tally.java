@@ -46,17 +46,8 @@ final class Tally {
     private @Nullable Instant firstBooking;
 
     void add(Column column, Money amount) {
-        add(column, amount.currency(), new Sum(1, amount.minor()));
-    }
-
-    private void add(Column column, String currency, Sum sum) {
-        sums.computeIfAbsent(currency, first -> new EnumMap<>(Column.class)).merge(column, sum, Sum::plus);
-    }
-
-    void add(Comparison.Agreeing refunds) {
-        add(Column.REFUNDED_IN_FILE, refunds.currency(), refunds.sum());
-        add(Column.REFUNDED_IN_BOOKS, refunds.currency(), refunds.sum());
-        booked(refunds.firstBooking());
+        sums.computeIfAbsent(amount.currency(), first -> new EnumMap<>(Column.class))
+                .merge(column, new Sum(1, amount.minor()), Sum::plus);
     }
 
     void add(ComparedRefund refund) {
@@ -80,12 +71,8 @@ final class Tally {
         if (!refund.here().getFirst().isComparableTo(books.shown().amount())) {
             notCompared++;
         }
-        booked(books.bookedAt());
-    }
-
-    private void booked(Instant at) {
-        if (firstBooking == null || at.isBefore(firstBooking)) {
-            firstBooking = at;
+        if (firstBooking == null || books.bookedAt().isBefore(firstBooking)) {
+            firstBooking = books.bookedAt();
         }
     }
 
