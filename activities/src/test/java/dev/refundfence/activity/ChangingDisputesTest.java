@@ -148,7 +148,8 @@ class ChangingDisputesTest extends ReadablePayment {
     @Test
     void a_dispute_that_a_file_showed_before_a_refusal_is_a_suspect_once_it_is_lost() {
         disputes = List.of(dispute(Dispute.Status.OPEN));
-        books.importChargeback(new ReportedRefund("dp", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
+        books.importChargeback(
+                new ReportedRefund("dp", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
         books.lookUp();
         assertThat(books.accept(2_500)).as("refused").isZero();
 
@@ -177,7 +178,8 @@ class ChangingDisputesTest extends ReadablePayment {
             report(Dispute.Status.LOST, 0);
             report(Dispute.Status.WON, 1);
         }
-        books.importChargeback(new ReportedRefund("dp", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
+        books.importChargeback(
+                new ReportedRefund("dp", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
         overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.DISPUTE);
 
         disputes = List.of(dispute(Dispute.Status.LOST));
@@ -190,7 +192,8 @@ class ChangingDisputesTest extends ReadablePayment {
     void a_repeat_of_the_old_win_does_not_reverse_a_second_chargeback() {
         report(Dispute.Status.LOST, 0);
         report(Dispute.Status.WON, 1);
-        books.importChargeback(new ReportedRefund("dp", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
+        books.importChargeback(
+                new ReportedRefund("dp", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
 
         report(Dispute.Status.WON, 1);
 
@@ -213,7 +216,8 @@ class ChangingDisputesTest extends ReadablePayment {
         report(Dispute.Status.LOST, 0);
         report(Dispute.Status.WON, 1);
         books.lookUp();
-        books.importChargeback(new ReportedRefund("dp", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
+        books.importChargeback(
+                new ReportedRefund("dp", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
         disputes = List.of(dispute(Dispute.Status.LOST));
 
         books.show(dispute(Dispute.Status.WON));
@@ -300,7 +304,8 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     private void chargeBack() {
-        books.importChargeback(new ReportedRefund("dp", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
+        books.importChargeback(
+                new ReportedRefund("dp", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
     }
 
     private void loseOnOtherPayment() {

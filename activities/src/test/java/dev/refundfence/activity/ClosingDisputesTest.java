@@ -57,7 +57,8 @@ class ClosingDisputesTest extends ReadablePayment {
 
     @Test
     void a_loss_counts_as_decided_although_a_file_and_an_event_have_shown_it_as_open() {
-        books.importChargeback(new ReportedRefund("dp", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
+        books.importChargeback(
+                new ReportedRefund("dp", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
         report(Dispute.Status.OPEN, 1);
 
         store.decide(closing("dp", 3_000L));
@@ -120,7 +121,8 @@ class ClosingDisputesTest extends ReadablePayment {
 
     @Test
     void a_chargeback_that_operators_confirm_wakes_the_held_refund() {
-        books.importChargeback(new ReportedRefund("second", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
+        books.importChargeback(
+                new ReportedRefund("second", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
 
         confirm(Outflow.Kind.DISPUTE);
 

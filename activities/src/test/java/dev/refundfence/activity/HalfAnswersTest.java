@@ -155,7 +155,8 @@ class HalfAnswersTest extends ReadablePayment {
     void a_reversal_of_an_unknown_dispute_makes_a_read_at_the_registration() {
         String late = provider.name + "-late";
         disputes = List.of(new Dispute("dp", List.of(late), Dispute.Status.LOST, THIRTY, null));
-        books.importChargeback(new ReportedRefund("dp", List.of(late), new Money(1_000, "EUR"), ReportedRefund.Status.FAILED));
+        books.importChargeback(
+                new ReportedRefund("dp", List.of(late), new Money(1_000, "EUR"), ReportedRefund.Status.FAILED));
         var at = new Payment.At(StoreFixture.LEDGER, provider.name, late);
         store.payments.register(new Payment(StoreFixture.SHOP, late, at, new Money(10_000, "EUR")));
 
@@ -169,7 +170,7 @@ class HalfAnswersTest extends ReadablePayment {
     void a_reversal_of_an_unknown_dispute_makes_a_read() {
         disputes = List.of(dispute(Dispute.Status.LOST));
         books.importChargeback(new ReportedRefund(
-                        "dp", List.of(provider.name), new Money(1_000, "EUR"), ReportedRefund.Status.FAILED));
+                "dp", List.of(provider.name), new Money(1_000, "EUR"), ReportedRefund.Status.FAILED));
 
         books.lookUp();
 
@@ -185,7 +186,7 @@ class HalfAnswersTest extends ReadablePayment {
         disputes = List.of(dispute(Dispute.Status.LOST));
 
         books.importChargeback(new ReportedRefund(
-                        "dp", List.of(provider.name), new Money(1_000, "EUR"), ReportedRefund.Status.FAILED));
+                "dp", List.of(provider.name), new Money(1_000, "EUR"), ReportedRefund.Status.FAILED));
         books.lookUp();
 
         assertThat(books.entries()).contains("confirmed 3000");
@@ -199,7 +200,8 @@ class HalfAnswersTest extends ReadablePayment {
         if (eventIsFirst) {
             books.inbox.store(books.source(), lost);
         }
-        books.importChargeback(new ReportedRefund("dp", List.of(provider.name, charge), THIRTY, ReportedRefund.Status.SUCCEEDED));
+        books.importChargeback(
+                new ReportedRefund("dp", List.of(provider.name, charge), THIRTY, ReportedRefund.Status.SUCCEEDED));
         if (!eventIsFirst) {
             confirm(Outflow.Kind.DISPUTE);
             books.inbox.store(books.source(), lost);
@@ -210,9 +212,11 @@ class HalfAnswersTest extends ReadablePayment {
 
     @Test
     void a_payment_is_read_when_its_dismissed_line_moves_to_another() {
-        books.importChargeback(new ReportedRefund("other", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
+        books.importChargeback(
+                new ReportedRefund("other", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
         overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.DISPUTE);
-        books.importChargeback(new ReportedRefund("other", List.of("another"), THIRTY, ReportedRefund.Status.SUCCEEDED));
+        books.importChargeback(
+                new ReportedRefund("other", List.of("another"), THIRTY, ReportedRefund.Status.SUCCEEDED));
         disputes = List.of(dispute(Dispute.Status.LOST));
 
         books.lookUp();

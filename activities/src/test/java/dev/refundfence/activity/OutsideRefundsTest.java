@@ -116,11 +116,9 @@ class OutsideRefundsTest {
 
     @Test
     void the_same_payment_id_at_another_account_is_another_payment() {
-        books.inbox.store(
-                Reports.webhooks(LEDGER, "before", false), provider.event(provider.make(null, 1), Form.FULL));
+        books.inbox.store(Reports.webhooks(LEDGER, "before", false), provider.event(provider.make(null, 1), Form.FULL));
         books.register();
-        books.inbox.store(
-                Reports.webhooks(LEDGER, "after", false), provider.event(provider.make(null, 1), Form.FULL));
+        books.inbox.store(Reports.webhooks(LEDGER, "after", false), provider.event(provider.make(null, 1), Form.FULL));
 
         assertThat(books.entries()).isEmpty();
     }

@@ -89,7 +89,8 @@ class OvertakenTest extends ReadablePayment {
         assertThat(turn(job)).isEqualTo("manual_review");
         books.resolve(job, Resolution.BOTH_OWED, Details.NONE);
         lastQuery = null;
-        duringRead = () -> books.importChargeback(new ReportedRefund("dp", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
+        duringRead = () -> books.importChargeback(
+                new ReportedRefund("dp", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
 
         turn(job);
 

@@ -254,7 +254,8 @@ class PaymentReadTest {
     void a_chargeback_in_a_file_is_confirmed_or_refuted_by_the_read() {
         Money lost = new Money(500, "EUR");
         for (String id : List.of("dp-real", "dp-mistyped")) {
-            books.importChargeback(new ReportedRefund(id, List.of(provider.name), lost, ReportedRefund.Status.SUCCEEDED));
+            books.importChargeback(
+                    new ReportedRefund(id, List.of(provider.name), lost, ReportedRefund.Status.SUCCEEDED));
         }
         assertThat(books.balance().outsideMinor()).isEqualTo(1_000);
         disputes.add(new Dispute("dp-real", List.of(provider.name), Dispute.Status.LOST, lost, null));

@@ -244,7 +244,10 @@ class SameDebtTest extends ReadablePayment {
         provider.refunds.getFirst().status = Status.FAILED;
 
         String key = store.rows.job(job).getProviderKey();
-        books.inbox.store(StoreFixture.LEDGER, provider.name, new SettlementLine(1, key, "own", THIRTY, SettlementLine.Status.RETURNED));
+        books.inbox.store(
+                StoreFixture.LEDGER,
+                provider.name,
+                new SettlementLine(1, key, "own", THIRTY, SettlementLine.Status.RETURNED));
         books.lookUp();
 
         assertThat(store.rows.job(job).getState()).isEqualTo("returned");
@@ -320,7 +323,10 @@ class SameDebtTest extends ReadablePayment {
         long job = books.accept(3_000);
         turn(job);
         String key = store.rows.job(job).getProviderKey();
-        books.inbox.store(StoreFixture.LEDGER, provider.name, new SettlementLine(1, key, "other", THIRTY, SettlementLine.Status.SUCCEEDED));
+        books.inbox.store(
+                StoreFixture.LEDGER,
+                provider.name,
+                new SettlementLine(1, key, "other", THIRTY, SettlementLine.Status.SUCCEEDED));
         confirm(Outflow.Kind.REFUND);
         store.rows.execute(
                 "UPDATE refund_jobs SET state = 'manual_review', review_reason = 'outcome_unknown', next_run_at = NULL WHERE id = "

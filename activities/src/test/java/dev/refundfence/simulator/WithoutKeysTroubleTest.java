@@ -360,8 +360,7 @@ class WithoutKeysTroubleTest extends OnePaymentWithoutKeys {
                 "",
                 false,
                 null);
-        new EvidenceInbox(till.transactions)
-                .store("ecpay", till.line.account(), line);
+        new EvidenceInbox(till.transactions).store("ecpay", till.line.account(), line);
 
         passHours(8);
 

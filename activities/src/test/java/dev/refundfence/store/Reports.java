@@ -33,7 +33,6 @@ public final class Reports {
                 order -> told.outcome(),
                 new Reply(told.status().word(), told.amount(), "{}"),
                 told);
-        new EvidenceInbox(store.transactions)
-                .store(webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, proof), event);
+        new EvidenceInbox(store.transactions).store(webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, proof), event);
     }
 }

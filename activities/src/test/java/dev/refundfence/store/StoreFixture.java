@@ -401,8 +401,7 @@ public final class StoreFixture implements AutoCloseable {
                 new ProviderEvent.About(rows.job(jobId).getProviderKey(), null),
                 order -> outcome,
                 new Reply(outcome.word(), null, "{}"));
-        var answer = new EvidenceInbox(transactions)
-                .store(Reports.webhooks(LEDGER, ACCOUNT, verified), event);
+        var answer = new EvidenceInbox(transactions).store(Reports.webhooks(LEDGER, ACCOUNT, verified), event);
         return ((EvidenceInbox.InboxAnswer.Matched) answer).observationId();
     }
 

@@ -22,8 +22,7 @@ import org.junit.jupiter.api.Test;
 class BacklogGaugesTest {
 
     private static final Reply HEARD = new Reply("ok", null, "{}");
-    private static final Origin LEDGER =
-            Reports.webhooks("ledger", "default", false);
+    private static final Origin LEDGER = Reports.webhooks("ledger", "default", false);
 
     private final RefundScene scene = new RefundScene();
     private final BacklogGauges gauges = new BacklogGauges(scene.transactions, scene.registry);

@@ -132,9 +132,7 @@ public final class ObservationLog {
 
     private static @Nullable String refundId(About about, ProviderOutcome outcome, Reply reply) {
         String named = outcome.namedRefundId();
-        String shown = about.providerRefundId() == null
-                ? reply.providerRefundId()
-                : about.providerRefundId();
+        String shown = about.providerRefundId() == null ? reply.providerRefundId() : about.providerRefundId();
         return named == null ? Bounded.orNull(shown, REFUND_ID_LENGTH) : named;
     }
 }

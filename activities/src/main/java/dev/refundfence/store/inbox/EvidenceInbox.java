@@ -173,12 +173,10 @@ public final class EvidenceInbox {
      *
      * @param total null if it is unknown, or not above the list
      */
-    public void followUp(
-            Origin origin, PaymentQuery query, List<ProviderEvent> listed, @Nullable PaymentHint total) {
+    public void followUp(Origin origin, PaymentQuery query, List<ProviderEvent> listed, @Nullable PaymentHint total) {
         transactions.write(sql -> {
             LockedPayment.lock(sql, query.provider(), query.account(), List.of(query.providerPaymentId()))
-                    .forEach(payment ->
-                            ListedRefunds.followUp(payment, origin, listed, total));
+                    .forEach(payment -> ListedRefunds.followUp(payment, origin, listed, total));
             return true;
         });
     }
@@ -327,7 +325,8 @@ public final class EvidenceInbox {
         if (!refund.state().isClosed()) {
             EvidenceRule.arrived(
                     refund,
-                    new Observation(id, origin.source().word(), null, outcome, outcome.namedRefundId(), origin.isProof()));
+                    new Observation(
+                            id, origin.source().word(), null, outcome, outcome.namedRefundId(), origin.isProof()));
         }
         return new InboxAnswer.Matched(id, Jobs.request(refund.row));
     }
@@ -340,7 +339,8 @@ public final class EvidenceInbox {
             @Nullable Long jobId,
             @Nullable String providerKey,
             ProviderOutcome outcome) {
-        Transactions.reportAfterCommit(sql, new MetricEvent.Observed(origin.source().word(), jobId != null));
+        Transactions.reportAfterCommit(
+                sql, new MetricEvent.Observed(origin.source().word(), jobId != null));
         var about =
                 new ObservationLog.About(jobId, null, providerKey, event.about().providerRefundId());
         return ObservationLog.append(sql, origin, dedupKey, about, outcome, event.reply());

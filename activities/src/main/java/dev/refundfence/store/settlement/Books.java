@@ -39,7 +39,10 @@ record Books(DSLContext sql, String provider, String account) {
      * @param providerRefundId null while it is unknown
      * @param bookedAt null unless it was booked
      */
-    record Refund(InBooks shown, @Nullable String providerRefundId, @Nullable Instant bookedAt) {}
+    record Refund(
+            InBooks shown,
+            @Nullable String providerRefundId,
+            @Nullable Instant bookedAt) {}
 
     /** Selects a row of {@code refund_jobs} as a statement shows it. Where the booked amount is null, it has the ordered one. */
     static SelectField<InBooks> job(Field<Long> bookedMinor, Field<String> bookedCurrency) {

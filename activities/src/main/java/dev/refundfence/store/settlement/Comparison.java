@@ -79,12 +79,13 @@ record Comparison(Transactions transactions, SettlementFile file) {
 
     /** The provider's ids in the next batch of lines, by the line's number. */
     private SortedMap<Long, String> idsAfter(long line) {
-        Map<Long, String> ids = transactions.read(sql -> sql.select(SETTLEMENT_LINES.LINE, SETTLEMENT_LINES.PROVIDER_REFUND_ID)
-                .from(SETTLEMENT_LINES.forceIndex("PRIMARY"))
-                .where(SETTLEMENT_LINES.FILE_ID.eq(file.id()), SETTLEMENT_LINES.LINE.gt(line))
-                .orderBy(SETTLEMENT_LINES.LINE)
-                .limit(SettlementFiles.BATCH)
-                .fetchMap(SETTLEMENT_LINES.LINE, SETTLEMENT_LINES.PROVIDER_REFUND_ID));
+        Map<Long, String> ids =
+                transactions.read(sql -> sql.select(SETTLEMENT_LINES.LINE, SETTLEMENT_LINES.PROVIDER_REFUND_ID)
+                        .from(SETTLEMENT_LINES.forceIndex("PRIMARY"))
+                        .where(SETTLEMENT_LINES.FILE_ID.eq(file.id()), SETTLEMENT_LINES.LINE.gt(line))
+                        .orderBy(SETTLEMENT_LINES.LINE)
+                        .limit(SettlementFiles.BATCH)
+                        .fetchMap(SETTLEMENT_LINES.LINE, SETTLEMENT_LINES.PROVIDER_REFUND_ID));
         return new TreeMap<>(ids);
     }
 

@@ -177,8 +177,7 @@ public final class SettlementFiles {
                     disputes.storeChargeback(account.provider(), account.account(), line.reported());
                 }
             }
-            transactions.write(
-                    sql -> progress(sql, file.id(), linesDone, SETTLEMENT_FILES.COMPARED_AT.isNull()));
+            transactions.write(sql -> progress(sql, file.id(), linesDone, SETTLEMENT_FILES.COMPARED_AT.isNull()));
         });
         transactions.write(sql -> sql.update(SETTLEMENT_FILES)
                 .set(SETTLEMENT_FILES.COMPARED_AT, DatabaseClock.NOW)

@@ -65,7 +65,8 @@ final class Tally {
         if (ComparedRefund.has(refund.here(), Status.SUCCEEDED)) {
             add(Column.REFUNDED_IN_BOOKS, books.shown().amount());
         }
-        if (ComparedRefund.has(refund.here(), Status.RETURNED) && books.shown().state().equals("returned")) {
+        if (ComparedRefund.has(refund.here(), Status.RETURNED)
+                && books.shown().state().equals("returned")) {
             add(Column.CAME_BACK_IN_BOOKS, books.shown().amount());
         }
         if (!refund.here().getFirst().isComparableTo(books.shown().amount())) {

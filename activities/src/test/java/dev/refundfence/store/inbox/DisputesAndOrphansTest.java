@@ -26,8 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("service")
 class DisputesAndOrphansTest {
-    private static final Origin LEDGER =
-            Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false);
+    private static final Origin LEDGER = Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false);
     static StoreFixture store;
     private final EvidenceInbox events = new EvidenceInbox(store.transactions);
     private final Reviews reviews = new Reviews(store.transactions);

@@ -58,8 +58,7 @@ class TopUpTest {
 
     private static final Money AMOUNT = new Money(1_500, "EUR");
 
-    private static final Origin WEBHOOKS =
-            Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, true);
+    private static final Origin WEBHOOKS = Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, true);
 
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();

@@ -36,8 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A step is {@code status:dispute:amount:time}, about a payment of 100 minor units. */
 @Tag("service")
 class DisputesTest {
-    private static final Origin SOURCE =
-            Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false);
+    private static final Origin SOURCE = Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false);
 
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();

@@ -182,8 +182,7 @@ final class OutflowScene {
     }
 
     private static String store(Transactions over, ProviderEvent event, boolean proof) {
-        return RaceStep.word(
-                new EvidenceInbox(over).store(Reports.webhooks(LEDGER, ACCOUNT, proof), event));
+        return RaceStep.word(new EvidenceInbox(over).store(Reports.webhooks(LEDGER, ACCOUNT, proof), event));
     }
 
     /** The payment's rows, without ids and times, sorted. */

@@ -72,8 +72,7 @@ public record ReviewFixture(StoreFixture store) {
         var at = new Payment.At(StoreFixture.LEDGER, StoreFixture.ACCOUNT, "debit-" + payment);
         var dispute =
                 new Dispute("dp-" + payment, List.of(at.providerPaymentId()), status, new Money(1_500, "EUR"), null);
-        new EvidenceInbox(store.transactions)
-                .store(Reports.webhooks(at.provider(), at.account(), false), dispute);
+        new EvidenceInbox(store.transactions).store(Reports.webhooks(at.provider(), at.account(), false), dispute);
     }
 
     private void report(String key, String payment, String id, long minor, boolean proof) {
