@@ -14,6 +14,7 @@ import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl;
+import dev.refundfence.store.query.WaitingSends;
 import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.ProposalDetails;
@@ -24,7 +25,6 @@ import dev.refundfence.store.review.Reviews;
 import dev.refundfence.store.review.Staff;
 import dev.refundfence.store.review.Standing;
 import dev.refundfence.store.review.Subject;
-import dev.refundfence.store.review.WaitingSends;
 import dev.refundfence.store.review.WebhookGaps;
 import dev.refundfence.store.settlement.SettlementFile;
 import dev.refundfence.store.settlement.SettlementFiles;
@@ -220,7 +220,10 @@ final class Desk {
                         .filter(item -> !item.reason().equals(WorkList.RETURNED)
                                 && !item.reason().startsWith(WorkList.HELD))
                         .map(item -> new Case(
-                                Product.payment(item.paymentId()), item.operationKey(), item.reason(), item.proposal()))
+                                Product.payment(item.paymentId()),
+                                item.operationKey(),
+                                item.reason(),
+                                item.awaitingApproval()))
                         .toList();
     }
 

@@ -23,11 +23,12 @@ import dev.refundfence.store.outbox.UndeliveredEvents;
 import dev.refundfence.store.query.AuditLog;
 import dev.refundfence.store.query.PaymentQueries;
 import dev.refundfence.store.query.RefundFilter;
+import dev.refundfence.store.query.RefundFilter.Ids;
 import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.store.query.RefundSearch;
+import dev.refundfence.store.query.WaitingSends;
 import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.review.Reviews;
-import dev.refundfence.store.review.WaitingSends;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -122,11 +123,11 @@ class ScaleTest {
                 "audit log",
                 () -> new AuditLog(transactions).page(new AuditLog.Filter(null, null, null, null, null), null, PAGE));
         for (RefundFilter filter : List.of(
-                new RefundFilter("queued-a-7", Set.of(), null, null, null, false, null, null),
-                new RefundFilter("15.00", Set.of(), null, null, null, false, null, null),
-                new RefundFilter(null, Set.of(RefundState.READY), null, null, null, false, null, null),
-                new RefundFilter(null, Set.of(), null, null, "CHF", false, null, null),
-                new RefundFilter(null, Set.of(), null, null, "CHF", true, null, null))) {
+                new RefundFilter("queued-a-7", Set.of(), null, null, null, false, null, null, Ids.ANY),
+                new RefundFilter("15.00", Set.of(), null, null, null, false, null, null, Ids.ANY),
+                new RefundFilter(null, Set.of(RefundState.READY), null, null, null, false, null, null, Ids.ANY),
+                new RefundFilter(null, Set.of(), null, null, "CHF", false, null, null, Ids.ANY),
+                new RefundFilter(null, Set.of(), null, null, "CHF", true, null, null, Ids.ANY))) {
             pages.put("search " + filter, () -> search.page(filter, null, PAGE));
         }
         return pages;
@@ -144,16 +145,19 @@ class ScaleTest {
         lists.put("waiting events", () -> events.waiting(null, PAGE));
         lists.put("dead events", () -> events.dead(null, PAGE));
         Map.of(
-                        "all", new RefundQueries.Page(SHOP, null, null, null, null, null, null, PAGE),
-                        "state", new RefundQueries.Page(SHOP, RefundState.FAILED, null, null, null, null, null, PAGE),
-                        "payment", new RefundQueries.Page(SHOP, null, "queued-a-7", null, null, null, null, PAGE),
-                        "provider", new RefundQueries.Page(SHOP, null, null, "other", null, null, null, PAGE),
-                        "provider's id",
-                                new RefundQueries.Page(SHOP, null, null, null, "pending-a-7", null, null, PAGE),
-                        "bank reference", new RefundQueries.Page(SHOP, null, null, null, null, "74", null, PAGE))
-                .forEach((filter, page) ->
-                        lists.put("a caller's refunds: " + filter, () -> new RefundQueries(transactions).list(page)));
+                        "all", ofShop(Set.of(), null, Ids.ANY),
+                        "state", ofShop(Set.of(RefundState.FAILED), null, Ids.ANY),
+                        "payment", RefundFilter.ofPayment(SHOP, "queued-a-7"),
+                        "provider", ofShop(Set.of(), "other", Ids.ANY),
+                        "provider's id", ofShop(Set.of(), null, new Ids(null, "pending-a-7", null)),
+                        "bank reference", ofShop(Set.of(), null, new Ids(null, null, "74")))
+                .forEach((name, filter) -> lists.put(
+                        "a caller's refunds: " + name, () -> new RefundSearch(transactions).page(filter, null, PAGE)));
         return lists;
+    }
+
+    private static RefundFilter ofShop(Set<RefundState> states, String provider, Ids ids) {
+        return new RefundFilter(null, states, provider, SHOP.value(), null, false, null, null, ids);
     }
 
     private static Map<String, Runnable> periodicTasks(Transactions transactions) {

@@ -6,11 +6,10 @@ import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.http.ProblemException;
-import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.query.RefundQueries;
+import dev.refundfence.store.query.WaitingSends;
+import dev.refundfence.store.query.WaitingSends.Waiting;
 import dev.refundfence.store.review.OtherRefunds;
-import dev.refundfence.store.review.WaitingSends;
-import dev.refundfence.store.review.WaitingSends.Waiting;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,21 +32,21 @@ class ApprovalController {
 
     private final ReviewService service;
     private final WaitingSends sends;
-    private final Payments payments;
+
     private final RefundQueries refunds;
 
-    ApprovalController(ReviewService service, WaitingSends sends, Payments payments, RefundQueries refunds) {
+    ApprovalController(ReviewService service, WaitingSends sends, RefundQueries refunds) {
         this.service = service;
         this.sends = sends;
-        this.payments = payments;
+
         this.refunds = refunds;
     }
 
     /** What a page showed of a refund. */
     record Seen(String scope, String key, long proposal, String effect) {
 
-        static Seen of(Waiting refund) {
-            return new Seen(refund.scope(), refund.operationKey(), refund.proposal(), refund.effect());
+        static Seen of(Waiting send) {
+            return new Seen(send.refund().scope(), send.refund().operationKey(), send.proposal(), send.effect());
         }
 
         /** A malformed value names the proposal 0, which does not exist. */
@@ -69,7 +68,8 @@ class ApprovalController {
         List<Waiting> others =
                 waiting.stream().filter(refund -> !isOwn(refund, reader)).toList();
         List<Waiting> plain = others.stream()
-                .filter(refund -> refund.otherRefunds().equals(OtherRefunds.NONE) && refund.outsideMinor() == 0)
+                .filter(refund -> refund.otherRefunds().equals(OtherRefunds.NONE)
+                        && refund.stored().outsideMinor() == 0)
                 .toList();
         model.addAttribute("waiting", waiting)
                 .addAttribute("others", others)
@@ -78,6 +78,7 @@ class ApprovalController {
                         "sums",
                         Words.sums(
                                 plain.stream()
+                                        .map(Waiting::refund)
                                         .map(refund -> new Money(refund.amountMinor(), refund.currency()))
                                         .toList(),
                                 reader))
@@ -105,12 +106,13 @@ class ApprovalController {
         model.addAttribute("it", waiting)
                 .addAttribute("own", isOwn(waiting, reader))
                 .addAttribute(
-                        "stored",
-                        payments.find(refund.scope(), waiting.paymentId()).orElseThrow())
-                .addAttribute(
                         "earlier",
                         refunds
-                                .paidOrOpen(refund.scope(), waiting.paymentId(), waiting.amountMinor(), OTHER_REFUNDS)
+                                .paidOrOpen(
+                                        refund.scope(),
+                                        waiting.refund().paymentId(),
+                                        waiting.refund().amountMinor(),
+                                        OTHER_REFUNDS)
                                 .stream()
                                 .filter(other -> !other.operationKey().equals(key))
                                 .toList());

@@ -9,7 +9,9 @@ import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments.StoredPayment;
 import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.query.RefundFilter;
+import dev.refundfence.store.query.RefundFilter.Ids;
 import dev.refundfence.store.query.RefundQueries;
+import dev.refundfence.store.query.RefundQueries.Ordered;
 import dev.refundfence.store.query.RefundSearch;
 import java.util.List;
 import java.util.Map;
@@ -144,10 +146,10 @@ class AskController {
     /** The refund that this form has made already, or whose refusal is stored; null if none. */
     private RefundDetails.@Nullable Refund sent(Form form) {
         return search
-                .page(new RefundFilter(form.key(), Set.of(), null, null, null, false, null, null), null, 1)
+                .page(new RefundFilter(form.key(), Set.of(), null, null, null, false, null, null, Ids.ANY), null, 1)
                 .items()
                 .stream()
-                .map(RefundSearch.Found::refund)
+                .map(Ordered::refund)
                 .findAny()
                 .orElse(null);
     }

@@ -10,11 +10,12 @@ import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.rules.CaseReason;
 import dev.refundfence.store.outbox.UndeliveredEvents;
 import dev.refundfence.store.query.WorkList;
-import dev.refundfence.store.query.WorkList.Item;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.Reviews;
+import dev.refundfence.store.review.Reviews.OpenReview;
 import dev.refundfence.store.review.Reviews.ProposalSummary;
 import dev.refundfence.store.review.Standing;
+import dev.refundfence.store.review.Subject;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -207,16 +208,19 @@ final class Batches {
         if (!isReview(cause)) {
             throw new ProblemException(RequestProblem.NOT_FOUND, "these cannot be decided together");
         }
-        Map<Item, Standing> standings = new HashMap<>();
+        Map<Subject, Standing> standings = new HashMap<>();
         items(cause)
-                .forEach(item -> standings.put(item, stories.standing(Stories.key(item.scope(), Words.name(item)))));
+                .forEach(item ->
+                        standings.put(item.subject(), stories.standing(Stories.key(item.scope(), Words.name(item)))));
         // Read again, so that no row is bound to newer facts than it shows.
-        List<Item> items = items(cause).stream().filter(standings::containsKey).toList();
-        Set<Item> toCheck = work.withOtherMoney(items);
+        List<OpenReview> items = items(cause).stream()
+                .filter(item -> standings.containsKey(item.subject()))
+                .toList();
+        Set<OpenReview> toCheck = work.withOtherMoney(items);
         List<Row> rows = new ArrayList<>();
         Set<Resolution> offered = EnumSet.noneOf(Resolution.class);
-        for (Item item : items) {
-            Standing standing = Objects.requireNonNull(standings.get(item));
+        for (OpenReview item : items) {
+            Standing standing = Objects.requireNonNull(standings.get(item.subject()));
             standing.offered().forEach(choice -> offered.add(choice.resolution()));
             rows.add(row(
                     item.scope() + "/" + item.operationKey() + "/" + standing.version(),
@@ -235,9 +239,9 @@ final class Batches {
     }
 
     private List<Row> proposals(Reader reader) {
-        Map<Long, Item> items = new HashMap<>();
-        items(WorkList.PROPOSED).forEach(item -> items.put(item.proposal(), item));
-        Set<Item> toCheck = work.withOtherMoney(items.values());
+        Map<Long, OpenReview> items = new HashMap<>();
+        items(WorkList.PROPOSED).forEach(item -> items.put(item.awaitingApproval(), item));
+        Set<OpenReview> toCheck = work.withOtherMoney(items.values());
         List<Row> rows = new ArrayList<>();
         for (ProposalSummary proposal : reviews.proposals(List.copyOf(items.keySet()))) {
             boolean isAlone =
@@ -245,7 +249,7 @@ final class Batches {
             String value = isAlone || proposal.proposedBy().equalsIgnoreCase(reader.name())
                     ? ""
                     : proposal.id() + "/" + proposal.effect();
-            Item item = Objects.requireNonNull(items.get(proposal.id()));
+            OpenReview item = Objects.requireNonNull(items.get(proposal.id()));
             String detail = say(
                     "many.proposal",
                     Words.of("cause", item.reason()),
@@ -260,7 +264,7 @@ final class Batches {
         return rows;
     }
 
-    private static String warning(Item item, Set<Item> withOtherMoney) {
+    private static String warning(OpenReview item, Set<OpenReview> withOtherMoney) {
         if (SHOWN_BY_PROVIDER.contains(item.reason())) {
             return say("many.provider_shows");
         }
@@ -281,11 +285,11 @@ final class Batches {
                 .toList();
     }
 
-    private List<Item> items(String cause) {
+    private List<OpenReview> items(String cause) {
         return work.page(cause, WorkList.Order.AGE, 0, MOST_ROWS);
     }
 
-    private static Row row(String value, Item item, String detail, String warning, Reader reader) {
+    private static Row row(String value, OpenReview item, String detail, String warning, Reader reader) {
         return new Row(
                 value,
                 Words.name(item),

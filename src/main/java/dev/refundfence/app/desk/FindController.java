@@ -6,6 +6,8 @@ import dev.refundfence.refund.RefundState;
 import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.query.RefundFilter;
+import dev.refundfence.store.query.RefundFilter.Ids;
+import dev.refundfence.store.query.RefundQueries.Ordered;
 import dev.refundfence.store.query.RefundSearch;
 import dev.refundfence.store.query.RefundSearch.Sum;
 import jakarta.servlet.http.HttpServletResponse;
@@ -111,18 +113,18 @@ class FindController {
                 .addAttribute("providers", providers.names())
                 .addAttribute("scopes", search.scopes())
                 .addAttribute(
-                        "refunds",
-                        page.items().stream().map(RefundSearch.Found::refund).toList())
+                        "refunds", page.items().stream().map(Ordered::refund).toList())
                 .addAttribute(
                         "reasons",
-                        page.items().stream().map(RefundSearch.Found::reason).toList())
+                        page.items().stream()
+                                .map(found -> found.extras().reason())
+                                .toList())
                 .addAttribute("isFirst", after == null)
                 .addAttribute("older", next == null ? null : query.after(next).at(PATH))
                 .addAttribute("searchedTo", next != null && page.items().size() < PAGE ? next.since() : null);
         if (after == null) {
             model.addAttribute("payments", filter.text() == null ? List.of() : search.paymentsLike(filter.text()));
-            model.addAttribute(
-                    "totals", totals(given.get("sums") == null ? search.quickSums(filter) : search.sums(filter)));
+            model.addAttribute("totals", totals(search.sums(filter, given.get("sums") == null)));
         }
         return new ModelAndView("find", model);
     }
@@ -141,7 +143,7 @@ class FindController {
                 csv -> search.forEach(filter, found -> csv.row(cells(found, days.zone()))));
     }
 
-    private static @Nullable Object[] cells(RefundSearch.Found found, ZoneId zone) {
+    private static @Nullable Object[] cells(Ordered found, ZoneId zone) {
         RefundDetails.Refund refund = found.refund();
         Money booked = refund.movedMinor() == null
                 ? null
@@ -161,7 +163,7 @@ class FindController {
             refund.providerRefundId(),
             refund.bankReference(),
             refund.failureCode(),
-            found.reason()
+            found.extras().reason()
         };
     }
 
@@ -185,7 +187,8 @@ class FindController {
                 currency,
                 Boolean.TRUE.equals(givenBack),
                 days.start(),
-                days.end());
+                days.end(),
+                Ids.ANY);
     }
 
     private static @Nullable List<Total> totals(@Nullable List<Sum> sums) {

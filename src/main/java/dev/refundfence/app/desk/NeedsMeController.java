@@ -8,6 +8,7 @@ import dev.refundfence.store.job.WaitingRefunds;
 import dev.refundfence.store.operations.BacklogCounts;
 import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.query.WorkList.Total;
+import dev.refundfence.store.review.Reviews.OpenReview;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -55,7 +56,7 @@ class NeedsMeController {
                 .toList();
         int count = chosen.stream().mapToInt(Total::count).sum();
         int first = from < 0 || from >= count ? 0 : from;
-        List<WorkList.Item> items = work.page(cause.isEmpty() ? null : cause, order, first, PAGE_SIZE);
+        List<OpenReview> items = work.page(cause.isEmpty() ? null : cause, order, first, PAGE_SIZE);
         model.addAttribute("items", items)
                 .addAttribute("own", work.begunBy(reader.name(), items))
                 .addAttribute("groups", groups)

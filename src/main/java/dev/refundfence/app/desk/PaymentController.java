@@ -7,9 +7,12 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.Scope;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.rules.PaymentBooks.Entry;
+import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.payment.Payments.StoredPayment;
 import dev.refundfence.store.query.PaymentQueries;
+import dev.refundfence.store.query.RefundFilter;
 import dev.refundfence.store.query.RefundQueries;
+import dev.refundfence.store.query.RefundSearch;
 import dev.refundfence.store.review.Resolutions;
 import dev.refundfence.store.review.Standing;
 import dev.refundfence.store.review.Standing.StoredCase;
@@ -38,11 +41,11 @@ class PaymentController {
     private static final int PAGE = 50;
 
     private final PaymentQueries payments;
-    private final RefundQueries refunds;
+    private final RefundSearch refunds;
     private final Resolutions resolutions;
     private final ReviewService service;
 
-    PaymentController(PaymentQueries payments, RefundQueries refunds, Resolutions resolutions, ReviewService service) {
+    PaymentController(PaymentQueries payments, RefundSearch refunds, Resolutions resolutions, ReviewService service) {
         this.resolutions = resolutions;
         this.service = service;
         this.payments = payments;
@@ -54,8 +57,15 @@ class PaymentController {
 
     @GetMapping("/desk/payment")
     ModelAndView show(
-            @RequestParam String scope, @RequestParam String id, @RequestParam @Nullable Long before, Reader reader) {
-        return page(subject(scope, id), before, DecisionForm.EMPTY, reader);
+            @RequestParam String scope,
+            @RequestParam String id,
+            @RequestParam(defaultValue = "") String after,
+            Reader reader) {
+        return page(
+                subject(scope, id),
+                Query.of(Map.of("after", after), List.of("after")).after(),
+                DecisionForm.EMPTY,
+                reader);
     }
 
     @PostMapping("/desk/payment/decide")
@@ -78,15 +88,15 @@ class PaymentController {
         }
     }
 
-    private ModelAndView page(Subject.OfPayment payment, @Nullable Long before, DecisionForm form, Reader reader) {
+    private ModelAndView page(Subject.OfPayment payment, @Nullable PageCursor after, DecisionForm form, Reader reader) {
         // First, so that a decision is never bound to newer facts than the page shows.
         Standing standing = resolutions.standing(payment);
         if (standing == null) {
             throw notFound();
         }
         PaymentQueries.Details details = details(payment);
-        RefundQueries.Listing ours = refunds.list(
-                new RefundQueries.Page(payment.scope(), null, payment.paymentId(), null, null, null, before, PAGE));
+        RefundSearch.Page ours =
+                refunds.page(RefundFilter.ofPayment(payment.scope(), payment.paymentId()), after, PAGE);
         Query query = new Query(Map.of("scope", payment.scope().value())).with("id", payment.paymentId());
         List<StoredCase> cases = standing.cases().stream()
                 .sorted(Comparator.comparing(StoredCase::accepted))
@@ -115,12 +125,10 @@ class PaymentController {
                         "refunds",
                         ours.items().stream().map(RefundQueries.Ordered::refund).toList())
                 .addObject("first", query.at("/desk/payment"))
-                .addObject("isFirst", before == null)
+                .addObject("isFirst", after == null)
                 .addObject(
                         "older",
-                        ours.next() == null
-                                ? null
-                                : query.with("before", "" + ours.next()).at("/desk/payment"));
+                        ours.next() == null ? null : query.after(ours.next()).at("/desk/payment"));
     }
 
     /** Those of an open case first, then those that pay none of our refunds, then the newest. */

@@ -2,7 +2,7 @@ package dev.refundfence.app.desk;
 
 import static dev.refundfence.app.desk.Words.say;
 
-import dev.refundfence.store.query.WorkList;
+import dev.refundfence.store.review.Reviews.OpenReview;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.URLEncoder;
@@ -120,7 +120,7 @@ record Reader(String name, List<String> roles, ZoneId zone, Instant now) {
     }
 
     /** The address of the refund's page, or of the payment's if the entry is about a payment. */
-    public String page(WorkList.Item item) {
+    public String page(OpenReview item) {
         String key = item.operationKey();
         return key == null ? paymentLink(item.scope(), item.paymentId()) : link(item.scope(), key);
     }

@@ -1,5 +1,6 @@
 package dev.refundfence.app.desk;
 
+import dev.refundfence.app.desk.Story.Background;
 import dev.refundfence.app.settings.ProviderProperties;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.core.OperationKey;
@@ -7,16 +8,20 @@ import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Scope;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.operations.ProviderControls;
+import dev.refundfence.store.payment.Payments;
+import dev.refundfence.store.query.AuditLog;
 import dev.refundfence.store.query.QueuePlaces;
 import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.query.RefundQueries;
-import dev.refundfence.store.query.RefundQueries.Background;
 import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.review.Resolutions;
 import dev.refundfence.store.review.Standing;
 import dev.refundfence.store.review.Subject;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -27,6 +32,8 @@ final class Stories {
     private static final int MOST_OTHERS = 20;
 
     private final RefundQueries refunds;
+    private final Payments payments;
+    private final AuditLog log;
     private final Resolutions resolutions;
     private final WorkList work;
     private final ProviderControls controls;
@@ -35,6 +42,8 @@ final class Stories {
 
     Stories(
             RefundQueries refunds,
+            Payments payments,
+            AuditLog log,
             Resolutions resolutions,
             WorkList work,
             ProviderControls controls,
@@ -42,6 +51,8 @@ final class Stories {
             RefundsProperties properties) {
         this.properties = properties;
         this.refunds = refunds;
+        this.payments = payments;
+        this.log = log;
         this.resolutions = resolutions;
         this.work = work;
         this.controls = controls;
@@ -57,7 +68,7 @@ final class Stories {
         if (details == null) {
             throw notFound();
         }
-        Background background = refunds.background(key);
+        Background background = background(key);
         RefundDetails.Refund refund = details.refund();
         List<Timeline.Event> others = Timeline.others(
                 details,
@@ -76,6 +87,26 @@ final class Stories {
                 Timeline.of(details, standing, background, others, reader));
     }
 
+    private Background background(RefundKey key) {
+        RefundQueries.Ordered found = Objects.requireNonNull(refunds.find(key), "refunds are never deleted");
+        var handling = new AuditLog.Filter(
+                null,
+                OperatorActions.Kind.HANDLE_RETURN.word(),
+                key.operationKey().value(),
+                null,
+                null);
+        return new Background(
+                found.extras().reason(),
+                payments.find(key.scope(), found.refund().paymentId())
+                        .map(stored -> stored.payment().at().providerPaymentId())
+                        .orElse(null),
+                // Other callers may have a refund with the same operation key.
+                log.page(handling, null, MOST_OTHERS).stream()
+                        .filter(entry -> key.scope().value().equals(entry.scope()))
+                        .findFirst()
+                        .orElse(null));
+    }
+
     Standing standing(RefundKey key) {
         Standing standing = resolutions.standing(new Subject.OfRefund(key));
         if (standing == null) {
@@ -87,7 +118,9 @@ final class Stories {
     /** Only its row; null if there is no such refund. */
     RefundDetails.@Nullable Refund find(String scope, String operationKey) {
         return Scope.isValid(scope) && OperationKey.isValid(operationKey)
-                ? refunds.find(key(scope, operationKey))
+                ? Optional.ofNullable(refunds.find(key(scope, operationKey)))
+                        .map(RefundQueries.Ordered::refund)
+                        .orElse(null)
                 : null;
     }
 

@@ -10,15 +10,15 @@ import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Cause;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.PaymentBooks.Entry;
+import dev.refundfence.store.query.AuditLog;
 import dev.refundfence.store.query.QueuePlaces.Place;
 import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.query.RefundDetails.Observation;
 import dev.refundfence.store.query.RefundDetails.Refund;
 import dev.refundfence.store.query.RefundDetails.Resolved;
-import dev.refundfence.store.query.RefundQueries.Background;
 import dev.refundfence.store.query.WorkList;
-import dev.refundfence.store.query.WorkList.Item;
 import dev.refundfence.store.review.Resolution;
+import dev.refundfence.store.review.Reviews.OpenReview;
 import dev.refundfence.store.review.Standing;
 import java.time.Instant;
 import java.util.Comparator;
@@ -40,7 +40,7 @@ record Story(
         RefundDetails details,
         Standing standing,
         Background background,
-        @Nullable Item work,
+        @Nullable OpenReview work,
         boolean isPaused,
         @Nullable Place place,
         boolean mayHaveLostSend,
@@ -50,6 +50,16 @@ record Story(
     // Keeps the page small. The payment's page has more.
     private static final int MOST_LISTED = 20;
     private static final String STOPPED = "not sent: ";
+
+    /**
+     * What the desk shows beside a refund's {@link RefundDetails}.
+     *
+     * @param reason the caller's free text; null if none
+     * @param providerPaymentId the provider's id of the payment; null if the payment is not registered
+     * @param handled how an operator dealt with the refund's return; null if nobody has
+     */
+    public record Background(
+            @Nullable String reason, @Nullable String providerPaymentId, AuditLog.@Nullable Entry handled) {}
 
     public Refund refund() {
         return details.refund();
@@ -264,7 +274,7 @@ record Story(
 
     /** The proposal that waits for approval, even if it is outdated; null if none. A send has a page of its own. */
     public @Nullable Resolved proposal() {
-        Long id = standing.proposal() != null || work == null ? standing.proposal() : work.proposal();
+        Long id = standing.proposal() != null || work == null ? standing.proposal() : work.awaitingApproval();
         return details.resolutions().stream()
                 .filter(proposal -> Objects.equals(id, proposal.id())
                         && !proposal.resolution().equals(Resolution.SEND_WORD))

@@ -10,7 +10,7 @@ import dev.refundfence.rules.Cause;
 import dev.refundfence.store.query.RefundDetails.Observation;
 import dev.refundfence.store.query.RefundDetails.Refund;
 import dev.refundfence.store.query.WorkList;
-import dev.refundfence.store.query.WorkList.Item;
+import dev.refundfence.store.review.Reviews.OpenReview;
 import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +23,7 @@ record Summary(String known, String unknown, String next) {
         String amount = reader.money(refund.amountMinor(), refund.currency());
         String closed = reader.day(Objects.requireNonNullElse(refund.closedAt(), refund.updatedAt()))
                 .replace(' ', '\u00a0');
-        Item work = story.work();
+        OpenReview work = story.work();
         if (story.mayHaveLostSend() && work == null) {
             return new Summary(
                     say("summary.incomplete", amount), say("summary.whether_paid"), say("summary.make_sure"));
@@ -92,7 +92,7 @@ record Summary(String known, String unknown, String next) {
                 : new Summary(known, unknown, say("summary.trace", refund.bankReference()));
     }
 
-    private static Summary waitingForPerson(Story story, Item work) {
+    private static Summary waitingForPerson(Story story, OpenReview work) {
         boolean closed = RefundState.of(story.refund().state()).isClosed();
         return new Summary(
                 Words.sentences(Words.of("about", work.reason()), story.doubt()),

@@ -2,6 +2,7 @@ package dev.refundfence.app.desk;
 
 import static dev.refundfence.app.desk.Words.say;
 
+import dev.refundfence.app.desk.Story.Background;
 import dev.refundfence.core.Money;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.store.query.RefundDetails;
@@ -10,7 +11,6 @@ import dev.refundfence.store.query.RefundDetails.Observation;
 import dev.refundfence.store.query.RefundDetails.Refund;
 import dev.refundfence.store.query.RefundDetails.Resolved;
 import dev.refundfence.store.query.RefundDetails.Transition;
-import dev.refundfence.store.query.RefundQueries.Background;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.Resolutions;
 import dev.refundfence.store.review.Standing;
@@ -83,12 +83,9 @@ final class Timeline {
         for (Standing.StoredCase stored : standing.cases()) {
             line.add(stored.since(), "warn", Words.of("cause", stored.reason().word()), null);
         }
-        if (background.handledAt() != null) {
-            line.add(
-                    background.handledAt(),
-                    "",
-                    say("timeline.handled", String.valueOf(background.handledBy())),
-                    background.handledHow());
+        var handled = background.handled();
+        if (handled != null) {
+            line.add(handled.at(), "", say("timeline.handled", handled.operator()), handled.reason());
         }
         return line.shortened();
     }

@@ -10,9 +10,10 @@ import dev.refundfence.store.job.LowBalances.LowBalance;
 import dev.refundfence.store.job.WaitingRefunds;
 import dev.refundfence.store.operations.Standstills.Standstill;
 import dev.refundfence.store.query.RefundDetails.Refund;
+import dev.refundfence.store.query.WaitingSends.Waiting;
 import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.review.Resolution;
-import dev.refundfence.store.review.WaitingSends.Waiting;
+import dev.refundfence.store.review.Reviews.OpenReview;
 import java.math.BigInteger;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
@@ -157,7 +158,7 @@ final class Words {
     }
 
     /** The operation key, or else which payment the entry is about. */
-    public static String name(WorkList.Item item) {
+    public static String name(OpenReview item) {
         return Objects.requireNonNullElse(item.operationKey(), say("common.about_payment", item.paymentId()));
     }
 

@@ -15,7 +15,8 @@ import dev.refundfence.store.inbox.DisputeInbox;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.payment.Payments.RegisterAnswer;
 import dev.refundfence.store.payment.Payments.StoredPayment;
-import dev.refundfence.store.query.RefundQueries;
+import dev.refundfence.store.query.RefundFilter;
+import dev.refundfence.store.query.RefundSearch;
 import dev.refundfence.workflow.contract.PaymentOrder;
 import dev.refundfence.workflow.contract.PaymentOrders;
 import io.swagger.v3.oas.annotations.Operation;
@@ -45,10 +46,10 @@ class PaymentsController {
 
     private final Registrations registrations;
     private final Payments payments;
-    private final RefundQueries refunds;
+    private final RefundSearch refunds;
     private final DisputeInbox disputes;
 
-    PaymentsController(Registrations registrations, Payments payments, RefundQueries refunds, DisputeInbox disputes) {
+    PaymentsController(Registrations registrations, Payments payments, RefundSearch refunds, DisputeInbox disputes) {
         this.registrations = registrations;
         this.payments = payments;
         this.refunds = refunds;
@@ -138,10 +139,7 @@ class PaymentsController {
         Scope scope = new Scope(client);
         StoredPayment stored = payments.find(scope, named(paymentId)).orElseThrow(() -> notFound(paymentId));
         List<RefundAnswer> newest =
-                refunds
-                        .list(new RefundQueries.Page(scope, null, paymentId, null, null, null, null, REFUNDS))
-                        .items()
-                        .stream()
+                refunds.page(RefundFilter.ofPayment(scope, paymentId), null, REFUNDS).items().stream()
                         .map(refund -> RefundAnswer.of(refund, false))
                         .toList();
         List<OutsideAnswer> outside = payments.outsideMoney(scope, paymentId, REFUNDS).stream()

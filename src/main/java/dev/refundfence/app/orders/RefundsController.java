@@ -15,21 +15,26 @@ import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.sql.SeenNonces;
+import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.intake.Cancellations;
 import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.query.QueuePlaces;
 import dev.refundfence.store.query.RefundDetails;
+import dev.refundfence.store.query.RefundFilter;
 import dev.refundfence.store.query.RefundQueries;
+import dev.refundfence.store.query.RefundSearch;
 import dev.refundfence.workflow.contract.RefundOrder;
 import dev.refundfence.workflow.contract.RefundOrders;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -59,12 +64,19 @@ class RefundsController {
     private final RefundIntake intake;
     private final Cancellations cancellations;
     private final RefundQueries refunds;
+    private final RefundSearch search;
     private final QueuePlaces places;
 
-    RefundsController(RefundIntake intake, Cancellations cancellations, RefundQueries refunds, QueuePlaces places) {
+    RefundsController(
+            RefundIntake intake,
+            Cancellations cancellations,
+            RefundQueries refunds,
+            RefundSearch search,
+            QueuePlaces places) {
         this.intake = intake;
         this.cancellations = cancellations;
         this.refunds = refunds;
+        this.search = search;
         this.places = places;
     }
 
@@ -143,7 +155,7 @@ class RefundsController {
     @Operation(operationId = "getRefund", summary = "Get a refund")
     RefundAnswer show(@RequestAttribute(CLIENT) String client, @PathVariable String operationKey) {
         RefundKey key = key(client, operationKey);
-        RefundQueries.Ordered found = found(refunds.findOrdered(key), operationKey);
+        RefundQueries.Ordered found = found(refunds.find(key), operationKey);
         return RefundAnswer.of(found, false, places.of(found.refund()));
     }
 
@@ -167,13 +179,13 @@ class RefundsController {
     /** Lists refunds, the newest first. */
     @GetMapping
     @Operation(operationId = "listRefunds", summary = "List refunds, newest first")
-    PageAnswer list(@RequestAttribute(CLIENT) String client, @ParameterObject RefundFilter filter) {
-        RefundQueries.Listing found = refunds.list(filter.page(new Scope(client)));
+    PageAnswer list(@RequestAttribute(CLIENT) String client, @ParameterObject ListParameters query) {
+        RefundSearch.Page found = search.page(query.filter(client), query.after(), query.size());
         return new PageAnswer(
                 found.items().stream()
                         .map(refund -> RefundAnswer.of(refund, false))
                         .toList(),
-                found.next() == null ? null : found.next().toString());
+                found.next() == null ? null : Long.toString(found.next().id()));
     }
 
     /**
@@ -205,7 +217,7 @@ class RefundsController {
     }
 
     private RefundAnswer answer(RefundKey key, boolean replayed) {
-        RefundQueries.Ordered refund = Objects.requireNonNull(refunds.findOrdered(key), "refunds are never deleted");
+        RefundQueries.Ordered refund = Objects.requireNonNull(refunds.find(key), "refunds are never deleted");
         return RefundAnswer.of(refund, replayed);
     }
 
@@ -247,7 +259,7 @@ class RefundsController {
      * @param limit The size of the page, from 1 to 500. The default is 100.
      * @param cursor The {@code next_cursor} of the page before.
      */
-    record RefundFilter(
+    record ListParameters(
             @Nullable String state,
             @BindParam("payment_id") @Nullable String paymentId,
             @Nullable String provider,
@@ -257,14 +269,13 @@ class RefundsController {
             @Nullable String cursor) {
 
         private static final int USUAL_PAGE = 100;
+        private static final int LONGEST_PAGE = 500;
 
-        /** Validates the parameters and returns the query for this caller. */
-        RefundQueries.Page page(Scope scope) {
-            return new RefundQueries.Page(
-                    scope,
-                    read(state, RefundState::of, "state must be one of " + states()),
+        /** Validates the parameters and returns the filter for this caller. */
+        RefundFilter filter(String scope) {
+            RefundState only = read(state, RefundState::of, "state must be one of " + states());
+            var ids = new RefundFilter.Ids(
                     text(paymentId, OperationKey::isValid, "payment_id must be " + OperationKey.RULE),
-                    text(provider, OperationKey::isValid, "provider must be a provider's name"),
                     text(
                             providerRefundId,
                             id -> id.matches("\\p{Graph}{1,255}"),
@@ -272,18 +283,28 @@ class RefundsController {
                     text(
                             bankReference,
                             reference -> reference.matches("\\p{Print}{1,255}"),
-                            "bank_reference must be 1 to 255 printable characters"),
-                    read(cursor, Long::parseLong, "cursor must be the next_cursor of the page before, or be left out"),
-                    size());
+                            "bank_reference must be 1 to 255 printable characters"));
+            String at = text(provider, OperationKey::isValid, "provider must be a provider's name");
+            return new RefundFilter(
+                    null, only == null ? Set.of() : Set.of(only), at, scope, null, false, null, null, ids);
         }
 
-        private int size() {
-            String wrong = "limit must be from 1 to " + RefundQueries.LONGEST_PAGE;
+        /** Null for the first page. This list is in the order of the ids, so its cursor needs no time. */
+        @Nullable
+        PageCursor after() {
+            return read(
+                    cursor,
+                    id -> new PageCursor(Instant.EPOCH, Long.parseLong(id)),
+                    "cursor must be the next_cursor of the page before, or be left out");
+        }
+
+        int size() {
+            String wrong = "limit must be from 1 to " + LONGEST_PAGE;
             Integer given = read(limit, Integer::parseInt, wrong);
             if (given == null) {
                 return USUAL_PAGE;
             }
-            if (given < 1 || given > RefundQueries.LONGEST_PAGE) {
+            if (given < 1 || given > LONGEST_PAGE) {
                 throw new ProblemException(RequestProblem.PARAMETER_INVALID, wrong);
             }
             return given;

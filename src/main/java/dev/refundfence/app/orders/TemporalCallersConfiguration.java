@@ -19,7 +19,7 @@ class TemporalCallersConfiguration {
     @Bean
     StatusActivityImpl statusActivity(OrderVerifier verifier, RefundQueries refunds, JsonMapper json) {
         return new StatusActivityImpl(verifier, (key, withText) -> {
-            RefundQueries.Ordered found = refunds.findOrdered(key);
+            RefundQueries.Ordered found = refunds.find(key);
             if (found == null) {
                 return "";
             }

@@ -2,6 +2,7 @@ package dev.refundfence.app.reviews;
 
 import dev.refundfence.app.operator.OperatorProblem;
 import dev.refundfence.app.operator.ResolutionBody;
+import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
@@ -70,11 +71,14 @@ class RunsController {
         String why = ResolutionBody.text(
                 "reason", RequestReader.readBody(request, UnwedgeBody.class).reason());
         RefundKey key = ReviewController.key(scope, operationKey);
-        if (refunds.find(key) == null) {
+        RefundQueries.Ordered found = refunds.find(key);
+        if (found == null) {
             throw new ProblemException(RequestProblem.NOT_FOUND, "there is no refund " + key);
         }
-        RefundRequest refund = refunds.request(key);
-        var about = OperatorActions.About.refund(key, refund.amount());
+        var amount = new Money(found.refund().amountMinor(), found.refund().currency());
+        // Without reason and metadata, which must not reach Temporal.
+        var refund = new RefundRequest(key, found.refund().paymentId(), amount, RefundRequest.Extras.NONE);
+        var about = OperatorActions.About.refund(key, amount);
         actions.record(new Action(operator.getName(), OperatorActions.Kind.UNWEDGE, about, null, why));
         try {
             boolean ended = terminate(key, operator.getName() + ": " + why);

@@ -21,13 +21,14 @@ import dev.refundfence.store.operations.SsoAccounts;
 import dev.refundfence.store.operations.Standstills;
 import dev.refundfence.store.outbox.UndeliveredEvents;
 import dev.refundfence.store.payment.Payments;
+import dev.refundfence.store.query.AuditLog;
 import dev.refundfence.store.query.PaymentQueries;
 import dev.refundfence.store.query.QueuePlaces;
 import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.store.query.RefundSearch;
+import dev.refundfence.store.query.WaitingSends;
 import dev.refundfence.store.review.Resolutions;
 import dev.refundfence.store.review.Reviews;
-import dev.refundfence.store.review.WaitingSends;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -108,6 +109,7 @@ final class DeskFixture {
         beans.registerBean(DatabaseWatch.class, () -> store.watch());
         List.of(
                         Reviews.class,
+                        AuditLog.class,
                         PaymentQueries.class,
                         RefundSearch.class,
                         QueuePlaces.class,

@@ -7,7 +7,7 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.store.StoreFixture;
-import dev.refundfence.store.review.WaitingSends;
+import dev.refundfence.store.query.WaitingSends;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -144,6 +144,7 @@ class OperatorCommandsTest {
                 "currency",
                 "EUR");
         call("ann", "/refunds", Map.of("dry_run", false, "refunds", List.of(refund)));
+        assertThat(desk.as("bob").open("/desk/approvals").text()).contains("€15.00", "Ledger · default");
         return new WaitingSends(store.transactions)
                 .find(Stories.key("shop", payment))
                 .id();

@@ -2,6 +2,7 @@ package dev.refundfence.app.desk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.app.desk.Story.Background;
 import dev.refundfence.provider.BankDetailsWait;
 import dev.refundfence.rules.Hold;
 import dev.refundfence.rules.Outflow;
@@ -9,7 +10,6 @@ import dev.refundfence.rules.PaymentBooks.Entry;
 import dev.refundfence.store.query.QueuePlaces.Place;
 import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.query.RefundDetails.Observation;
-import dev.refundfence.store.query.RefundQueries.Background;
 import dev.refundfence.store.review.Standing;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -204,7 +204,7 @@ class SummaryTest {
         return new Story(
                 details,
                 new Standing("v", List.of(), List.of(), suspects, List.of(), false, List.of(), List.of(), null, null),
-                new Background(null, null, null, null, null),
+                new Background(null, null, null),
                 null,
                 false,
                 null,

@@ -136,7 +136,10 @@ public final class RefundScene {
 
     /** A webhook that counts as proof reports this outcome for the refund. */
     void proven(Fence fence, ProviderOutcome outcome) {
-        String key = new RefundQueries(transactions).find(key(fence.jobId())).providerKey();
+        String key = new RefundQueries(transactions)
+                .find(key(fence.jobId()))
+                .refund()
+                .providerKey();
         new EvidenceInbox(transactions)
                 .store(
                         Reports.webhooks("ledger", "default", true),

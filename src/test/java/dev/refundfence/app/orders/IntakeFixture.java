@@ -26,6 +26,7 @@ import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.query.QueuePlaces;
 import dev.refundfence.store.query.RefundQueries;
+import dev.refundfence.store.query.RefundSearch;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -100,6 +101,7 @@ final class IntakeFixture implements AutoCloseable {
         RefundQueries refunds = new RefundQueries(transactions);
         Payments payments = new Payments(transactions);
         put(beans, RefundQueries.class, () -> refunds);
+        put(beans, RefundSearch.class, () -> new RefundSearch(transactions));
         put(beans, QueuePlaces.class, () -> new QueuePlaces(transactions));
         put(beans, Payments.class, () -> payments);
         put(beans, Registrations.class, () -> new Registrations(payments, new Providers(Map.of("ledger", ledger()))));

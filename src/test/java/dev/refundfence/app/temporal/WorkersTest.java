@@ -17,8 +17,8 @@ import dev.refundfence.store.intake.Cancellations;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
+import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.operations.ProviderControls;
-import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.workflow.RefundWorkflowImpl;
 import dev.refundfence.workflow.contract.RefundActivities.CallLimits;
 import dev.refundfence.workflow.contract.RefundOrders;
@@ -94,7 +94,8 @@ class WorkersTest {
 
     // After a caller's update the claim is an ordinary activity, which another instance may run.
     private WorkflowStub runWhoseClaimOutlivesThePreviousInstance() {
-        RefundRequest refund = new RefundQueries(transactions).request(scene.key(scene.accepted()));
+        var key = scene.key(scene.accepted());
+        RefundRequest refund = transactions.read(sql -> Jobs.request(Jobs.find(sql, key)));
         assertThat(scene.admissions.admitDueWork()).hasSize(1);
         previous.start();
         WorkflowStub run = client.newUntypedWorkflowStub(

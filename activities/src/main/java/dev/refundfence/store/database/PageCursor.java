@@ -3,12 +3,26 @@ package dev.refundfence.store.database;
 import java.time.Instant;
 import org.jooq.Condition;
 import org.jooq.Field;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
 
 /** The last row of a page, in a list that is ordered by a time and then by id. */
 public record PageCursor(Instant since, long id) {
 
-    /** Selects the rows that follow this one in ascending order of the two columns, in a form that MySQL reads as an index range. */
-    public Condition precedes(Field<Instant> sinceColumn, Field<Long> idColumn) {
-        return sinceColumn.ge(since).and(sinceColumn.gt(since).or(idColumn.gt(id)));
+    /**
+     * Selects the rows that follow {@code last} in ascending order of the two columns, in a form that MySQL reads as an index range. Selects
+     * all rows if {@code last} is null.
+     */
+    public static Condition newerThan(@Nullable PageCursor last, Field<Instant> time, Field<Long> id) {
+        return last == null
+                ? DSL.noCondition()
+                : time.ge(last.since).and(time.gt(last.since).or(id.gt(last.id)));
+    }
+
+    /** As {@link #newerThan}, in descending order. */
+    public static Condition olderThan(@Nullable PageCursor last, Field<Instant> time, Field<Long> id) {
+        return last == null
+                ? DSL.noCondition()
+                : time.le(last.since).and(time.lt(last.since).or(id.lt(last.id)));
     }
 }

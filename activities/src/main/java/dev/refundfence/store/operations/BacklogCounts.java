@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jooq.Condition;
@@ -225,7 +226,7 @@ public final class BacklogCounts {
     private static Map<String, Long> reviews(DSLContext sql) {
         Map<String, Long> reviews = new HashMap<>();
         Stream.of(CaseReason.values()).forEach(reason -> reviews.put(reason.word(), 0L));
-        Table<?> open = Reviews.oldest(sql);
+        Table<?> open = Reviews.oldest(sql, Set.of());
         Field<String> reason = Objects.requireNonNull(open.field("reason", String.class));
         sql.select(reason, DSL.count())
                 .from(open)

@@ -98,7 +98,7 @@ public final class UndeliveredEvents {
 
     /** Lists the events whose column {@code since} is set, ordered by it. */
     private List<UndeliveredEvent> page(Field<Instant> since, @Nullable PageCursor after, int limit) {
-        Condition behind = after == null ? DSL.noCondition() : after.precedes(since, OUTBOX_EVENTS.ID);
+        Condition behind = PageCursor.newerThan(after, since, OUTBOX_EVENTS.ID);
         return transactions.read(sql -> sql.select(
                         OUTBOX_EVENTS.ID,
                         OUTBOX_EVENTS.EVENT_ID,

@@ -1,16 +1,16 @@
 package dev.refundfence.store.query;
 
 import static dev.refundfence.schema.Tables.OPERATOR_ACTIONS;
+import static dev.refundfence.store.database.Filters.equalIfGiven;
+import static dev.refundfence.store.database.Filters.within;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.schema.tables.records.OperatorActionsRecord;
 import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.database.Transactions;
 import java.time.Instant;
 import java.util.List;
 import org.jooq.Field;
-import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /** Everything that operators did, as {@link OperatorActions} has recorded it, newest first. Thread-safe. */
@@ -28,7 +28,7 @@ public final class AuditLog {
      * @param id unique in the log; it says nothing about the order
      * @param action a stable word, listed in docs/how-to/desk.md
      * @param scope null unless it concerns one refund, named by {@code operationKey}, or one payment, named by {@code paymentId}
-     * @param amount what the action books, or else what was ordered; null if it concerns no money
+     * @param amountMinor what the action books, or else what was ordered; null, like {@code currency}, if it concerns no money
      * @param detail what was done, such as a resolution's word or a provider's name
      * @param reason the operator's own words, as is {@code evidence}
      */
@@ -40,10 +40,15 @@ public final class AuditLog {
             @Nullable String scope,
             @Nullable String operationKey,
             @Nullable String paymentId,
-            @Nullable Money amount,
+            @Nullable Long amountMinor,
+            @Nullable String currency,
             @Nullable String detail,
             @Nullable String reason,
             @Nullable String evidence) {
+
+        public @Nullable Money amount() {
+            return amountMinor == null || currency == null ? null : new Money(amountMinor, currency);
+        }
 
         /** Where the page after this entry begins. */
         public PageCursor cursor() {
@@ -68,17 +73,14 @@ public final class AuditLog {
     public List<Entry> page(Filter filter, @Nullable PageCursor after, int limit) {
         Field<Instant> at = OPERATOR_ACTIONS.AT;
         return transactions.read(sql -> sql.selectFrom(OPERATOR_ACTIONS.forceIndex(index(filter)))
-                .where(RefundSearch.within(at, filter.from(), filter.until()))
-                .and(RefundSearch.equalIfGiven(OPERATOR_ACTIONS.OPERATOR, filter.operator()))
-                .and(RefundSearch.equalIfGiven(OPERATOR_ACTIONS.ACTION, filter.action()))
-                .and(RefundSearch.equalIfGiven(OPERATOR_ACTIONS.OPERATION_KEY, filter.operationKey()))
-                .and(
-                        after == null
-                                ? DSL.noCondition()
-                                : at.le(after.since()).and(at.lt(after.since()).or(OPERATOR_ACTIONS.ID.lt(after.id()))))
+                .where(within(at, filter.from(), filter.until()))
+                .and(equalIfGiven(OPERATOR_ACTIONS.OPERATOR, filter.operator()))
+                .and(equalIfGiven(OPERATOR_ACTIONS.ACTION, filter.action()))
+                .and(equalIfGiven(OPERATOR_ACTIONS.OPERATION_KEY, filter.operationKey()))
+                .and(PageCursor.olderThan(after, at, OPERATOR_ACTIONS.ID))
                 .orderBy(at.desc(), OPERATOR_ACTIONS.ID.desc())
                 .limit(limit)
-                .fetch(AuditLog::entry));
+                .fetchInto(Entry.class));
     }
 
     // Left to itself, the server may read and sort the whole log.
@@ -90,20 +92,5 @@ public final class AuditLog {
             return "ix_operator_actions_operator";
         }
         return filter.action() == null ? "ix_operator_actions_at" : "ix_operator_actions_action";
-    }
-
-    private static Entry entry(OperatorActionsRecord row) {
-        return new Entry(
-                row.getId(),
-                row.getAt(),
-                row.getOperator(),
-                row.getAction(),
-                row.getScope(),
-                row.getOperationKey(),
-                row.getPaymentId(),
-                row.getAmountMinor() == null ? null : new Money(row.getAmountMinor(), row.getCurrency()),
-                row.getDetail(),
-                row.getReason(),
-                row.getEvidence());
     }
 }

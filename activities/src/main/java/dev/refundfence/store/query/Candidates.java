@@ -2,6 +2,8 @@ package dev.refundfence.store.query;
 
 import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
+import static dev.refundfence.store.database.Filters.equalIfGiven;
+import static dev.refundfence.store.database.Filters.within;
 
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.store.database.PageCursor;
@@ -55,7 +57,11 @@ sealed interface Candidates {
     /** Rows that {@code index} of {@code refund_jobs} has in the order of their ids. */
     record Range(String index, Condition condition) {}
 
-    static Candidates of(DSLContext sql, RefundFilter filter, @Nullable SearchText text) {
+    /** {@code wanted}: the whole filter as a condition. */
+    static Candidates of(DSLContext sql, RefundFilter filter, @Nullable SearchText text, Condition wanted) {
+        if (!filter.ids().equals(RefundFilter.Ids.ANY)) {
+            return new ById(List.of(new Range(index(filter.ids()), wanted)), 0, Long.MAX_VALUE, SCATTERED);
+        }
         if (text == null && filter.givenBack()) {
             return new ByBooking(filter.from(), filter.until());
         }
@@ -79,21 +85,27 @@ sealed interface Candidates {
                 : new ById(narrower, low, end, SCATTERED);
     }
 
+    // Left to itself, the server may read all of the caller's refunds because that saves it a sort.
+    private static String index(RefundFilter.Ids ids) {
+        if (ids.paymentId() != null) {
+            return "ix_refund_jobs_payment";
+        }
+        return ids.providerRefundId() == null ? "PRIMARY" : "ix_refund_jobs_find_by_provider_id";
+    }
+
     private static List<Range> narrower(DSLContext sql, RefundFilter filter) {
         Condition scope = filter.scope() == null ? null : REFUND_JOBS.SCOPE.eq(filter.scope());
-        // Nearly all refunds have succeeded, so that state narrows nothing.
-        if (filter.states().isEmpty() || filter.states().contains(RefundState.SUCCEEDED)) {
+        // Nearly all refunds have succeeded, so that state narrows nothing. A caller's list uses it all the same, to
+        // get full pages.
+        if (filter.states().isEmpty() || (scope == null && filter.states().contains(RefundState.SUCCEEDED))) {
             return scope == null ? List.of() : List.of(new Range("ix_refund_jobs_scope", scope));
         }
-        List<Range> owners = scope != null
-                ? List.of(new Range("ix_refund_jobs_scope_state", scope))
-                : (filter.provider() == null ? SearchText.providers(sql) : List.of(filter.provider()))
-                        .stream()
-                                .map(name -> new Range("ix_refund_jobs_provider_state", REFUND_JOBS.PROVIDER.eq(name)))
-                                .toList();
+        String ofAllCallers = filter.provider() == null ? "ix_refund_jobs_state" : "ix_refund_jobs_provider_state";
+        String index = scope == null ? ofAllCallers : "ix_refund_jobs_scope_state";
+        Condition owner = scope == null ? equalIfGiven(REFUND_JOBS.PROVIDER, filter.provider()) : scope;
         return filter.states().stream()
-                .map(state -> REFUND_JOBS.STATE.eq(state.word()))
-                .flatMap(state -> owners.stream().map(owner -> new Range(owner.index(), state.and(owner.condition()))))
+                .map(state ->
+                        new Range(index, REFUND_JOBS.STATE.eq(state.word()).and(owner)))
                 .toList();
     }
 
@@ -165,13 +177,8 @@ sealed interface Candidates {
 
         @Override
         public Window window(DSLContext sql, @Nullable PageCursor after) {
-            Condition rest = BOOKED.isNotNull()
-                    .and(RefundSearch.within(BOOKED, from, until))
-                    .and(
-                            after == null
-                                    ? DSL.noCondition()
-                                    : BOOKED.le(after.since())
-                                            .and(BOOKED.lt(after.since()).or(JOB.lt(after.id()))));
+            Condition rest =
+                    BOOKED.isNotNull().and(within(BOOKED, from, until)).and(PageCursor.olderThan(after, BOOKED, JOB));
             PageCursor last = sql.select(BOOKED, JOB)
                     .from(INDEX)
                     .where(rest)

@@ -1,12 +1,13 @@
 package dev.refundfence.store.query;
 
+import dev.refundfence.core.Scope;
 import dev.refundfence.refund.RefundState;
 import java.time.Instant;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects refunds of all callers. A null component selects all, and so does an empty set.
+ * Selects refunds. A null component selects all, and so does an empty set.
  *
  * @param text an operation key, a payment's id (ours or the provider's), a provider key, a provider's refund id, a bank
  *     reference, an ordered amount in major units, or the number at the end of an operation key or a payment's id, if what
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param givenBack if true, only booked refunds, and the period is that of the booking; otherwise that of the request
  * @param from the period's start, inclusive
  * @param until the period's end, exclusive
+ * @param ids what must match exactly
  */
 public record RefundFilter(
         @Nullable String text,
@@ -24,4 +26,20 @@ public record RefundFilter(
         @Nullable String currency,
         boolean givenBack,
         @Nullable Instant from,
-        @Nullable Instant until) {}
+        @Nullable Instant until,
+        Ids ids) {
+
+    /** A refund's ids, each null for all. {@code paymentId} is the caller's own, so it needs a filter with a {@code scope}. */
+    public record Ids(
+            @Nullable String paymentId,
+            @Nullable String providerRefundId,
+            @Nullable String bankReference) {
+        public static final Ids ANY = new Ids(null, null, null);
+    }
+
+    /** Selects all refunds of one payment. */
+    public static RefundFilter ofPayment(Scope scope, String paymentId) {
+        return new RefundFilter(
+                null, Set.of(), null, scope.value(), null, false, null, null, new Ids(paymentId, null, null));
+    }
+}

@@ -1,14 +1,16 @@
 package dev.refundfence.store.query;
 
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
+import static dev.refundfence.store.database.Filters.equalIfGiven;
+import static dev.refundfence.store.database.Filters.within;
 
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.payment.Payments.StoredPayment;
 import dev.refundfence.store.query.Candidates.Window;
+import dev.refundfence.store.query.RefundQueries.Ordered;
 import java.math.BigInteger;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,15 +19,15 @@ import java.util.function.Consumer;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
-import org.jooq.Record2;
+import org.jooq.Records;
 import org.jooq.Table;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
-/** Finds refunds of all callers for operators. Each statement reads a bounded number of rows. Thread-safe. */
+/** Finds and lists refunds, for operators and for callers. Each statement reads a bounded number of rows. Thread-safe. */
 public final class RefundSearch {
 
-    private static final int BATCH = 500;
+    private static final int EXPORT_PAGE = 2_000;
 
     private final Transactions transactions;
 
@@ -33,17 +35,13 @@ public final class RefundSearch {
         this.transactions = transactions;
     }
 
-    /** A refund, and its caller's reason for it; null if none was given. */
-    public record Found(
-            RefundDetails.Refund refund, @Nullable String reason) {}
-
     /**
      * Matches, newest first.
      *
      * @param next where the search goes on; null if nothing is left. A page that is not full has one if older refunds
      *     were not searched yet
      */
-    public record Page(List<Found> items, @Nullable PageCursor next) {}
+    public record Page(List<Ordered> items, @Nullable PageCursor next) {}
 
     /** The matches in one currency and state. {@code minor} counts what was booked, or else what was ordered. */
     public record Sum(String currency, RefundState state, long count, BigInteger minor) {
@@ -54,48 +52,42 @@ public final class RefundSearch {
 
     /** At most {@code limit} matches. {@code after} is null for the first page. */
     public Page page(RefundFilter filter, @Nullable PageCursor after, int limit) {
-        return transactions.read(sql -> {
-            Plan plan = Plan.of(sql, filter);
-            Window window = plan.candidates().window(sql, after);
-            // One extra row shows whether another page follows.
-            List<PageCursor> matches = plan.matches(sql, window, limit + 1);
-            return matches.size() > limit
-                    ? new Page(load(sql, matches.subList(0, limit)), matches.get(limit - 1))
-                    : new Page(load(sql, matches), window.last());
-        });
+        return transactions.read(sql -> Plan.of(sql, filter).page(sql, after, limit));
     }
 
-    /** The sums of all matches, by currency; null if that takes more than one window. */
-    public @Nullable List<Sum> quickSums(RefundFilter filter) {
-        return transactions.read(sql -> {
-            Plan plan = Plan.of(sql, filter);
-            Window window = plan.candidates().window(sql, null);
-            return window.last() == null ? plan.sums(sql, window) : null;
-        });
-    }
-
-    /** The sums of all matches, by currency. Takes seconds for a million refunds, and is no snapshot. */
-    public List<Sum> sums(RefundFilter filter) {
+    /**
+     * The sums of all matches, by currency. Takes seconds for a million refunds, and is no snapshot.
+     *
+     * @param onlyIfQuick whether to return null instead if that takes more than one window
+     */
+    public @Nullable List<Sum> sums(RefundFilter filter, boolean onlyIfQuick) {
         Plan plan = transactions.read(sql -> Plan.of(sql, filter));
         Map<String, Sum> sums = new TreeMap<>();
-        forEachWindow(
-                plan,
-                window -> transactions
-                        .read(sql -> plan.sums(sql, window))
-                        .forEach(sum -> sums.merge(sum.currency() + sum.state(), sum, Sum::plus)));
+        PageCursor next = null;
+        do {
+            PageCursor after = next;
+            Window window = transactions.read(sql -> plan.candidates().window(sql, after));
+            next = window.last();
+            if (onlyIfQuick && next != null) {
+                return null;
+            }
+            transactions
+                    .read(sql -> plan.sums(sql, window))
+                    .forEach(sum -> sums.merge(sum.currency() + sum.state(), sum, Sum::plus));
+        } while (next != null);
         return List.copyOf(sums.values());
     }
 
     /** Gives each match to {@code reader} once, newest first. No connection is held while it runs; this is no snapshot. */
-    public void forEach(RefundFilter filter, Consumer<Found> reader) {
+    public void forEach(RefundFilter filter, Consumer<Ordered> reader) {
         Plan plan = transactions.read(sql -> Plan.of(sql, filter));
-        forEachWindow(plan, window -> {
-            List<PageCursor> matches = transactions.read(sql -> plan.matches(sql, window, Integer.MAX_VALUE));
-            for (int from = 0; from < matches.size(); from += BATCH) {
-                List<PageCursor> batch = matches.subList(from, Math.min(from + BATCH, matches.size()));
-                transactions.read(sql -> load(sql, batch)).forEach(reader);
-            }
-        });
+        PageCursor next = null;
+        do {
+            PageCursor after = next;
+            Page page = transactions.read(sql -> plan.page(sql, after, EXPORT_PAGE));
+            page.items().forEach(reader);
+            next = page.next();
+        } while (next != null);
     }
 
     /** The payments that have this id, at their caller or at their provider. */
@@ -117,32 +109,13 @@ public final class RefundSearch {
         return transactions.read(SearchText::scopes);
     }
 
-    private void forEachWindow(Plan plan, Consumer<Window> reader) {
-        PageCursor next = null;
-        do {
-            PageCursor after = next;
-            Window window = transactions.read(sql -> plan.candidates().window(sql, after));
-            reader.accept(window);
-            next = window.last();
-        } while (next != null);
-    }
-
-    private static List<Found> load(DSLContext sql, List<PageCursor> matches) {
+    private static List<Ordered> load(DSLContext sql, List<PageCursor> matches) {
         List<Long> ids = matches.stream().map(PageCursor::id).toList();
-        Map<Long, Found> found = sql.select(REFUND_JOBS.ID, RefundQueries.REFUND, REFUND_JOBS.REASON)
+        Map<Long, Ordered> found = RefundQueries.selectRefund(sql)
                 .from(REFUND_JOBS)
                 .where(REFUND_JOBS.ID.in(ids))
-                .fetchMap(REFUND_JOBS.ID, row -> new Found(row.value2(), row.value3()));
+                .fetchMap(REFUND_JOBS.ID, RefundQueries::ordered);
         return ids.stream().map(found::get).toList();
-    }
-
-    static Condition within(Field<Instant> time, @Nullable Instant from, @Nullable Instant until) {
-        return DSL.and(
-                from == null ? DSL.noCondition() : time.ge(from), until == null ? DSL.noCondition() : time.lt(until));
-    }
-
-    static Condition equalIfGiven(Field<String> field, @Nullable String value) {
-        return value == null ? DSL.noCondition() : field.eq(value);
     }
 
     /** {@code wanted} is the whole filter, so the choice of candidates changes only the speed. */
@@ -152,29 +125,39 @@ public final class RefundSearch {
             SearchText text = filter.text() == null ? null : SearchText.of(sql, filter.text());
             List<String> states =
                     filter.states().stream().map(RefundState::word).toList();
-            return new Plan(
-                    Candidates.of(sql, filter, text),
-                    DSL.and(
-                            text == null ? DSL.noCondition() : text.matches(),
-                            states.isEmpty() ? DSL.noCondition() : REFUND_JOBS.STATE.in(states),
-                            equalIfGiven(REFUND_JOBS.PROVIDER, filter.provider()),
-                            equalIfGiven(REFUND_JOBS.SCOPE, filter.scope()),
-                            equalIfGiven(REFUND_JOBS.CURRENCY, filter.currency()),
-                            filter.givenBack() ? REFUND_JOBS.MOVED_MINOR.isNotNull() : DSL.noCondition(),
-                            within(
-                                    filter.givenBack() ? REFUND_JOBS.CLOSED_AT : REFUND_JOBS.CREATED_AT,
-                                    filter.from(),
-                                    filter.until())));
+            String bankReference = filter.ids().bankReference();
+            Condition wanted = DSL.and(
+                    text == null ? DSL.noCondition() : text.matches(),
+                    states.isEmpty() ? DSL.noCondition() : REFUND_JOBS.STATE.in(states),
+                    equalIfGiven(REFUND_JOBS.PROVIDER, filter.provider()),
+                    equalIfGiven(REFUND_JOBS.SCOPE, filter.scope()),
+                    equalIfGiven(REFUND_JOBS.CURRENCY, filter.currency()),
+                    equalIfGiven(REFUND_JOBS.PAYMENT_ID, filter.ids().paymentId()),
+                    equalIfGiven(REFUND_JOBS.PROVIDER_REFUND_ID, filter.ids().providerRefundId()),
+                    bankReference == null
+                            ? DSL.noCondition()
+                            : REFUND_JOBS.ID.in(sql.fetchValues(SearchText.withBankReference(bankReference))),
+                    filter.givenBack() ? REFUND_JOBS.MOVED_MINOR.isNotNull() : DSL.noCondition(),
+                    within(
+                            filter.givenBack() ? REFUND_JOBS.CLOSED_AT : REFUND_JOBS.CREATED_AT,
+                            filter.from(),
+                            filter.until()));
+            return new Plan(Candidates.of(sql, filter, text, wanted), wanted);
         }
 
-        List<PageCursor> matches(DSLContext sql, Window window, int limit) {
-            return sql.select(window.time(), REFUND_JOBS.ID)
+        Page page(DSLContext sql, @Nullable PageCursor after, int limit) {
+            Window window = candidates.window(sql, after);
+            // One extra row shows whether another page follows.
+            List<PageCursor> matches = sql.select(window.time(), REFUND_JOBS.ID)
                     .hint("STRAIGHT_JOIN")
                     .from(rows(window))
                     .where(wanted)
                     .orderBy(window.order())
-                    .limit(limit)
-                    .fetch((Record2<Instant, Long> row) -> new PageCursor(row.value1(), row.value2()));
+                    .limit(limit + 1)
+                    .fetch(Records.mapping(PageCursor::new));
+            return matches.size() > limit
+                    ? new Page(load(sql, matches.subList(0, limit)), matches.get(limit - 1))
+                    : new Page(load(sql, matches), window.last());
         }
 
         List<Sum> sums(DSLContext sql, Window window) {

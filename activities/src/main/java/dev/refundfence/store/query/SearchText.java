@@ -24,6 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
+import org.jooq.Field;
 import org.jooq.Record1;
 import org.jooq.Select;
 import org.jooq.impl.DSL;
@@ -111,11 +112,7 @@ record SearchText(List<Range> ranges, Condition matches) {
         return sql.selectFrom(PAYMENTS)
                 .where(PAYMENTS.SCOPE.in(scopes(sql)), PAYMENTS.PAYMENT_ID.in(ids))
                 .union(DSL.selectFrom(PAYMENTS)
-                        .where(DSL.or(accounts(sql).stream()
-                                .map(account -> PAYMENTS.PROVIDER
-                                        .eq(account.provider())
-                                        .and(PAYMENTS.PROVIDER_ACCOUNT.eq(account.name())))
-                                .toList()))
+                        .where(DSL.or(accounts(sql, PAYMENTS.PROVIDER, PAYMENTS.PROVIDER_ACCOUNT)))
                         .and(PAYMENTS.PROVIDER_PAYMENT_ID.in(ids)))
                 .fetch();
     }
@@ -126,40 +123,37 @@ record SearchText(List<Range> ranges, Condition matches) {
         return SkipScan.distinct(sql, PAYMENTS.forceIndex("PRIMARY"), PAYMENTS.SCOPE);
     }
 
-    static List<String> providers(DSLContext sql) {
-        return accounts(sql).stream().map(Account::provider).distinct().toList();
-    }
-
-    private record Account(String provider, String name) {}
-
-    private static List<Account> accounts(DSLContext sql) {
+    /** One condition for each provider account that has a payment. */
+    private static List<Condition> accounts(DSLContext sql, Field<String> provider, Field<String> account) {
         return SkipScan.distinct(
                         sql,
                         PAYMENTS.forceIndex("uk_payments_one_owner"),
                         List.of(PAYMENTS.PROVIDER, PAYMENTS.PROVIDER_ACCOUNT))
                 .stream()
-                .map(row -> new Account(row.get(PAYMENTS.PROVIDER), row.get(PAYMENTS.PROVIDER_ACCOUNT)))
+                .map(row -> provider.eq(row.get(PAYMENTS.PROVIDER)).and(account.eq(row.get(PAYMENTS.PROVIDER_ACCOUNT))))
                 .toList();
     }
 
     private static List<Long> named(DSLContext sql, String text, Set<String> keys) {
         Select<Record1<Long>> named = jobs(REFUND_JOBS.SCOPE.in(scopes(sql)).and(REFUND_JOBS.OPERATION_KEY.in(keys)))
                 .union(jobs(REFUND_JOBS.PROVIDER_REFUND_ID.eq(text)))
-                .union(DSL.select(REFUND_JOBS.ID)
-                        .from(PROVIDER_OBSERVATIONS)
-                        .straightJoin(REFUND_JOBS)
-                        .on(REFUND_JOBS.PROVIDER.eq(PROVIDER_OBSERVATIONS.PROVIDER))
-                        .and(REFUND_JOBS.PROVIDER_ACCOUNT.eq(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT))
-                        .and(REFUND_JOBS.PROVIDER_REFUND_ID.eq(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID))
-                        // Banks print the reference in groups.
-                        .where(PROVIDER_OBSERVATIONS.BANK_REFERENCE.in(text, withoutBlanks(text))));
-        for (Account account : accounts(sql)) {
-            named = named.union(jobs(DSL.and(
-                    REFUND_JOBS.PROVIDER.eq(account.provider()),
-                    REFUND_JOBS.PROVIDER_ACCOUNT.eq(account.name()),
-                    REFUND_JOBS.PROVIDER_KEY.eq(text))));
+                // Banks print the reference in groups.
+                .union(withBankReference(text, withoutBlanks(text)));
+        for (Condition account : accounts(sql, REFUND_JOBS.PROVIDER, REFUND_JOBS.PROVIDER_ACCOUNT)) {
+            named = named.union(jobs(account.and(REFUND_JOBS.PROVIDER_KEY.eq(text))));
         }
         return sql.fetch(named).map(Record1::value1);
+    }
+
+    /** Selects the ids of the refunds for which the provider has reported one of these bank references. */
+    static Select<Record1<Long>> withBankReference(String... references) {
+        return DSL.select(REFUND_JOBS.ID)
+                .from(PROVIDER_OBSERVATIONS)
+                .straightJoin(REFUND_JOBS)
+                .on(REFUND_JOBS.PROVIDER.eq(PROVIDER_OBSERVATIONS.PROVIDER))
+                .and(REFUND_JOBS.PROVIDER_ACCOUNT.eq(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT))
+                .and(REFUND_JOBS.PROVIDER_REFUND_ID.eq(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID))
+                .where(PROVIDER_OBSERVATIONS.BANK_REFERENCE.in(references));
     }
 
     private static Select<Record1<Long>> jobs(Condition which) {

@@ -1,4 +1,4 @@
-/** Read-only views of refunds for the HTTP API and the command line. */
+/** Read-only views of refunds for the HTTP API, the desk and the command line. */
 @NullMarked
 package dev.refundfence.store.query;
 

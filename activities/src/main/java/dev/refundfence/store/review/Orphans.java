@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Objects;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
-import org.jooq.Records;
 import org.jooq.SortOrder;
 import org.jooq.Table;
 import org.jooq.impl.DSL;
@@ -110,25 +109,15 @@ public final class Orphans {
 
     static Page page(DSLContext sql, long after, int limit) {
         Long end = beyondWindow(sql, PROVIDER_OBSERVATIONS.ID.gt(after), SortOrder.ASC);
-        List<Orphan> items = sql.select(
-                        PROVIDER_OBSERVATIONS.ID,
-                        PROVIDER_OBSERVATIONS.PROVIDER,
-                        PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT,
-                        PROVIDER_OBSERVATIONS.KIND,
-                        PROVIDER_OBSERVATIONS.PROVIDER_KEY,
-                        PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID,
-                        PROVIDER_OBSERVATIONS.STATUS_WORD,
-                        PROVIDER_OBSERVATIONS.AMOUNT_MINOR,
-                        PROVIDER_OBSERVATIONS.CURRENCY,
-                        PROVIDER_OBSERVATIONS.RECEIVED_AT,
-                        DSL.left(PROVIDER_OBSERVATIONS.PAYLOAD, Reviews.LONGEST_PAYLOAD))
+        List<Orphan> items = sql.select(Reviews.OBSERVATION)
+                .select(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT.as("account"))
                 .from(BY_REFUND)
                 .where(IS_OPEN)
                 .and(PROVIDER_OBSERVATIONS.ID.gt(after))
                 .and(end == null ? DSL.noCondition() : PROVIDER_OBSERVATIONS.ID.le(end))
                 .orderBy(PROVIDER_OBSERVATIONS.ID)
                 .limit(limit)
-                .fetch(Records.mapping(Orphan::new));
+                .fetchInto(Orphan.class);
         return new Page(
                 items, items.size() < limit ? end : Long.valueOf(items.getLast().id()));
     }

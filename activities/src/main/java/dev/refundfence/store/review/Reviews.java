@@ -2,8 +2,10 @@ package dev.refundfence.store.review;
 
 import static dev.refundfence.schema.Tables.CASES;
 import static dev.refundfence.schema.Tables.PAYMENTS;
+import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
+import static dev.refundfence.store.database.Filters.equalIfGiven;
 
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
@@ -21,13 +23,14 @@ import dev.refundfence.store.job.Waits;
 import dev.refundfence.store.review.Orphans.Orphan;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Record;
 import org.jooq.Record1;
-import org.jooq.Records;
 import org.jooq.Select;
+import org.jooq.SelectFieldOrAsterisk;
 import org.jooq.SelectSelectStep;
 import org.jooq.Table;
 import org.jooq.impl.DSL;
@@ -44,11 +47,16 @@ public final class Reviews {
     /** The maximum number of rows in a page. */
     public static final int LONGEST_PAGE = 500;
 
+    /** The columns of {@code provider_observations}, with the payload cut after {@link #LONGEST_PAYLOAD} characters. */
+    public static final List<SelectFieldOrAsterisk> OBSERVATION = List.of(
+            PROVIDER_OBSERVATIONS.asterisk().except(PROVIDER_OBSERVATIONS.PAYLOAD),
+            DSL.left(PROVIDER_OBSERVATIONS.PAYLOAD, LONGEST_PAYLOAD).as("payload"));
+
     /** The reason of a refund that waits for the approval of its send. */
-    static final String HELD_APPROVAL = Waits.cause(Hold.APPROVAL);
+    public static final String HELD_APPROVAL = Waits.cause(Hold.APPROVAL);
 
     /** The id of a held refund's proposal. */
-    static final Field<Long> SEND_PROPOSAL = DSL.field(DSL.select(DSL.max(REVIEW_RESOLUTIONS.ID))
+    public static final Field<Long> SEND_PROPOSAL = DSL.field(DSL.select(DSL.max(REVIEW_RESOLUTIONS.ID))
             .from(REVIEW_RESOLUTIONS.forceIndex("ix_review_resolutions_job"))
             .where(REVIEW_RESOLUTIONS.JOB_ID.eq(REFUND_JOBS.ID), REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.REQUESTED)));
 
@@ -74,16 +82,12 @@ public final class Reviews {
             @Nullable PageCursor after,
             int limit) {
 
-        private boolean includesSends(WaitingRefunds.Group group) {
-            return group.waitsFor().equals(HELD_APPROVAL)
-                    && (reason == null || reason.equals(HELD_APPROVAL))
-                    && (provider == null || provider.equals(group.provider()));
-        }
-
         private boolean includes(WaitingRefunds.Group group) {
-            return (reason == null
-                            ? group.waitsFor().startsWith(WaitingRefunds.REVIEW)
-                            : group.waitsFor().equals(WaitingRefunds.REVIEW + reason))
+            boolean wanted = reason == null
+                    || group.waitsFor().equals(reason)
+                    || group.waitsFor().equals(WaitingRefunds.REVIEW + reason);
+            return isListed(group, Set.of(HELD_APPROVAL))
+                    && wanted
                     && (provider == null || provider.equals(group.provider()));
         }
     }
@@ -94,7 +98,8 @@ public final class Reviews {
      * @param id the refund's row; zero, like {@code attempt}, if it is about a payment
      * @param operationKey null, like {@code state}, if it is about a payment
      * @param amountMinor what was ordered, or what the case is about, in minor units
-     * @param reason the word of a {@link ReviewReason} or of a {@link CaseReason}, {@code held_approval}, or {@link #PROPOSED}
+     * @param reason the word of a {@link ReviewReason} or of a {@link CaseReason}, {@link #PROPOSED}, or what else the refund waits for,
+     *     such as {@code held_approval}
      * @param ageSeconds the time since {@code since}, by the database's clock
      * @param awaitingApproval the id of the proposal that waits; null if there is none
      */
@@ -116,6 +121,11 @@ public final class Reviews {
         /** The reason of an entry that is listed only for its waiting proposal. */
         public static final String PROPOSED = "proposed";
 
+        /** What the desk lists it under: {@link #PROPOSED} while a decision waits for a second operator, or else the reason. */
+        public String cause() {
+            return awaitingApproval == null || reason.equals(HELD_APPROVAL) ? reason : PROPOSED;
+        }
+
         public Subject subject() {
             return operationKey == null
                     ? new Subject.OfPayment(new Scope(scope), paymentId)
@@ -126,13 +136,25 @@ public final class Reviews {
     /**
      * Refunds in review, open cases, and the proposals that belong to neither, with the columns of {@link OpenReview}. Of each reason it
      * has the {@link WaitingRefunds#MOST} oldest, and besides them the refunds with the newest proposals, which approvers must find.
+     *
+     * @param besides the {@code waits_for} of further refunds to list, such as {@code returned}
      */
-    public static Table<?> oldest(DSLContext sql) {
-        Select<Record1<Long>> refunds = WaitingRefunds.oldest(
-                        sql, group -> group.waitsFor().startsWith(WaitingRefunds.REVIEW))
-                .union(newestProposals(REVIEW_RESOLUTIONS.JOB_ID));
+    public static Table<?> oldest(DSLContext sql, Set<String> besides) {
+        Select<Record1<Long>> refunds = WaitingRefunds.oldest(sql, group -> isListed(group, besides))
+                .union(DSL.select(REFUND_JOBS.ID)
+                        .from(WaitingRefunds.rows(newestProposals(REVIEW_RESOLUTIONS.JOB_ID)))
+                        .where(REFUND_JOBS.STATE.eq(RefundState.MANUAL_REVIEW.word())));
         return table(
-                refunds, OPEN_CASES, DSL.noCondition(), WaitingRefunds.MOST, newestProposals(REVIEW_RESOLUTIONS.ID));
+                refunds,
+                besides,
+                OPEN_CASES,
+                DSL.noCondition(),
+                WaitingRefunds.MOST,
+                newestProposals(REVIEW_RESOLUTIONS.ID));
+    }
+
+    private static boolean isListed(WaitingRefunds.Group group, Set<String> besides) {
+        return group.waitsFor().startsWith(WaitingRefunds.REVIEW) || besides.contains(group.waitsFor());
     }
 
     private static Select<Record1<Long>> newestProposals(Field<Long> column) {
@@ -143,10 +165,11 @@ public final class Reviews {
                 .limit(WaitingRefunds.MOST);
     }
 
-    /** As {@link #oldest}, for one refund. */
-    public static Table<?> of(RefundJobsRecord refund) {
+    /** As {@link #oldest}, for one refund. Its proposal or its cases come first. */
+    public static Table<?> of(RefundJobsRecord refund, Set<String> besides) {
         return table(
                 WaitingRefunds.ids(REFUND_JOBS.ID.eq(refund.getId())),
+                besides,
                 "uk_cases_once",
                 DSL.and(
                         CASES.SCOPE.eq(refund.getScope()),
@@ -160,30 +183,14 @@ public final class Reviews {
 
     private static Table<?> table(
             Select<Record1<Long>> refunds,
+            Set<String> besides,
             String casesIndex,
             Condition whichCases,
             int casesOfEachReason,
             Select<Record1<Long>> proposalIds) {
         Condition inReview = REFUND_JOBS.STATE.isNotDistinctFrom(RefundState.MANUAL_REVIEW.word());
-        Select<Record> all = listed(
-                        REFUND_JOBS.REVIEW_REASON, REFUND_JOBS.AMOUNT_MINOR, REFUND_JOBS.WAITING_SINCE, waiting())
-                .from(WaitingRefunds.rows(refunds)
-                        .straightJoin(PAYMENTS)
-                        .on(isPayment(REFUND_JOBS.SCOPE, REFUND_JOBS.PAYMENT_ID)))
-                .where(inReview);
-        for (CaseReason reason : CaseReason.values()) {
-            all = all.unionAll(listed(CASES.REASON, CASES.AMOUNT_MINOR, CASES.OPENED_AT, waiting())
-                    .from(CASES.forceIndex(casesIndex)
-                            .straightJoin(PAYMENTS)
-                            .on(isPayment(CASES.SCOPE, CASES.PAYMENT_ID))
-                            .leftJoin(REFUND_JOBS)
-                            .on(REFUND_JOBS.ID.eq(CASES.JOB_ID)))
-                    .where(CASES.ACCEPTED.isFalse(), CASES.REASON.eq(reason.word()), inReview.not(), whichCases)
-                    .orderBy(CASES.OPENED_AT, CASES.JOB_ID)
-                    .limit(casesOfEachReason));
-        }
         Table<?> chosen = proposalIds.asTable("chosen");
-        var proposals = listed(
+        Select<Record> all = listed(
                         DSL.inline(OpenReview.PROPOSED),
                         DSL.coalesce(REFUND_JOBS.AMOUNT_MINOR, PAYMENTS.CAPTURED_MINOR),
                         REVIEW_RESOLUTIONS.PROPOSED_AT,
@@ -201,7 +208,30 @@ public final class Reviews {
                         isPayment(CASES.SCOPE, CASES.PAYMENT_ID),
                         CASES.ACCEPTED.isFalse(),
                         CASES.JOB_ID.isNotDistinctFrom(REVIEW_RESOLUTIONS.JOB_ID)));
-        return all.unionAll(proposals).asTable("reviews");
+        for (CaseReason reason : CaseReason.values()) {
+            all = all.unionAll(listed(CASES.REASON, CASES.AMOUNT_MINOR, CASES.OPENED_AT, waiting())
+                    .from(CASES.forceIndex(casesIndex)
+                            .straightJoin(PAYMENTS)
+                            .on(isPayment(CASES.SCOPE, CASES.PAYMENT_ID))
+                            .leftJoin(REFUND_JOBS)
+                            .on(REFUND_JOBS.ID.eq(CASES.JOB_ID)))
+                    .where(CASES.ACCEPTED.isFalse(), CASES.REASON.eq(reason.word()), inReview.not(), whichCases)
+                    .orderBy(CASES.OPENED_AT, CASES.JOB_ID)
+                    .limit(casesOfEachReason));
+        }
+        Field<String> reason = DSL.when(inReview, REFUND_JOBS.REVIEW_REASON)
+                .when(
+                        REFUND_JOBS.WAITS_FOR.eq(WaitingRefunds.TOP_UP),
+                        DSL.inline(ReviewReason.INSUFFICIENT_BALANCE.word()))
+                .otherwise(REFUND_JOBS.WAITS_FOR);
+        Field<Long> proposal =
+                DSL.when(inReview, waiting()).when(REFUND_JOBS.WAITS_FOR.eq(HELD_APPROVAL), SEND_PROPOSAL);
+        return all.unionAll(listed(reason, REFUND_JOBS.AMOUNT_MINOR, REFUND_JOBS.WAITING_SINCE, proposal)
+                        .from(WaitingRefunds.rows(refunds)
+                                .straightJoin(PAYMENTS)
+                                .on(isPayment(REFUND_JOBS.SCOPE, REFUND_JOBS.PAYMENT_ID)))
+                        .where(inReview.or(REFUND_JOBS.WAITS_FOR.in(besides))))
+                .asTable("reviews");
     }
 
     /** A page of what needs an operator's attention, the oldest first. {@link OpenReview#PROPOSED} covers the {@link WaitingRefunds#MOST} newest proposals. */
@@ -209,30 +239,29 @@ public final class Reviews {
         return transactions.read(sql -> {
             PageCursor after = page.after();
             Select<Record1<Long>> refunds = WaitingRefunds.oldest(
-                    sql, page::includes, follows(after, REFUND_JOBS.WAITING_SINCE, REFUND_JOBS.ID), page.limit());
+                    sql,
+                    page::includes,
+                    PageCursor.newerThan(after, REFUND_JOBS.WAITING_SINCE, REFUND_JOBS.ID),
+                    page.limit());
             Condition cases = DSL.and(
-                    follows(after, CASES.OPENED_AT, DSL.coalesce(CASES.JOB_ID, DSL.inline(0L))),
+                    PageCursor.newerThan(after, CASES.OPENED_AT, DSL.coalesce(CASES.JOB_ID, DSL.inline(0L))),
                     equalIfGiven(CASES.REASON, page.reason()),
                     equalIfGiven(PAYMENTS.PROVIDER, page.provider()));
-            Select<Record1<Long>> sends = WaitingRefunds.oldest(
-                    sql, page::includesSends, follows(after, REFUND_JOBS.WAITING_SINCE, REFUND_JOBS.ID), page.limit());
-            Table<?> reviews = listed(
-                            REFUND_JOBS.WAITS_FOR, REFUND_JOBS.AMOUNT_MINOR, REFUND_JOBS.WAITING_SINCE, SEND_PROPOSAL)
-                    .from(WaitingRefunds.rows(sends)
-                            .straightJoin(PAYMENTS)
-                            .on(isPayment(REFUND_JOBS.SCOPE, REFUND_JOBS.PAYMENT_ID)))
-                    .where(REFUND_JOBS.WAITS_FOR.eq(HELD_APPROVAL))
-                    .unionAll(DSL.selectFrom(
-                            table(refunds, OPEN_CASES, cases, page.limit(), newestProposals(REVIEW_RESOLUTIONS.ID))))
-                    .asTable("reviews_and_sends");
-            Field<Instant> since = reviews.field("updated_at", REFUND_JOBS.UPDATED_AT.getDataType());
+            Table<?> reviews = table(
+                    refunds,
+                    Set.of(HELD_APPROVAL),
+                    OPEN_CASES,
+                    cases,
+                    page.limit(),
+                    newestProposals(REVIEW_RESOLUTIONS.ID));
+            Field<Instant> since = reviews.field("since", REFUND_JOBS.UPDATED_AT.getDataType());
             Field<Long> id = reviews.field("id", REFUND_JOBS.ID.getDataType());
             Condition wanted = DSL.and(
                     equalIfGiven(reviews.field("reason", String.class), page.reason()),
                     equalIfGiven(reviews.field("provider", String.class), page.provider()));
             return sql.selectFrom(reviews)
                     .where(wanted)
-                    .and(follows(after, since, id))
+                    .and(PageCursor.newerThan(after, since, id))
                     .orderBy(since, id)
                     .limit(page.limit())
                     .fetchInto(OpenReview.class);
@@ -256,17 +285,9 @@ public final class Reviews {
     /** The proposals with these ids, waiting or not, the oldest first. */
     public List<ProposalSummary> proposals(List<Long> ids) {
         return transactions.read(sql -> sql.select(
-                        REVIEW_RESOLUTIONS.ID,
-                        PAYMENTS.SCOPE,
-                        REFUND_JOBS.OPERATION_KEY,
-                        PAYMENTS.PAYMENT_ID,
+                        REVIEW_RESOLUTIONS.asterisk().except(REVIEW_RESOLUTIONS.PROVIDER),
                         PAYMENTS.PROVIDER,
-                        REVIEW_RESOLUTIONS.RESOLUTION,
-                        REVIEW_RESOLUTIONS.EFFECT,
-                        REVIEW_RESOLUTIONS.PROVIDER_REFUND_ID,
-                        REVIEW_RESOLUTIONS.EVIDENCE,
-                        REVIEW_RESOLUTIONS.REASON,
-                        REVIEW_RESOLUTIONS.PROPOSED_BY)
+                        REFUND_JOBS.OPERATION_KEY)
                 .from(REVIEW_RESOLUTIONS)
                 .join(PAYMENTS)
                 .on(isPayment(REVIEW_RESOLUTIONS.SCOPE, REVIEW_RESOLUTIONS.PAYMENT_ID))
@@ -274,7 +295,7 @@ public final class Reviews {
                 .on(REFUND_JOBS.ID.eq(REVIEW_RESOLUTIONS.JOB_ID))
                 .where(REVIEW_RESOLUTIONS.ID.in(ids))
                 .orderBy(REVIEW_RESOLUTIONS.ID)
-                .fetch(Records.mapping(ProposalSummary::new)));
+                .fetchInto(ProposalSummary.class));
     }
 
     /** A page of open orphans, the oldest first, which is empty only at the end. {@code after} is the {@code next} of the previous page, or 0. */
@@ -302,14 +323,6 @@ public final class Reviews {
         return transactions.write(sql -> Orphans.dismiss(sql, ids, operator, reason));
     }
 
-    private static Condition follows(@Nullable PageCursor after, Field<Instant> since, Field<Long> id) {
-        return after == null ? DSL.noCondition() : after.precedes(since, id);
-    }
-
-    private static Condition equalIfGiven(Field<String> field, @Nullable String value) {
-        return value == null ? DSL.noCondition() : field.eq(value);
-    }
-
     private static Condition isPayment(Field<String> scope, Field<String> paymentId) {
         return PAYMENTS.SCOPE.eq(scope).and(PAYMENTS.PAYMENT_ID.eq(paymentId));
     }
@@ -327,7 +340,7 @@ public final class Reviews {
                 REFUND_JOBS.STATE,
                 reason.as("reason"),
                 DSL.coalesce(REFUND_JOBS.ATTEMPT, DSL.inline(0L)).as("attempt"),
-                since.as("updated_at"),
+                since.as("since"),
                 DSL.field("TIMESTAMPDIFF(SECOND, {0}, {1})", Long.class, since, DatabaseClock.NOW)
                         .as("age_seconds"),
                 proposal.as("awaiting_approval")));

@@ -14,7 +14,7 @@ import dev.refundfence.store.review.ResolutionAnswer.Refused;
 import org.jspecify.annotations.Nullable;
 
 /** What is particular to {@link Resolution#SEND}: its effect names the payment's other money, and its rejection cancels the refund. */
-final class SendProposal {
+public final class SendProposal {
 
     private SendProposal() {}
 
@@ -22,7 +22,7 @@ final class SendProposal {
      * The text that an approval repeats. For example, a refund of 15.00 EUR waits as {@code send 15.00 EUR}. Once support gives 5.00 back in
      * the dashboard, which may be for the same debt, it waits as {@code send 15.00 EUR beside 5.00 EUR given back elsewhere}.
      */
-    static String effect(RefundJobsRecord refund, long outsideMinor, OtherRefunds others) {
+    public static String effect(RefundJobsRecord refund, long outsideMinor, OtherRefunds others) {
         String effect = "send " + Jobs.amount(refund);
         if (outsideMinor > 0) {
             effect += " beside " + new Money(outsideMinor, refund.getCurrency()) + " given back elsewhere";

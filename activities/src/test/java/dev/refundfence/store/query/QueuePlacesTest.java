@@ -106,6 +106,7 @@ class QueuePlacesTest {
     }
 
     private static Place place(Transactions transactions, RefundKey key) {
-        return new QueuePlaces(transactions).of(new RefundQueries(transactions).find(key));
+        return new QueuePlaces(transactions)
+                .of(new RefundQueries(transactions).find(key).refund());
     }
 }

@@ -6,6 +6,7 @@ import dev.refundfence.core.Scope;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.PageCursor;
+import dev.refundfence.store.query.RefundFilter.Ids;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -75,7 +76,7 @@ class RefundSearchTest {
     }
 
     private static RefundFilter text(String text) {
-        return new RefundFilter(text, Set.of(), null, null, null, false, null, null);
+        return new RefundFilter(text, Set.of(), null, null, null, false, null, null, Ids.ANY);
     }
 
     private static List<String> keys(RefundSearch.Page page) {
@@ -138,10 +139,11 @@ class RefundSearchTest {
         String second = " >= '2026-03-02' AND %s < '2026-03-03'";
         return Stream.of(
                 Arguments.of(
-                        new RefundFilter(null, Set.of(), "stripe", "kiosk", "JPY", false, null, null),
+                        new RefundFilter(null, Set.of(), "stripe", "kiosk", "JPY", false, null, null, Ids.ANY),
                         "j.provider = 'stripe' AND j.scope = 'kiosk' AND j.currency = 'JPY'"),
                 Arguments.of(
-                        new RefundFilter(null, Set.of(RefundState.SUCCEEDED), "stripe", null, "KWD", false, null, null),
+                        new RefundFilter(
+                                null, Set.of(RefundState.SUCCEEDED), "stripe", null, "KWD", false, null, null, Ids.ANY),
                         "state = 'succeeded' AND provider = 'stripe' AND j.currency = 'KWD'"),
                 Arguments.of(
                         new RefundFilter(
@@ -152,23 +154,44 @@ class RefundSearchTest {
                                 null,
                                 false,
                                 null,
-                                null),
+                                null,
+                                Ids.ANY),
                         "state = 'failed'"),
                 Arguments.of(
-                        new RefundFilter(null, Set.of(RefundState.FAILED), null, "shop", "EUR", false, null, null),
+                        new RefundFilter(
+                                null, Set.of(RefundState.FAILED), null, "shop", "EUR", false, null, null, Ids.ANY),
                         "state = 'failed' AND j.scope = 'shop' AND j.currency = 'EUR'"),
                 Arguments.of(
-                        new RefundFilter(null, Set.of(), null, null, null, false, SECOND_DAY, THIRD_DAY),
+                        new RefundFilter(null, Set.of(), null, null, null, false, SECOND_DAY, THIRD_DAY, Ids.ANY),
                         "created_at" + second.formatted("created_at")),
                 Arguments.of(
-                        new RefundFilter(null, Set.of(), null, null, null, true, SECOND_DAY, THIRD_DAY),
+                        new RefundFilter(null, Set.of(), null, null, null, true, SECOND_DAY, THIRD_DAY, Ids.ANY),
                         "booked_at" + second.formatted("booked_at")),
                 Arguments.of(
-                        new RefundFilter(null, Set.of(), "ledger", null, "EUR", true, null, null),
+                        new RefundFilter(null, Set.of(), "ledger", null, "EUR", true, null, null, Ids.ANY),
                         "job_id IS NOT NULL AND provider = 'ledger' AND j.currency = 'EUR'"),
                 Arguments.of(
-                        new RefundFilter("15.00", Set.of(), null, null, null, true, SECOND_DAY, THIRD_DAY),
+                        new RefundFilter("15.00", Set.of(), null, null, null, true, SECOND_DAY, THIRD_DAY, Ids.ANY),
                         "j.amount_minor = 1500 AND j.currency = 'EUR' AND booked_at" + second.formatted("booked_at")),
+                Arguments.of(
+                        new RefundFilter(
+                                null, Set.of(RefundState.SUCCEEDED), null, "kiosk", null, false, null, null, Ids.ANY),
+                        "state = 'succeeded' AND j.scope = 'kiosk'"),
+                Arguments.of(
+                        RefundFilter.ofPayment(new Scope("shop"), "pay-3"),
+                        "j.scope = 'shop' AND j.payment_id = 'pay-3'"),
+                Arguments.of(
+                        new RefundFilter(
+                                null,
+                                Set.of(),
+                                null,
+                                "shop",
+                                null,
+                                false,
+                                null,
+                                null,
+                                new Ids(null, null, "74012345678901234567890")),
+                        "operation_key = 'r-41'"),
                 Arguments.of(text("1,500"), "j.amount_minor = 1500 AND j.currency <> 'EUR'"),
                 Arguments.of(text("pi_kioskpay-3"), "j.scope = 'kiosk' AND j.payment_id = 'pay-3'"));
     }
@@ -191,14 +214,15 @@ class RefundSearchTest {
         search.forEach(filter, found -> exported.add(found.refund().operationKey()));
 
         assertThat(expected).isNotEmpty().isEqualTo(paged).isEqualTo(exported);
-        assertThat(search.sums(filter)).containsExactlyInAnyOrderElementsOf(plainSums(condition));
+        assertThat(search.sums(filter, false)).containsExactlyInAnyOrderElementsOf(plainSums(condition));
     }
 
     @Test
     void quick_sums_are_whole_or_missing() {
-        assertThat(search.quickSums(new RefundFilter(null, Set.of(), null, null, null, true, SECOND_DAY, THIRD_DAY)))
+        assertThat(search.sums(
+                        new RefundFilter(null, Set.of(), null, null, null, true, SECOND_DAY, THIRD_DAY, Ids.ANY), true))
                 .containsExactlyInAnyOrderElementsOf(plainSums("DATE(booked_at) = '2026-03-02'"));
-        assertThat(search.quickSums(new RefundFilter(null, Set.of(), null, null, null, true, null, null)))
+        assertThat(search.sums(new RefundFilter(null, Set.of(), null, null, null, true, null, null, Ids.ANY), true))
                 .isNull();
     }
 

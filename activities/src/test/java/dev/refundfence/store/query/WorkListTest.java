@@ -9,10 +9,10 @@ import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.store.ExpectedVersion;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.operations.BacklogCounts;
-import dev.refundfence.store.query.WorkList.Item;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.ProposalDetails;
 import dev.refundfence.store.review.ReviewFixture;
+import dev.refundfence.store.review.Reviews.OpenReview;
 import dev.refundfence.store.review.Subject;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
@@ -38,10 +38,10 @@ class WorkListTest {
         long returned = store.returned(store.closedAsSucceeded().jobId());
 
         assertThat(work.page(null, WorkList.Order.MONEY, 0, 10))
-                .extracting(Item::id)
+                .extracting(OpenReview::id)
                 .containsExactly(review, proposed.jobId(), returned);
         assertThat(work.page(WorkList.PROPOSED, WorkList.Order.AGE, 0, 10))
-                .extracting(Item::id)
+                .extracting(OpenReview::id)
                 .containsExactly(proposed.jobId());
         assertThat(work.totals())
                 .hasSize(3)
@@ -74,10 +74,10 @@ class WorkListTest {
         assertThat(work.markHandled(ids, "ann", "wrote to her")).isOne();
         assertThat(work.markHandled(ids, "bob", "me too")).isZero();
         assertThat(work.totals()).isEmpty();
-        assertThat(new RefundQueries(store.transactions)
-                        .background(store.rows.key(returned))
-                        .handledBy())
-                .isEqualTo("ann");
+        assertThat(new AuditLog(store.transactions)
+                        .page(new AuditLog.Filter(null, "handle_return", null, null, null), null, 10))
+                .extracting(AuditLog.Entry::operator)
+                .containsExactly("ann");
     }
 
     @Test
@@ -97,12 +97,12 @@ class WorkListTest {
         desk.waiting(desk.proposal(proposed.jobId(), SEND_AGAIN));
         long withSibling = store.inReview().jobId();
         store.accepted(store.rows.job(withSibling).getPaymentId());
-        List<Item> items = work.page(null, WorkList.Order.CAUSE, 0, 10);
+        List<OpenReview> items = work.page(null, WorkList.Order.CAUSE, 0, 10);
 
         assertThat(work.find(store.rows.key(proposed.jobId())).cause()).isEqualTo(WorkList.PROPOSED);
-        assertThat(work.begunBy("ann", items)).extracting(Item::id).containsExactly(proposed.jobId());
+        assertThat(work.begunBy("ann", items)).extracting(OpenReview::id).containsExactly(proposed.jobId());
         assertThat(work.begunBy("bob", items)).isEmpty();
-        assertThat(work.withOtherMoney(items)).extracting(Item::id).containsExactly(withSibling);
+        assertThat(work.withOtherMoney(items)).extracting(OpenReview::id).containsExactly(withSibling);
     }
 
     @Test
@@ -110,11 +110,13 @@ class WorkListTest {
         String ofAnn = withProposal("ann");
         String ofCleo = withProposal("cleo");
         desk.outside(store.payment(), 10_200, true);
-        List<Item> items = work.page(null, WorkList.Order.AGE, 0, 10);
+        List<OpenReview> items = work.page(null, WorkList.Order.AGE, 0, 10);
 
-        assertThat(items).extracting(Item::cause).containsExactly("proposed", "proposed", "exceeds_captured");
-        assertThat(work.begunBy("Ann", items)).extracting(Item::paymentId).containsExactly(ofAnn);
-        assertThat(work.begunBy("cleo", items)).extracting(Item::paymentId).containsExactly(ofCleo);
+        assertThat(items).extracting(OpenReview::cause).containsExactly("proposed", "proposed", "exceeds_captured");
+        assertThat(work.begunBy("Ann", items)).extracting(OpenReview::paymentId).containsExactly(ofAnn);
+        assertThat(work.begunBy("cleo", items))
+                .extracting(OpenReview::paymentId)
+                .containsExactly(ofCleo);
         assertThat(work.withOtherMoney(items)).containsExactlyInAnyOrderElementsOf(items);
     }
 
@@ -128,9 +130,9 @@ class WorkListTest {
     @Test
     void request_that_waits_for_its_approval_was_begun_by_who_asked() {
         store.acceptances.accept(StoreFixture.request(store.payment(), 1_500), "ann");
-        List<Item> items = work.page(null, WorkList.Order.AGE, 0, 10);
+        List<OpenReview> items = work.page(null, WorkList.Order.AGE, 0, 10);
 
-        assertThat(work.begunBy("ann", items)).extracting(Item::cause).containsExactly("held_approval");
+        assertThat(work.begunBy("ann", items)).extracting(OpenReview::cause).containsExactly("held_approval");
         assertThat(work.begunBy("bob", items)).isEmpty();
     }
 }

@@ -28,7 +28,8 @@ import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.job.Lane;
 import dev.refundfence.store.operations.BacklogCounts;
-import dev.refundfence.store.review.WaitingSends.Waiting;
+import dev.refundfence.store.query.WaitingSends;
+import dev.refundfence.store.query.WaitingSends.Waiting;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -73,8 +74,8 @@ class ApprovalsTest {
         }
 
         assertThat(new WaitingSends(store.transactions).page(0, 10))
-                .filteredOn(waiting -> waiting.paymentId().equals(payment))
-                .extracting(Waiting::operationKey)
+                .filteredOn(waiting -> waiting.refund().paymentId().equals(payment))
+                .extracting(waiting -> waiting.refund().operationKey())
                 .containsExactly(second.key().operationKey().value());
     }
 
@@ -163,7 +164,7 @@ class ApprovalsTest {
     void approver_sees_what_has_left_the_payment_elsewhere() {
         new ReviewFixture(store).outside(store.rows.job(job).getPaymentId(), 700, true);
 
-        assertThat(approvals.look(key).outsideMinor()).isEqualTo(700);
+        assertThat(approvals.look(key).stored().outsideMinor()).isEqualTo(700);
     }
 
     @Test
@@ -184,7 +185,8 @@ class ApprovalsTest {
         long failed = desk.failed();
         desk.waiting(desk.proposal(failed, PAID_ANOTHER_WAY));
 
-        assertThat(approvals.look(replacementOf(failed)).outsideMinor()).isEqualTo(1_500);
+        assertThat(approvals.look(replacementOf(failed)).stored().outsideMinor())
+                .isEqualTo(1_500);
     }
 
     private RefundKey replacementOf(long failed) {

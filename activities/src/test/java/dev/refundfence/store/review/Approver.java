@@ -5,7 +5,8 @@ import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.intake.DailyLimits;
-import dev.refundfence.store.review.WaitingSends.Waiting;
+import dev.refundfence.store.query.WaitingSends;
+import dev.refundfence.store.query.WaitingSends.Waiting;
 import java.util.Map;
 
 /** Decides refunds that are held for approval. Each answer is a word: {@code applied}, {@code repeated}, {@code rejected} or the obstacle. */

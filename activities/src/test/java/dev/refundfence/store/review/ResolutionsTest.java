@@ -71,6 +71,7 @@ class ResolutionsTest {
                 .containsIgnoringWhitespaces("\"amount_minor\": 1500", "\"moved_minor\": 1000");
         assertThat(new RefundQueries(store.transactions)
                         .find(store.rows.key(job))
+                        .refund()
                         .movedMinor())
                 .isEqualTo(1_000);
     }

@@ -48,6 +48,9 @@ public abstract class TransactionRunner {
     private static final Settings SETTINGS = new Settings()
             .withFetchWarnings(false)
             .withExecuteLogging(false)
+            // into(Some.class) fills a record's component paymentId from the column payment_id, and ignores other
+            // columns.
+            .withMapRecordComponentParameterNames(true)
             // MySQL reads an index from its start for (a, b) > (?, ?).
             .withRenderRowConditionForSeekClause(false);
 

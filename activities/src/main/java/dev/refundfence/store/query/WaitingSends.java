@@ -1,4 +1,4 @@
-package dev.refundfence.store.review;
+package dev.refundfence.store.query;
 
 import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
@@ -9,7 +9,11 @@ import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.WaitingRefunds;
-import java.time.Instant;
+import dev.refundfence.store.payment.Payments.StoredPayment;
+import dev.refundfence.store.review.OtherRefunds;
+import dev.refundfence.store.review.Resolutions;
+import dev.refundfence.store.review.Reviews;
+import dev.refundfence.store.review.SendProposal;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -17,7 +21,6 @@ import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Record1;
 import org.jooq.Select;
-import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the refunds that are held for an approval, as the desk shows them. {@link Resolutions} decides them. Thread-safe. */
@@ -33,65 +36,34 @@ public final class WaitingSends {
      * A refund that awaits its approval, as it would be sent.
      *
      * @param id the refund's row
+     * @param refund without a bank reference
      * @param reason the free text of whoever asked; null if none
      * @param requestedBy the operator who asked; null if its caller did
-     * @param since when it was accepted, by the database's clock
      * @param proposal the id to approve or reject
      * @param effect what an approval must repeat
-     * @param outsideMinor what has left the payment other than by our refunds, which may be this very debt
+     * @param stored its payment, whose {@code outsideMinor} may be this very debt
      * @param otherRefunds of the same payment, which may be this very debt too
      */
     public record Waiting(
             long id,
-            String scope,
-            String operationKey,
-            String paymentId,
-            String provider,
-            String providerAccount,
-            String providerPaymentId,
-            long amountMinor,
-            String currency,
+            RefundDetails.Refund refund,
             @Nullable String reason,
             @Nullable String requestedBy,
-            Instant since,
             long proposal,
             String effect,
-            long outsideMinor,
-            OtherRefunds otherRefunds) {
-
-        static Waiting of(
-                RefundJobsRecord row, String providerPaymentId, Long outsideMinor, Long proposal, OtherRefunds others) {
-            return new Waiting(
-                    row.getId(),
-                    row.getScope(),
-                    row.getOperationKey(),
-                    row.getPaymentId(),
-                    row.getProvider(),
-                    row.getProviderAccount(),
-                    providerPaymentId,
-                    row.getAmountMinor(),
-                    row.getCurrency(),
-                    row.getReason(),
-                    row.getRequestedBy(),
-                    row.getCreatedAt(),
-                    proposal,
-                    SendProposal.effect(row, outsideMinor, others),
-                    outsideMinor,
-                    others);
-        }
-    }
+            StoredPayment stored,
+            OtherRefunds otherRefunds) {}
 
     /** A page, the oldest first. {@code after}: the last id of the page before, or 0. */
     public List<Waiting> page(long after, int limit) {
         return held(limit, sql -> {
-            Condition later = sql.select(REFUND_JOBS.CREATED_AT)
+            PageCursor last = sql.select(REFUND_JOBS.CREATED_AT)
                     .from(REFUND_JOBS)
                     .where(REFUND_JOBS.ID.le(after))
                     .orderBy(REFUND_JOBS.ID.desc())
                     .limit(1)
-                    .fetchOptional(last ->
-                            new PageCursor(last.value1(), after).precedes(REFUND_JOBS.WAITING_SINCE, REFUND_JOBS.ID))
-                    .orElse(DSL.noCondition());
+                    .fetchOne(row -> new PageCursor(row.value1(), after));
+            Condition later = PageCursor.newerThan(last, REFUND_JOBS.WAITING_SINCE, REFUND_JOBS.ID);
             return WaitingRefunds.oldest(sql, group -> group.waitsFor().equals(Reviews.HELD_APPROVAL), later, limit);
         });
     }
@@ -105,8 +77,7 @@ public final class WaitingSends {
 
     private List<Waiting> held(int limit, Function<DSLContext, Select<Record1<Long>>> ids) {
         return transactions.read(sql -> {
-            var rows = sql.select(
-                            REFUND_JOBS, PAYMENTS.PROVIDER_PAYMENT_ID, PAYMENTS.OUTSIDE_MINOR, Reviews.SEND_PROPOSAL)
+            var rows = sql.select(REFUND_JOBS, PAYMENTS, Reviews.SEND_PROPOSAL)
                     .from(WaitingRefunds.rows(ids.apply(sql)))
                     .straightJoin(PAYMENTS)
                     .on(PAYMENTS.SCOPE.eq(REFUND_JOBS.SCOPE), PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))
@@ -114,14 +85,22 @@ public final class WaitingSends {
                     .orderBy(REFUND_JOBS.WAITING_SINCE, REFUND_JOBS.ID)
                     .limit(limit)
                     .fetch();
-            Map<Long, OtherRefunds> others =
+            Map<Long, OtherRefunds> othersById =
                     OtherRefunds.of(sql, rows.map(row -> row.value1().getId()));
-            return rows.map(row -> Waiting.of(
-                    row.value1(),
-                    row.value2(),
-                    row.value3(),
-                    row.value4(),
-                    others.getOrDefault(row.value1().getId(), OtherRefunds.NONE)));
+            return rows.map(row -> {
+                RefundJobsRecord job = row.value1();
+                StoredPayment stored = StoredPayment.of(row.value2());
+                OtherRefunds others = othersById.getOrDefault(job.getId(), OtherRefunds.NONE);
+                return new Waiting(
+                        job.getId(),
+                        job.into(RefundDetails.Refund.class),
+                        job.getReason(),
+                        job.getRequestedBy(),
+                        row.value3(),
+                        SendProposal.effect(job, stored.outsideMinor(), others),
+                        stored,
+                        others);
+            });
         });
     }
 }
