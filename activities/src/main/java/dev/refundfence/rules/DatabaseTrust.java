@@ -51,11 +51,11 @@ public record DatabaseTrust(
     }
 
     /**
-     * Whether money may have left the payment unknown to us, and no read would show it. Sends and transfers wait then. A provider without
-     * keys shows its refunds, but only callers report its chargebacks.
+     * Whether money may have left the payment unknown to us, and no read would show it. Sends and transfers wait then. The ledger and the
+     * providers without keys show their refunds, but only callers report chargebacks there.
      */
     public boolean waitsForLostWebhooks(ProviderContract contract) {
-        return hasWebhookGap && (!contract.showsOutflows() || contract.goesByDifference());
+        return hasWebhookGap && (!contract.terms().readsPayment() || contract.goesByDifference());
     }
 
     /** Whether the provider may have forgotten a key under which a lost send has paid the refund, and cannot show that payout. */

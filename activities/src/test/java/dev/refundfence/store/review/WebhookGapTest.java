@@ -109,11 +109,11 @@ class WebhookGapTest {
     }
 
     @Test
-    void a_provider_that_can_be_read_is_read_before_each_send_while_its_gap_is_open() {
+    void a_provider_that_lists_only_refunds_waits_because_its_callers_reports_of_disputes_may_be_lost() {
         contract = StoreFixture.CONTRACT.with(ProviderContract.LookupPromise.by(ProviderContract.Way.LIST_BY_PAYMENT));
         failOver("31 DAY");
 
-        assertThat(send(store.accepted())).isEqualTo("read first");
+        assertThat(send(store.accepted())).isEqualTo("webhook_gap");
         store.acceptGaps();
         assertThat(send(store.accepted())).isEqualTo("begun");
     }
