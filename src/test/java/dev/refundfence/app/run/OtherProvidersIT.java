@@ -258,6 +258,27 @@ class OtherProvidersIT {
 
         shop.awaitState(scene.name, "returned");
         assertThat(shop.booked(scene.name)).isEqualTo("0, reserved 0");
+        assertThat(readRequests(scene)).isZero();
+    }
+
+    @Test
+    void at_adyen_a_reversal_under_a_key_that_a_failover_has_lost_stops_the_payment() throws InterruptedException {
+        Scene scene = Scene.at("adyen", "lost-key");
+        String key = ProviderKey.of(new RefundKey(new Scope(SCOPE), new OperationKey(scene.name)), 52)
+                .value();
+
+        scene.tell(((StandInAdyen) scene.standIn())
+                .event("AREFERENCEOFITSOWN", scene.id, "ShopECOM", key, "3000", "EUR", "REFUNDED_REVERSED", "true"));
+
+        assertThat(readRequests(scene)).isOne();
+    }
+
+    private long readRequests(Scene scene) {
+        return shop.updates
+                .sql("SELECT COUNT(*) FROM read_requests WHERE provider_payment_id = ?")
+                .param(scene.id)
+                .query(Long.class)
+                .single();
     }
 
     @Test

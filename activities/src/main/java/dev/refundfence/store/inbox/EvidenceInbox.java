@@ -264,10 +264,10 @@ public final class EvidenceInbox {
     private static InboxAnswer insert(DSLContext sql, Origin origin, String dedupKey, ProviderEvent event) {
         LockedRefund refund = lockRefund(sql, origin, event.about());
         ReportedRefund told = event.refund();
+        ReportedRefund news = told == null && refund == null ? changeOfCountedRefund(sql, origin, event.about()) : told;
         InboxAnswer answer;
         if (refund == null) {
             long id = appendUnmatched(sql, origin, dedupKey, event);
-            ReportedRefund news = told == null ? changeOfCountedRefund(sql, origin, event.about()) : told;
             boolean ours = news != null
                     && EvidenceRule.count(sql, null, news, origin, news.outcome())
                                     .row()
@@ -293,7 +293,8 @@ public final class EvidenceInbox {
                 }
             }
         }
-        if (event.reply().hint() != null) {
+        // Without a description, the hint only stands in for a refund that we cannot find: see ProviderEvent.
+        if (event.reply().hint() != null && (told != null || (refund == null && news == null))) {
             count(sql, origin, event.reply().hint());
         }
         return answer;

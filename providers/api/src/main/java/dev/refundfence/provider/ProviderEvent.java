@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param about the refund that it refers to
  * @param meaning a pure function from our order to the outcome that the event reports
  * @param reply the parts that are stored as evidence
- * @param refund what it reports, for the case that no refund of ours matches; null if it is unreadable
+ * @param refund what it reports, for the case that no refund of ours matches; null if it describes no refund. The reply's hint then takes
+ *     that place, and counts only if the event names no refund that we know
  */
 public record ProviderEvent(
         String id,

@@ -136,9 +136,12 @@ record AdyenEvent(Json item) {
             return refund(Status.UNKNOWN);
         }
         ProviderEvent event = refund.event(id(), evidence());
+        return new Authentic(withReason(event, doubtAbout(refund)));
+    }
+
+    private static PaymentHint doubtAbout(ShownRefund refund) {
         Money amount = Objects.requireNonNull(refund.amount());
-        var doubt = new PaymentHint(List.of(refund.providerPaymentId()), new Money(0, amount.currency()));
-        return new Authentic(withReason(event, doubt));
+        return new PaymentHint(List.of(refund.providerPaymentId()), new Money(0, amount.currency()));
     }
 
     /** The event with Adyen's sentence about it, and with this hint. */
@@ -176,7 +179,10 @@ record AdyenEvent(Json item) {
                 : unreadable();
     }
 
-    /** A reversal may have a reference of its own. Our key then says which refund has come back. */
+    /**
+     * A reversal may have a reference of its own. Our key then says which refund has come back. If a failover has lost that key, the hint
+     * puts the whole payment in doubt.
+     */
     private WebhookMessage reversal() {
         ShownRefund named = shown(item.string("pspReference"), Status.FAILED);
         if (named == null || key() == null) {
@@ -195,7 +201,7 @@ record AdyenEvent(Json item) {
                     // A mismatch would read as money on its way, which a booked refund takes for a late event.
                     return outcome instanceof ProviderOutcome.Mismatch ? new Unknown("reversal_differs") : outcome;
                 },
-                event.reply().withReason(item.string("reason"))));
+                event.reply().withReason(item.string("reason")).with(doubtAbout(named))));
     }
 
     private boolean isPaidAfterAll() {
