@@ -39,8 +39,6 @@ import org.jooq.impl.DSL;
  * transaction of its caller, which then updates the payment's holds.
  */
 public final class Disputes {
-    // Keeps a caller from taking the place of a provider's report, whose ids have no colon.
-    private static final String OF_CALLER = "caller:";
 
     private Disputes() {}
 
@@ -110,17 +108,22 @@ public final class Disputes {
      * A repeat may be a second loss of the same dispute, so it puts a dismissed loss in doubt.
      */
     public static boolean storeCallersLoss(LockedPayment payment, String disputeId, Money lost) {
-        Payment.At at = payment.at();
-        var loss = new Dispute(OF_CALLER + disputeId, List.of(at.providerPaymentId()), Status.LOST, lost, null);
-        if (DisputeReports.save(payment.sql, at, loss, false, DisputeReports.of(payment.sql, at, loss.id()))) {
-            apply(payment, loss, List.of(), false);
+        PaymentsRecord row = payment.row;
+        // A caller's ids are unique only within a payment. A provider's ids have no colon, so the two never meet.
+        String reference = "caller:" + disputeId + "@" + row.getScope() + "/" + row.getPaymentId();
+        Origin origin = payment.origin(Outflow.Source.CALLER, Origin.Grade.CURRENT, false);
+        LockedOutflow outflow = LockedOutflow.lockOrAdd(payment.sql, origin, Outflow.Kind.DISPUTE, reference);
+        Money booked = outflow.outflow().amount();
+        if (booked == null) {
+            var loss = new ReportedRefund(reference, List.of(row.getProviderPaymentId()), lost, Status.LOST.ofMoney());
+            outflow.learn(loss, origin, null);
+            outflow.save();
+            if (hasProvidersResult(payment.sql, row)) {
+                Outflows.doubtCallersLosses(payment);
+            }
             return true;
         }
-        Origin origin = payment.origin(Outflow.Source.CALLER, Origin.Grade.HINT, false);
-        LockedOutflow outflow =
-                LockedOutflow.lockOrAdd(payment.sql, origin, Outflow.Kind.DISPUTE, reference(loss.id(), payment.row));
-        Money booked = outflow.outflow().amount();
-        boolean isHigher = booked != null && booked.minor() < lost.minor();
+        boolean isHigher = booked.minor() < lost.minor();
         if (isHigher) {
             outflow.setAmount(lost);
         }
@@ -168,13 +171,6 @@ public final class Disputes {
     /** A payment has at most two ids, and a line may have one of them beside the id of another payment. */
     private static boolean differ(List<String> providers, List<String> lines) {
         return Collections.disjoint(providers, lines) || (providers.size() == 2 && !providers.containsAll(lines));
-    }
-
-    /** A caller's ids are unique only within a payment. */
-    private static String reference(String disputeId, PaymentsRecord payment) {
-        return disputeId.startsWith(OF_CALLER)
-                ? disputeId + "@" + payment.getScope() + "/" + payment.getPaymentId()
-                : disputeId;
     }
 
     /** If something else was reported or decided while the read was under way, only a new read can tell which is newer. */
@@ -230,20 +226,18 @@ public final class Disputes {
         List<DisputeReportsRecord> reports = DisputeReports.of(payment.sql, payment.at(), dispute.id());
         Status status = standing(reports);
         boolean changed = earlier.isEmpty() || standing(earlier) != status;
-        boolean isResult = dispute.status() != Status.OPEN && !dispute.id().startsWith(OF_CALLER);
+
         updateOpen(payment);
 
         boolean moved = false;
         if (is(deciding(reports), dispute.status())) {
             // Operators who confirm a won dispute say that it was lost again, so any later read of a win is news.
-            boolean isNews = isResult && (changed || !shown || status == Status.WON);
+            boolean isNews = dispute.status() != Status.OPEN && (changed || !shown || status == Status.WON);
             moved = book(payment, reports, isNews);
         }
         boolean isWin = status == Status.WON && (changed || (dispute.status() == Status.WON && !shown));
         if (isWin) {
             Cases.reopen(payment);
-        }
-        if (isWin || (dispute.id().startsWith(OF_CALLER) && hasProvidersResult(payment.sql, payment.row))) {
             Outflows.doubtCallersLosses(payment);
         }
         // Events and reads are dated by two clocks, and a slow read can be older than an event that came meanwhile.
@@ -302,21 +296,19 @@ public final class Disputes {
         DSLContext sql = locked.sql;
         PaymentsRecord payment = locked.row;
         DisputeReportsRecord deciding = deciding(reports);
-        boolean ofCaller = deciding.getDisputeId().startsWith(OF_CALLER);
-        String reference = reference(deciding.getDisputeId(), payment);
+        String reference = deciding.getDisputeId();
         Condition itsOutflow =
                 Outflows.is(payment.getProvider(), payment.getProviderAccount(), Outflow.Kind.DISPUTE, reference);
         if (!is(deciding, Status.LOST) && !sql.fetchExists(OUTFLOWS, itsOutflow)) {
             return false;
         }
-        Origin origin =
-                locked.origin(ofCaller ? Outflow.Source.CALLER : Outflow.Source.EVENT, Origin.Grade.CURRENT, false);
+        Origin origin = locked.origin(Outflow.Source.EVENT, Origin.Grade.CURRENT, false);
         Money amount = DisputeReports.amount(deciding);
         LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.DISPUTE, reference);
         Outflow was = outflow.outflow();
         Instant decidedAt = was.counts() ? was.confirmedAt() : outflow.row().getReversedAt();
         boolean isLater = decidedAt != null && latestTime(deciding).isAfter(decidedAt);
-        boolean isOtherAmount = !ofCaller && amount != null && !amount.equals(was.amount());
+        boolean isOtherAmount = amount != null && !amount.equals(was.amount());
         if (was.status().overruled() && (is(deciding, Status.LOST) ? isNews || isOtherAmount : isNews && isLater)) {
             outflow.set(new OutflowStatus(
                     was.state(), was.status().proven(), false, was.status().doubt()));
@@ -331,7 +323,7 @@ public final class Disputes {
                 null);
         boolean changed = outflow.save();
 
-        if (!ofCaller && !was.isConfirmed() && outflow.outflow().isConfirmed()) {
+        if (!was.isConfirmed() && outflow.outflow().isConfirmed()) {
             Outflows.doubtCallersLosses(locked);
         }
         return changed;

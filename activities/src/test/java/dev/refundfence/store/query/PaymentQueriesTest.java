@@ -2,7 +2,9 @@ package dev.refundfence.store.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.provider.Dispute;
 import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.review.ReviewFixture;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -18,6 +20,7 @@ class PaymentQueriesTest {
         String payment = store.payment();
         store.disputes.reportLoss(StoreFixture.SHOP, payment, "cb-1", 700L, false);
         store.disputes.reportLoss(StoreFixture.SHOP, payment, "cb-2", 50L, false);
+        new ReviewFixture(store).dispute(payment, Dispute.Status.OPEN);
         PaymentQueries queries = new PaymentQueries(store.transactions);
 
         PaymentQueries.Details details = queries.details("shop", payment);
@@ -25,7 +28,7 @@ class PaymentQueriesTest {
         assertThat(details.outsideMinor()).isEqualTo(Map.of("dispute", 750L));
         assertThat(details.disputes())
                 .extracting(report -> report.amount().minor())
-                .containsExactly(50L, 700L);
+                .containsExactly(1_500L);
         assertThat(queries.details("another", payment)).isNull();
     }
 }
