@@ -357,7 +357,9 @@ public final class RefundPolicy {
     private Decision afterLastLookUp(Review review) {
         Duration wait = untilLastLookUp();
         // A look-up that cannot begin must not put the review off for ever.
-        boolean hasTried = facts.action() == NextAction.RECONCILE && wait != null && !wait.isPositive();
+        boolean hasTried = facts.action() == NextAction.RECONCILE
+                && wait != null
+                && !facts.calls().getLast().claimedAt().isBefore(now.plus(wait));
         return wait == null || hasTried || facts.hasNoLookUp()
                 ? review
                 : reconcile(

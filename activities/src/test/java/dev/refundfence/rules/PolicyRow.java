@@ -91,7 +91,7 @@ enum PolicyRow {
             reported before the end, decided after it | send 0 unknown, send 400 unknown, look-up 500 failed  | failed | again   | 4000.000001 | reschedule reconcile 1.0s
             """),
     FAILED_TOO_LONG("Failed", "the same, and `unknown-for` has passed", "review outcome_unknown", """
-            no later report within the limit  | send 0 unknown, send 400 unknown, look-up 500 failed | failed | again | 900000 | review outcome_unknown
+            no later report within the limit  | send 0 unknown, send 400 unknown, look-up 500 failed, look-up 899999 unknown | failed | again | 900000 | review outcome_unknown
             """),
     DECLINED("Declined", "every open send was declined, or the provider stores refusals under the key", "fail", """
             the only send                     | send 0 declined                       | declined | usual | 1   | fail card_closed
@@ -156,8 +156,8 @@ enum PolicyRow {
             """
             not-found confirmed                    | send 0 unknown, send 400 declined, look-up 461 not_found, look-up 3600 not_found | declined | usual | 3601 | review declined_after_unknown
             not-found confirmed, decided by itself | send 0 unknown, send 400 declined, look-up 461 not_found, look-up 3600 not_found | not_found | usual | 3601 | review declined_after_unknown
-            limit reached                          | send 0 unknown, send 400 declined, look-up 461 not_found                        | declined  | usual | 7200 | review declined_after_unknown
-            the look-up never settled it            | send 0 unknown, send 400 declined, look-up 470 unknown | unknown | usual | 7200 | review declined_after_unknown
+            limit reached                          | send 0 unknown, send 400 declined, look-up 7199 not_found | declined  | usual | 7200 | review declined_after_unknown
+            the look-up never settled it            | send 0 unknown, send 400 declined, look-up 7199 unknown | unknown | usual | 7200 | review declined_after_unknown
             """),
     NOT_SENT("NotSent", "repeat the same action with backoff", "reschedule", """
             the same again                     | send 0 not_sent                                                                                                                                           | not_sent  | usual | 1           | reschedule send 1.0s
@@ -182,7 +182,7 @@ enum PolicyRow {
             no guarantee: look up              | send 0 unknown, send 400 not_sent   | not_sent | nothing | 401   | reschedule reconcile 1.0s
             """),
     NOT_SENT_OPEN_TOO_LONG("NotSent", "`unknown-for` has passed and a send is open", "review outcome_unknown", """
-            a send open, the outage outlasts the limit | send 0 unknown, look-up 100 not_sent, claim-look-up 200 | not_sent | usual | 7300 | review outcome_unknown
+            a send open, the outage outlasts the limit | send 0 unknown, look-up 100 not_sent, claim-look-up 7299 | not_sent | usual | 7300 | review outcome_unknown
             lost, but a send is open           | send 0 unknown, look-up 3600 not_found, claim-send 4000 | lost | usual | 11200 | review outcome_unknown
             too little left, but a send is open | send 0 unknown, look-up 3600 not_found, claim-send 4000 | exceeds | usual | 11200 | review outcome_unknown
             disputed, but a send is open       | send 0 unknown, look-up 3600 not_found, send 4000 not_sent | disputed | usual | 11200 | review outcome_unknown
@@ -292,7 +292,7 @@ enum PolicyRow {
             no look-up and a send open            | send 0 unknown, look-up 60 unknown                                   | unknown | mute  | 61           | reschedule reconcile 1.0s
             """),
     UNKNOWN_TOO_LONG("Unknown", "after a look-up: `unknown-for` has passed", "review outcome_unknown", """
-            limit reached                      | send 0 unknown, look-up 60 unknown | unknown | usual | 7200 | review outcome_unknown
+            limit reached                      | send 0 unknown, look-up 7199 unknown | unknown | usual | 7200 | review outcome_unknown
             nothing sent: from the first claim | claim-send 0, look-up 60 unknown   | unknown | usual | 7200 | review outcome_unknown
             no look-up, open for too long      | send 0 unknown, look-up 60 unknown | unknown | blind | 7200 | review outcome_unknown
             not found without a usable look-up, for too long | send 0 unknown, look-up 60 not_found | not_found | blind | 7200 | review outcome_unknown
@@ -387,6 +387,7 @@ enum PolicyRow {
             """
             no resend is allowed | send 0 unknown, look-up 60.000001 not_found, look-up 360.000001 not_found | not_found | nothing | 361 | reschedule reconcile 3239.0s
             another amount | send 0 unknown, look-up 60 mismatch | mismatch | usual | 61 | reschedule reconcile 3539.0s
+            the last look-up began too early | send 0 unknown, look-up 3599 mismatch | mismatch | usual | 3601 | reschedule reconcile 1.0s
             other money stops the resend | send 0 unknown, claim-send 400 | outside | usual | 401 | reschedule reconcile 3199.0s
             the resend was stopped to the end | send 0 unknown, claim-send 400 | exceeds | usual | 7600 | reschedule reconcile 1.0s
             """);
