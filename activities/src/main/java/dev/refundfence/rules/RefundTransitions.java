@@ -9,9 +9,9 @@ import static dev.refundfence.refund.RefundState.RUNNING;
 import static dev.refundfence.refund.RefundState.SUCCEEDED;
 
 import dev.refundfence.refund.RefundState;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The state machine: every allowed transition, as an immutable table. {@code docs/reference/state-machine.md} is generated from it. */
@@ -68,9 +68,11 @@ public final class RefundTransitions {
             new Row(RETURNED, Cause.ALREADY_PAID, RETURNED, PAID_ANOTHER_WAY));
 
     /** The table's key. */
-    record Before(@Nullable RefundState from, Cause cause) {}
+    private record Before(@Nullable RefundState from, Cause cause) {}
 
-    private static final Map<Before, Row> TABLE = tabulate(ROWS);
+    // The collector refuses two rows for the same state and cause.
+    private static final Map<Before, Row> TABLE =
+            ROWS.stream().collect(Collectors.toUnmodifiableMap(row -> new Before(row.from(), row.cause()), row -> row));
 
     private RefundTransitions() {}
 
@@ -87,16 +89,5 @@ public final class RefundTransitions {
                     "no transition from " + (from == null ? "nothing" : from.word()) + " by " + cause.word());
         }
         return row;
-    }
-
-    /** Refuses two rows for the same state and cause. */
-    static Map<Before, Row> tabulate(List<Row> rows) {
-        Map<Before, Row> table = new HashMap<>();
-        for (Row row : rows) {
-            if (table.put(new Before(row.from(), row.cause()), row) != null) {
-                throw new IllegalStateException("two transitions for " + row);
-            }
-        }
-        return Map.copyOf(table);
     }
 }

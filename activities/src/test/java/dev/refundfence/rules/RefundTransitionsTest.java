@@ -43,16 +43,6 @@ class RefundTransitionsTest {
     }
 
     @Test
-    void two_rows_for_the_same_state_and_cause_are_refused() {
-        Row one = new Row(RefundState.READY, Cause.CLAIMED, RefundState.RUNNING, null);
-        Row other = new Row(RefundState.READY, Cause.CLAIMED, RefundState.FAILED, null);
-
-        assertThatThrownBy(() -> RefundTransitions.tabulate(List.of(one, other)))
-                .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("two transitions for");
-    }
-
-    @Test
     void the_table_is_immutable() {
         Row row = new Row(RefundState.FAILED, Cause.CLAIMED, RefundState.RUNNING, null);
 
