@@ -56,7 +56,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>For example, a shop asks for 30.00, and support has just refunded 30.00 in the provider's dashboard. While only a webhook says so,
  * the row {@code awaitedOutflow} makes the refund wait. Once the provider has confirmed that money, the row {@code suspect} sends the
- * refund to review. The refund's {@code waits_for} and {@code pending_reason} name the stop.
+ * refund to review. The refund's {@code pending_reason} quotes the row's note.
+ *
+ * <p>The column {@code waits_for} has the stop's name in lower case, or {@code held_} or {@code review_} and the cause. It says {@code
+ * provider} if nothing has stopped the refund. With attempt 0, such a refund is queued behind the provider's rate limit, and needs nobody.
  *
  * <p>Pure. Begin-call reads the {@link SendFacts} under the payment's lock, so no other transaction can change them before the send is
  * recorded.
@@ -172,7 +175,7 @@ public final class SendRules {
         };
     }
 
-    /** {@code review}: the reason of the review that the stop leads to, at once or at the end of its {@link Wait}. */
+    /** {@code review}: the reason of the review that the stop leads to, at once or when the limit has passed since the first such stop ({@link Wait}). */
     public record Consequence(Effect effect, ReviewReason review) {}
 
     /** What {@link RefundPolicy} does about a stopped call. */
@@ -393,6 +396,11 @@ public final class SendRules {
         return books.sums().excess() > 0;
     }
 
+    // Suspects has the exact rule. In short: confirmed money that left in another way may have paid this debt if it has
+    // the same amount, or if we learnt of it only after the request. Goodwill of 5.00 does not stop a refund of 25.00
+    // if we knew of it before, or if the provider dates it more than a day before the request. A dispute is a suspect
+    // at
+    // any age, and so is all such money once a refund of the payment has ended unpaid.
     private @Nullable String suspect() {
         Suspects suspects = books.suspects(refund);
         return Stream.concat(
@@ -501,7 +509,6 @@ public final class SendRules {
         return !books.isPlain()
                 || books.hasHadTrouble()
                 || facts.refund().neededAPerson()
-                || trust.hasWebhookGap()
                 || facts.payment().unplaced() != SendFacts.Unplaced.NONE
                 || facts.now().isAfter(refund.acceptedAt().plus(LONG_WAIT));
     }
