@@ -120,7 +120,7 @@ public record Outflow(
     }
 
     /** Whether the provider has last shown it as on its way, or a dispute as open. */
-    boolean isPending() {
+    public boolean isPending() {
         return status.proven() == ReportedRefund.Status.PENDING;
     }
 

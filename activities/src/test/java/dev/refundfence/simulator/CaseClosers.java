@@ -50,6 +50,7 @@ final class CaseClosers {
         proposed.forEach(open -> desk.reject(open.proposal()));
         return !proposed.isEmpty()
                 || cases.stream().anyMatch(this::decideReview)
+                || cases.stream().anyMatch(this::endPending)
                 || cases.stream().anyMatch(this::correctOutflow)
                 || cases.stream().anyMatch(this::acceptPending)
                 || cases.stream().anyMatch(open -> open.key() != null && close(open))
@@ -77,6 +78,16 @@ final class CaseClosers {
                 && (!truth.sentFor(page.request()).isEmpty()
                         || operators.corrections(desk.open(open.payment())).isEmpty())
                 && close(open);
+    }
+
+    /** They see at the provider that a refund has failed whose last webhook never came. */
+    private boolean endPending(Case open) {
+        Page page = open.key() == null ? null : desk.open(truth.request(open.key()));
+        return page != null
+                && page.offers().contains(Verb.LOOK_AGAIN)
+                && page.outflows().stream().anyMatch(outflow -> outflow.counts() && outflow.isPending())
+                && truth.live(payout -> payout.request == page.request()).isEmpty()
+                && decide(page, new Command(Verb.NOTHING_MOVED), open.reason());
     }
 
     private boolean correctOutflow(Case open) {

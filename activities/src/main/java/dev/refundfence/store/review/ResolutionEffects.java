@@ -125,6 +125,10 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
         switch (proposed.resolution()) {
             case CONFIRM_SUCCEEDED -> book(refund);
             case CONFIRM_NOTHING_MOVED -> {
+                Outflow pending = rules.pendingForEver();
+                if (pending != null) {
+                    overrule(LockedOutflow.lock(sql(), pending.id()), Outflow.State.REVERSED);
+                }
                 // A caller that heard "failed" might ask for the money again.
                 if (row.getCancelRequested() && refund.state() == RefundState.MANUAL_REVIEW) {
                     cause = Cause.CANCELLED;

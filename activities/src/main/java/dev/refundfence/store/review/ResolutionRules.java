@@ -138,7 +138,9 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
             case CONFIRM_SUCCEEDED -> booking().answersOurSend(details) ? null : sends().beforeOtherBooking();
             case CONFIRM_NOTHING_MOVED, ALREADY_PAID ->
                 first(
-                        () -> unpaid(situation.books().paying(situation.refund())),
+                        () -> resolution == Resolution.CONFIRM_NOTHING_MOVED && pendingForEver() != null
+                                ? unpaid(List.of())
+                                : unpaid(situation.books().paying(situation.refund())),
                         () -> resolution == Resolution.ALREADY_PAID
                                 ? inDoubt(situation.outflow(details.outflow()))
                                 : secondFailure(),
@@ -326,11 +328,24 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
                         || !staff.mayDecideAlone(situation.ordered())
                         || doubtfulDebt() != null
                         || isPayingWithoutId()
+                        || pendingForEver() != null
                         || booking().unclearDifference() != null
                         || sends().isProviderSilent();
             case CONFIRM_SUCCEEDED -> booking().needsTwo(details, staff);
             default -> true;
         };
+    }
+
+    /**
+     * The refund's only outflow, if the provider has left it pending for too long and cannot be asked; else null. For example, Adyen refuses
+     * 30.00 by a webhook that is lost. Two operators then end the refund and dismiss that outflow in one decision.
+     */
+    @Nullable
+    Outflow pendingForEver() {
+        List<Outflow> own = situation.books().paying(situation.refund());
+        boolean onlyPeopleCanTell = contract.lookup().ways().isEmpty()
+                && ReviewReason.PENDING_TOO_LONG.word().equals(situation.row().getReviewReason());
+        return onlyPeopleCanTell && own.size() == 1 && own.getFirst().isPending() ? own.getFirst() : null;
     }
 
     // Without an id there is no outflow that could count.

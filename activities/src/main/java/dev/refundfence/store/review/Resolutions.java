@@ -293,7 +293,9 @@ public final class Resolutions {
                     "the provider is not configured here: set or enable refunds.providers."
                             + situation.payment().getProvider());
         }
-        if (manner == Manner.IN_BULK && !resolution.isAllowedInBulk()) {
+        if (manner == Manner.IN_BULK
+                && (!resolution.isAllowedInBulk()
+                        || (resolution == Resolution.CONFIRM_NOTHING_MOVED && rules.pendingForEver() != null))) {
             return new Refused(
                     Obstacle.NOT_IN_BULK, resolution.word() + " rests on one refund's own facts: decide it by itself");
         }

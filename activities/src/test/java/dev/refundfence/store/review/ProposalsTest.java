@@ -17,8 +17,11 @@ import dev.refundfence.core.Scope;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.rules.CallResult;
+import dev.refundfence.rules.Decision;
+import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.Blocked;
 import dev.refundfence.store.StoreFixture;
@@ -183,15 +186,39 @@ class ProposalsTest {
         assertThat(releaseWithoutLookUp().needsApproval()).isTrue();
     }
 
-    private Standing.Choice releaseWithoutLookUp() {
+    @Test
+    void a_refund_that_stays_pending_where_there_is_no_look_up_is_released_by_one_decision_of_two_operators() {
+        Fence sent = store.sending();
+        store.answered(sent, NextAction.SEND, new ProviderOutcome.Pending("pr-pending", "received"));
+        store.write(sent, new Decision.Review(ReviewReason.PENDING_TOO_LONG, Decision.Why.because("no webhook")));
+        store.rows.sendsWereBegun(sent.jobId(), "2 HOUR");
+        Proposal release = desk.proposal(sent.jobId(), CONFIRM_NOTHING_MOVED);
+        Resolutions blind = withoutLookUp();
+
+        assertThat(obstacle(desk.propose(release))).isEqualTo(Obstacle.OUTFLOW_COUNTS);
+        assertThat(obstacle(blind.propose(release, Manner.IN_BULK))).isEqualTo(Obstacle.NOT_IN_BULK);
+        var waiting = (AwaitingApproval) blind.propose(release, Manner.SINGLY);
+        assertThat(blind.approve(waiting.id(), "release 15.00 EUR", "bob", Manner.SINGLY))
+                .isInstanceOf(Applied.class);
+
+        assertThat(store.rows.job(sent.jobId()).getState()).isEqualTo("failed");
+        assertThat(desk.standing(desk.paymentOf(sent.jobId())).outflows())
+                .extracting(PaymentBooks.Entry::countedMinor)
+                .containsExactly(0L);
+    }
+
+    private Resolutions withoutLookUp() {
         ProviderContract blind = StoreFixture.CONTRACT.with(ProviderContract.LookupPromise.NONE);
-        var resolutions = new Resolutions(
+        return new Resolutions(
                 store.transactions,
                 any -> blind,
                 query -> PaymentRead.NONE,
                 StoreFixture.STAFF,
                 new DailyLimits(Map.of()));
-        return resolutions.standing(subject).choices().stream()
+    }
+
+    private Standing.Choice releaseWithoutLookUp() {
+        return withoutLookUp().standing(subject).choices().stream()
                 .filter(choice -> choice.resolution() == CONFIRM_NOTHING_MOVED)
                 .findFirst()
                 .orElseThrow();
