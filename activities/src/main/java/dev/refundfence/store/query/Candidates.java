@@ -79,7 +79,7 @@ sealed interface Candidates {
         if (text != null) {
             return new ById(text.ranges(), low, end, SCATTERED);
         }
-        List<Range> narrower = end - low > ADJACENT ? narrower(sql, filter) : List.of();
+        List<Range> narrower = end - low > ADJACENT ? narrower(filter) : List.of();
         return narrower.isEmpty()
                 ? new ById(List.of(new Range("PRIMARY", DSL.noCondition())), low, end, ADJACENT)
                 : new ById(narrower, low, end, SCATTERED);
@@ -93,7 +93,7 @@ sealed interface Candidates {
         return ids.providerRefundId() == null ? "PRIMARY" : "ix_refund_jobs_find_by_provider_id";
     }
 
-    private static List<Range> narrower(DSLContext sql, RefundFilter filter) {
+    private static List<Range> narrower(RefundFilter filter) {
         Condition scope = filter.scope() == null ? null : REFUND_JOBS.SCOPE.eq(filter.scope());
         // Nearly all refunds have succeeded, so that state narrows nothing. A caller's list uses it all the same, to
         // get full pages.
