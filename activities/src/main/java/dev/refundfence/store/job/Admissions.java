@@ -2,13 +2,10 @@ package dev.refundfence.store.job;
 
 import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.PAYMENTS;
+import static dev.refundfence.schema.Tables.PROVIDER_CONTROLS;
 import static dev.refundfence.schema.Tables.PROVIDER_RATE_LIMITS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
-import dev.refundfence.core.Money;
-import dev.refundfence.core.OperationKey;
-import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Scope;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.refund.Permits;
 import dev.refundfence.refund.RefundRequest;
@@ -22,8 +19,6 @@ import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.database.PlainSql;
 import dev.refundfence.store.database.Transactions;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -41,6 +36,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jooq.DSLContext;
 import org.jooq.Field;
+import org.jooq.Records;
 import org.jooq.SortOrder;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
@@ -67,10 +63,6 @@ public final class Admissions {
 
     // While nothing waits, each instance holds the permits of this many seconds, so that admitAtOnce needs no SQL.
     private static final double RESERVE_SECONDS = 0.2;
-
-    private static final String LIMITS = """
-            SELECT l.provider, UTC_TIMESTAMP(6) AS db_now, l.paid_until, c.calls_per_second, c.sends_paused, c.locked_until
-            FROM provider_rate_limits l LEFT JOIN provider_controls c ON c.provider = l.provider""";
 
     private static final Field<Boolean> HAS_EARLIER_REFUNDS = DSL.field(DSL.exists(DSL.selectOne()
             .from(PAYMENTS)
@@ -150,7 +142,7 @@ public final class Admissions {
 
     /** A provider's row of {@code provider_rate_limits}, with its controls. {@code perSecond} is null unless an operator has set it. */
     private record Limit(
-            Instant now, Instant paidUntil, @Nullable Double perSecond, boolean paused, boolean lockedOut) {}
+            String provider, Instant now, Instant paidUntil, @Nullable Double perSecond, boolean paused, boolean lockedOut) {}
 
     /** Admissions that no claim has used yet. */
     private record Unclaimed(int count, int permits) {
@@ -169,12 +161,8 @@ public final class Admissions {
     public List<Work> admitDueWork() {
         List<Round> rounds = transactions.read(sql -> {
             List<WorkQueue> queues = WorkQueue.readAll(sql);
-            Map<String, Limit> limits = Objects.requireNonNullElse(
-                    PlainSql.query(sql, LIMITS, Admissions::readLimits), Map.<String, Limit>of());
-            return providers.values().stream()
-                    .filter(provider -> limits.containsKey(provider.account.provider()))
-                    .map(provider -> new Round(
-                            sql, provider, Objects.requireNonNull(limits.get(provider.account.provider())), queues))
+            return readLimits(sql).stream()
+                    .map(limit -> new Round(sql, limit, queues))
                     .toList();
         });
         if (rounds.size() < providers.size()) {
@@ -193,21 +181,19 @@ public final class Admissions {
         return admitted;
     }
 
-    private static Map<String, Limit> readLimits(ResultSet rows) throws SQLException {
-        Map<String, Limit> limits = new HashMap<>();
-        do {
-            Instant now = rows.getTimestamp("db_now").toInstant();
-            limits.put(
-                    rows.getString("provider"),
-                    new Limit(
-                            now,
-                            rows.getTimestamp("paid_until").toInstant(),
-                            rows.getObject("calls_per_second", Double.class),
-                            rows.getBoolean("sends_paused"),
-                            DatabaseClock.between(now, RefundHistory.timeOrNull(rows, "locked_until"))
-                                    .isPositive()));
-        } while (rows.next());
-        return limits;
+    private List<Limit> readLimits(DSLContext sql) {
+        return sql.select(
+                        PROVIDER_RATE_LIMITS.PROVIDER,
+                        DatabaseClock.NOW,
+                        PROVIDER_RATE_LIMITS.PAID_UNTIL,
+                        PROVIDER_CONTROLS.CALLS_PER_SECOND.coerce(Double.class),
+                        DSL.coalesce(PROVIDER_CONTROLS.SENDS_PAUSED, false),
+                        DSL.coalesce(PROVIDER_CONTROLS.LOCKED_UNTIL.gt(DatabaseClock.NOW), false))
+                .from(PROVIDER_RATE_LIMITS)
+                .leftJoin(PROVIDER_CONTROLS)
+                .on(PROVIDER_CONTROLS.PROVIDER.eq(PROVIDER_RATE_LIMITS.PROVIDER))
+                .where(PROVIDER_RATE_LIMITS.PROVIDER.in(providers.keySet()))
+                .fetch(Records.mapping(Limit::new));
     }
 
     private void createLimits() {
@@ -228,9 +214,9 @@ public final class Admissions {
         private final List<WorkQueue> due;
         private final Unclaimed unclaimedBefore;
 
-        Round(DSLContext sql, Provider provider, Limit limit, List<WorkQueue> queues) {
-            this.provider = provider;
-            this.name = provider.account.provider();
+        Round(DSLContext sql, Limit limit, List<WorkQueue> queues) {
+            this.name = limit.provider();
+            this.provider = Objects.requireNonNull(providers.get(name));
             this.limit = limit;
             this.takesSends = !limit.paused() && databaseAllowsSends.getAsBoolean();
             List<WorkQueue> own = queues.stream()
@@ -406,6 +392,7 @@ public final class Admissions {
         private List<Work> refunds(DSLContext sql, WorkQueue queue, int size) {
             return sql.select(
                             REFUND_JOBS.ID,
+                            REFUND_JOBS.SCOPE,
                             REFUND_JOBS.OPERATION_KEY,
                             REFUND_JOBS.PAYMENT_ID,
                             REFUND_JOBS.AMOUNT_MINOR,
@@ -415,35 +402,27 @@ public final class Admissions {
                             REFUND_JOBS.CREATED_AT,
                             HAS_EARLIER_REFUNDS)
                     .from(REFUND_JOBS.forceIndex("ix_refund_jobs_queue"))
-                    .where(REFUND_JOBS.PROVIDER.eq(name), REFUND_JOBS.PROVIDER_ACCOUNT.eq(queue.account()))
-                    .and(REFUND_JOBS.LANE.eq(queue.lane().word()))
-                    .and(REFUND_JOBS.SCOPE.eq(queue.scope()))
-                    .and(REFUND_JOBS.DUE_AT.le(dueBy(queue)))
+                    .where(queue.refunds(), REFUND_JOBS.DUE_AT.le(dueBy(queue)))
                     .orderBy(REFUND_JOBS.DUE_AT)
                     .limit(size)
                     .forUpdate()
                     .skipLocked()
                     .fetch(row -> {
-                        Duration waited = Duration.between(row.get(REFUND_JOBS.CREATED_AT), limit.now());
+                        RefundJobsRecord job = row.into(REFUND_JOBS);
+                        Duration waited = Duration.between(job.getCreatedAt(), limit.now());
                         int permits = switch (queue.lane()) {
                             case NO_CALL -> 0;
                             case LOOK_UP, POLL -> 1;
                             case RESEND, SINGLE, BULK ->
                                 SendRules.expectedRequests(
                                         provider.account.contract(), row.get(HAS_EARLIER_REFUNDS), waited);
-                            case ADMITTED -> row.get(REFUND_JOBS.PERMITS);
+                            case ADMITTED -> job.getPermits();
                         };
-                        var request = new RefundRequest(
-                                new RefundKey(
-                                        new Scope(queue.scope()), new OperationKey(row.get(REFUND_JOBS.OPERATION_KEY))),
-                                row.get(REFUND_JOBS.PAYMENT_ID),
-                                new Money(row.get(REFUND_JOBS.AMOUNT_MINOR), row.get(REFUND_JOBS.CURRENCY)),
-                                RefundRequest.Extras.NONE);
                         return new Refund(
-                                row.get(REFUND_JOBS.ID),
-                                request,
+                                job.getId(),
+Jobs.request(job),
                                 new Permits(name, permits),
-                                row.get(REFUND_JOBS.ATTEMPT),
+                                job.getAttempt(),
                                 queue.lane() == Lane.ADMITTED);
                     });
         }

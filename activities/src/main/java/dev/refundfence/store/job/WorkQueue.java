@@ -1,17 +1,16 @@
 package dev.refundfence.store.job;
 
+import static dev.refundfence.schema.Tables.REFUND_JOBS;
+
 import dev.refundfence.core.Worded;
-import dev.refundfence.store.database.PlainSql;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import org.jooq.Condition;
 import org.jooq.DSLContext;
+import org.jooq.impl.DSL;
 
 /**
  * One caller's refunds in one lane of a merchant account, or that account's look-ups of outflows and reads of payments.
@@ -34,23 +33,21 @@ public record WorkQueue(String provider, String account, Lane lane, String scope
 
     /** All queues that are not empty. */
     public static List<WorkQueue> readAll(DSLContext sql) {
-        return Objects.requireNonNullElse(PlainSql.query(sql, HEADS, WorkQueue::readAll), List.of());
+        return sql.resultQuery(HEADS)
+                .coerce(REFUND_JOBS.PROVIDER, REFUND_JOBS.PROVIDER_ACCOUNT, REFUND_JOBS.LANE, REFUND_JOBS.SCOPE, REFUND_JOBS.DUE_AT)
+                .fetch().stream()
+.filter(row -> row.value5() != null)
+.map(row -> new WorkQueue(
+                        row.value1(), row.value2(), Worded.parse(Lane.class, row.value3()), row.value4(), row.value5())).toList();
     }
 
-    private static List<WorkQueue> readAll(ResultSet rows) throws SQLException {
-        List<WorkQueue> queues = new ArrayList<>();
-        do {
-            Instant dueAt = RefundHistory.timeOrNull(rows, "due_at");
-            if (dueAt != null) {
-                queues.add(new WorkQueue(
-                        rows.getString("provider"),
-                        rows.getString("provider_account"),
-                        Worded.parse(Lane.class, rows.getString("lane")),
-                        rows.getString("scope"),
-                        dueAt));
-            }
-        } while (rows.next());
-        return queues;
+    /** Its rows of {@code refund_jobs}: one range of {@code ix_refund_jobs_queue}. */
+    public Condition refunds() {
+        return DSL.and(
+                REFUND_JOBS.PROVIDER.eq(provider),
+                REFUND_JOBS.PROVIDER_ACCOUNT.eq(account),
+                REFUND_JOBS.LANE.eq(lane.word()),
+                REFUND_JOBS.SCOPE.eq(scope));
     }
 
     public boolean isOfOutflows() {

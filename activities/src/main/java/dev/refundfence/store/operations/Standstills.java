@@ -334,12 +334,7 @@ public final class Standstills {
         for (var order : List.of(REFUND_JOBS.DUE_AT.asc(), REFUND_JOBS.DUE_AT.desc())) {
             sql.select(REFUND_JOBS.fields())
                     .from(REFUND_JOBS.forceIndex("ix_refund_jobs_queue"))
-                    .where(
-                            REFUND_JOBS.PROVIDER.eq(queue.provider()),
-                            REFUND_JOBS.PROVIDER_ACCOUNT.eq(queue.account()),
-                            REFUND_JOBS.LANE.eq(queue.lane().word()),
-                            REFUND_JOBS.SCOPE.eq(queue.scope()),
-                            REFUND_JOBS.DUE_AT.isNotNull())
+                    .where(queue.refunds(), REFUND_JOBS.DUE_AT.isNotNull())
                     .orderBy(order)
                     .limit(ROWS_AT_EACH_END)
                     .fetchInto(REFUND_JOBS)
