@@ -19,6 +19,7 @@ import dev.refundfence.rules.Outflow;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.inbox.OutflowLookUps;
 import dev.refundfence.store.inbox.OutflowLookUps.Claim;
+import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.PaymentReads;
 import java.time.Duration;
@@ -34,11 +35,13 @@ public final class OutflowCalls {
     private final OutflowLookUps lookUps;
     private final EvidenceInbox inbox;
     private final Providers providers;
+    private final PaymentReader reader;
 
-    public OutflowCalls(OutflowLookUps lookUps, EvidenceInbox inbox, Providers providers) {
+    public OutflowCalls(OutflowLookUps lookUps, EvidenceInbox inbox, Providers providers, ProviderControls controls) {
         this.lookUps = lookUps;
         this.inbox = inbox;
         this.providers = providers;
+        this.reader = new PaymentReader(providers, controls, inbox);
     }
 
     /** Reads the payment, unless that is no longer due. Returns and throws as {@link #lookUp(String, long)}. */
@@ -125,7 +128,7 @@ public final class OutflowCalls {
     }
 
     private PaymentResult read(Payment payment) {
-        return new PaymentReader(providers, inbox).read(payment.query(0, null, null));
+        return reader.read(payment.query(0, null, null));
     }
 
     private Duration unshown(Claim claim, ProviderOutcome outcome, ProviderContract contract) {

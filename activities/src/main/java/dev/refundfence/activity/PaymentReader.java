@@ -9,7 +9,7 @@ import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.store.evidence.Origin;
 import dev.refundfence.store.inbox.EvidenceInbox;
-import dev.refundfence.store.job.LockOuts;
+import dev.refundfence.store.operations.ProviderControls;
 import java.time.Duration;
 import java.util.Objects;
 import org.slf4j.Logger;
@@ -21,10 +21,12 @@ public final class PaymentReader {
     private static final Logger LOG = LoggerFactory.getLogger(PaymentReader.class);
 
     private final Providers providers;
+    private final ProviderControls controls;
     private final EvidenceInbox inbox;
 
-    public PaymentReader(Providers providers, EvidenceInbox inbox) {
+    public PaymentReader(Providers providers, ProviderControls controls, EvidenceInbox inbox) {
         this.providers = providers;
+        this.controls = controls;
         this.inbox = inbox;
     }
 
@@ -80,8 +82,7 @@ public final class PaymentReader {
     }
 
     private PaymentResult readTotal(ProviderGateway gateway, PaymentQuery query) {
-        LockOuts lockOuts = inbox.totals().lockOuts();
-        Duration left = lockOuts.left(query.provider());
+        Duration left = controls.lockOutLeft(query.provider());
         if (left.isPositive()) {
             return new PaymentResult(
                     new PaymentRead.NoAnswer(new NotSent(StopReason.LOCKED_OUT, "the account is locked out", left)));
@@ -96,7 +97,7 @@ public final class PaymentReader {
         }
         Duration lockOut = ((PaymentRead.NoAnswer) result.read()).notSent().lockOut();
         if (lockOut != null) {
-            lockOuts.begin(query.provider(), lockOut);
+            controls.lockOut(query.provider(), lockOut);
         }
         return result;
     }

@@ -107,7 +107,7 @@ public final class ProviderCall {
     }
 
     private PaymentRead readPayment(PaymentQuery query) {
-        PaymentRead read = new PaymentReader(providers, inbox).readBeforePaying(query);
+        PaymentRead read = new PaymentReader(providers, controls, inbox).readBeforePaying(query);
         if (read instanceof PaymentRead.NoAnswer missing) {
             pauseIfRefused(query.provider(), missing.notSent());
         }
@@ -191,7 +191,7 @@ public final class ProviderCall {
         pauseIfRefused(provider, result.outcome());
         Duration lockOut = heard.lockOut();
         if (lockOut != null) {
-            inbox.totals().lockOuts().begin(provider, lockOut);
+            controls.lockOut(provider, lockOut);
         }
     }
 

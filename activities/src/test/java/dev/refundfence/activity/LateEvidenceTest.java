@@ -15,6 +15,7 @@ import dev.refundfence.refund.RefundState;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.inbox.OutflowLookUps;
+import dev.refundfence.store.operations.ProviderControls;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -158,7 +159,7 @@ class LateEvidenceTest {
         store.rows.execute("UPDATE outflows SET next_look_up_at = IF(job_id = " + job + ", UTC_TIMESTAMP(6), NULL)");
         provider.answersNext(order -> reply(answer));
         var lookUps = new OutflowLookUps(store.transactions, Duration.ofHours(1));
-        var calls = new OutflowCalls(lookUps, new EvidenceInbox(store.transactions), provider.alone());
+        var calls = new OutflowCalls(lookUps, new EvidenceInbox(store.transactions), provider.alone(), new ProviderControls(store.transactions));
         WithoutTemporal.lookUpDue(calls, store.transactions, StoreFixture.LEDGER, StoreFixture.ACCOUNT);
         return store.rows.job(job).getState();
     }

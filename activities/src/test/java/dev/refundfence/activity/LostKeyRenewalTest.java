@@ -346,7 +346,7 @@ class LostKeyRenewalTest {
         var lookUps = new OutflowLookUps(store.transactions, Duration.ofHours(1));
         var providers = new Providers(Map.of(LEDGER, account.gateway()));
         WithoutTemporal.lookUpDue(
-                new OutflowCalls(lookUps, inbox, providers),
+                new OutflowCalls(lookUps, inbox, providers, new ProviderControls(store.transactions)),
                 store.transactions,
                 LEDGER,
                 account.gateway().account());

@@ -230,13 +230,13 @@ class Product {
         intake = StoreFixture.intake(transactions, any -> contract, LIMITS, THRESHOLDS);
         payments = new Payments(transactions);
         inbox = new EvidenceInbox(transactions);
-        reader = new PaymentReader(providers, inbox);
+        reader = new PaymentReader(providers, new ProviderControls(transactions), inbox);
         Duration lease = providers.lease(PROVIDER, LEASE);
         claims = new Claims(transactions, new Claims.Holder("worker", any -> lease), any -> account());
         FencedCalls calls = new FencedCalls(transactions, any -> contract, any -> account(), BEGIN_WITHIN);
         call = new ProviderCall(calls, providers, new ProviderControls(transactions), inbox, () -> 0);
         writes = new FencedWrites(transactions, "worker", any -> contract);
-        outside = new OutflowCalls(new OutflowLookUps(transactions, lease), inbox, providers);
+        outside = new OutflowCalls(new OutflowLookUps(transactions, lease), inbox, providers, new ProviderControls(transactions));
         holds = new Holds(transactions);
         watch = new DatabaseWatch(new Transactions(database), new InMemoryRegistry(), WATCH);
     }

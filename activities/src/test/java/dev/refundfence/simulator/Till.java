@@ -27,7 +27,6 @@ import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
 import dev.refundfence.store.job.Jobs;
-import dev.refundfence.store.job.LockOuts;
 import dev.refundfence.store.job.Waits;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.payment.Payments;
@@ -81,11 +80,11 @@ final class Till {
         var calls = new FencedCalls(transactions, any -> line.contract(), any -> line.account(), Duration.ofSeconds(5));
         call = new ProviderCall(calls, providers, new ProviderControls(transactions), inbox, () -> 0);
         writes = new FencedWrites(transactions, "worker", any -> line.contract());
-        outflows = new OutflowCalls(new OutflowLookUps(transactions, lease), inbox, providers);
+        outflows = new OutflowCalls(new OutflowLookUps(transactions, lease), inbox, providers, new ProviderControls(transactions));
         resolutions = new Resolutions(
                 transactions,
                 any -> line.contract(),
-                new PaymentReader(providers, inbox)::readBeforePaying,
+                new PaymentReader(providers, new ProviderControls(transactions), inbox)::readBeforePaying,
                 StoreFixture.STAFF,
                 new DailyLimits(Map.of()));
         payment = account.capture(captured);
@@ -177,7 +176,7 @@ final class Till {
     private void work(String name) {
         ClaimAnswer claim = claim(name);
         if (claim.result() == ClaimAnswer.Result.PAUSED) {
-            Duration lockOutLeft = new LockOuts(transactions).left(account.name);
+            Duration lockOutLeft = new ProviderControls(transactions).lockOutLeft(account.name);
             assertThat(lockOutLeft).as("only a lock-out pauses a claim here").isPositive();
             asleepUntil.put(name, account.now.plus(lockOutLeft));
         }

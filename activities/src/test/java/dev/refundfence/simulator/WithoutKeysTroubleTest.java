@@ -16,7 +16,7 @@ import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.Witnesses;
 import dev.refundfence.store.evidence.Origin;
 import dev.refundfence.store.inbox.EvidenceInbox;
-import dev.refundfence.store.job.LockOuts;
+import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.payment.LockedOutflow;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
@@ -169,7 +169,7 @@ class WithoutKeysTroubleTest extends OnePaymentWithoutKeys {
         at("ecpay", false);
         account.provider.takeTime(ofDays(100), Duration.ZERO);
         refund("a", 1_000, Duration.ofSeconds(1));
-        new LockOuts(till.transactions).begin("ecpay", ofDays(15));
+        new ProviderControls(till.transactions).lockOut("ecpay", ofDays(15));
 
         till.pass(ofDays(15).plusMinutes(50));
 
@@ -206,7 +206,7 @@ class WithoutKeysTroubleTest extends OnePaymentWithoutKeys {
         at("ecpay", false);
         refund("a", 1_000, Duration.ofSeconds(1));
         account.provider.lockOut(ofDays(100));
-        new LockOuts(till.transactions).begin("ecpay", ofDays(28));
+        new ProviderControls(till.transactions).lockOut("ecpay", ofDays(28));
 
         till.pass(ofDays(29));
 

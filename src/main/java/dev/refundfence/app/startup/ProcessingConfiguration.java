@@ -105,8 +105,8 @@ public class ProcessingConfiguration {
 
     @Bean
     OutflowCalls outflowCalls(
-            Transactions transactions, EvidenceInbox inbox, Providers providers, RefundsProperties properties) {
-        return new OutflowCalls(new OutflowLookUps(transactions, properties.lease()), inbox, providers);
+            Transactions transactions, EvidenceInbox inbox, Providers providers, ProviderControls controls, RefundsProperties properties) {
+        return new OutflowCalls(new OutflowLookUps(transactions, properties.lease()), inbox, providers, controls);
     }
 
     @Bean

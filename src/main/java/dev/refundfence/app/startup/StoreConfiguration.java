@@ -180,7 +180,7 @@ class StoreConfiguration {
     @Bean
     Resolutions resolutions(
             Transactions transactions, Providers providers, EvidenceInbox inbox, Staff staff, DailyLimits limits) {
-        var reader = new PaymentReader(providers, inbox);
+        var reader = new PaymentReader(providers, new ProviderControls(transactions), inbox);
         return new Resolutions(transactions, contracts(providers), reader::readBeforePaying, staff, limits);
     }
 

@@ -32,6 +32,7 @@ import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
 import dev.refundfence.store.job.ForcedWrites;
 import dev.refundfence.store.job.PermitBalances;
+import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.query.RefundQueries;
@@ -118,7 +119,7 @@ public final class RefundScene {
         var outflows = new OutflowCalls(
                 new OutflowLookUps(transactions, Duration.ofSeconds(30)),
                 new EvidenceInbox(transactions),
-                new Providers(Map.of()));
+                new Providers(Map.of()), new ProviderControls(transactions));
         return new Dispatcher(admissions, balances, outflows, client);
     }
 

@@ -13,7 +13,6 @@ import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.evidence.Origin;
 import dev.refundfence.store.job.EvidenceRule;
-import dev.refundfence.store.job.LockOuts;
 import dev.refundfence.store.payment.LockedPayment;
 import java.util.List;
 import java.util.Map;
@@ -28,11 +27,6 @@ public final class RefundedTotals {
 
     RefundedTotals(Transactions transactions) {
         this.transactions = transactions;
-    }
-
-    /** Such providers also lock accounts out. */
-    public LockOuts lockOuts() {
-        return new LockOuts(transactions);
     }
 
     /**

@@ -8,23 +8,29 @@ import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.database.OperatorActions.Action;
 import dev.refundfence.store.database.OperatorActions.Kind;
+import dev.refundfence.store.database.PlainSql;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.LowBalances;
 import dev.refundfence.store.job.Transitions;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.Change;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Stores each provider's pause, rate limit and last top-up. Every claim and begin-call reads the pause, so it stops each send that
+ * Stores each provider's pause, lock-out, rate limit and last top-up. Every claim and begin-call reads the pause, so it stops each send that
  * has not begun. Operators' changes go to the audit log. Thread-safe.
  */
 public final class ProviderControls {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ProviderControls.class);
 
     private final Transactions transactions;
 
@@ -162,6 +168,35 @@ public final class ProviderControls {
         setPaused(sql, row, true, by);
         row.update();
         return TransactionResult.commit(true);
+    }
+
+    /** Keeps all instances from calling a provider that has locked the account out from now on. Extends a present lock-out. */
+    public void lockOut(String provider, Duration length) {
+        transactions.write(sql -> {
+            Instant until = DatabaseClock.read(sql).plus(length);
+            // The old time of change restarts no time limit.
+            return PlainSql.execute(
+                    sql,
+                    "INSERT INTO provider_controls (provider, changed_by, changed_at, locked_until) VALUES (?, ?, '1970-01-01', ?)"
+                            + " ON DUPLICATE KEY UPDATE locked_until = IF(locked_until > ?, locked_until, ?)",
+                    provider,
+                    Transitions.SYSTEM_ACTOR,
+                    until,
+                    until,
+                    until);
+        });
+        // The runbook finds this line by its first word.
+        LOG.error(
+                "locked_out: {} takes no call for {} minutes; lower its calls-per-second",
+                provider,
+                length.toMinutes());
+    }
+
+    /** What is left of the provider's lock-out; zero if it has none. */
+    public Duration lockOutLeft(String provider) {
+        return transactions.read(sql -> DatabaseClock.between(
+                DatabaseClock.read(sql),
+                sql.fetchValue(PROVIDER_CONTROLS.LOCKED_UNTIL, PROVIDER_CONTROLS.PROVIDER.eq(provider))));
     }
 
     // The first change creates the row; later inserts change nothing.

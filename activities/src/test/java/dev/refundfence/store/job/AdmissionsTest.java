@@ -31,6 +31,7 @@ import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.intake.RefundIntake;
+import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.payment.Payment;
 import java.time.Duration;
 import java.time.Instant;
@@ -298,7 +299,7 @@ class AdmissionsTest {
     void a_lock_out_stops_look_ups_too() {
         store.rows.leaseIsOver(store.sending().jobId());
 
-        new LockOuts(store.transactions).begin(LEDGER, Duration.ofMinutes(30));
+        new ProviderControls(store.transactions).lockOut(LEDGER, Duration.ofMinutes(30));
 
         assertThat(admitted()).isEmpty();
     }

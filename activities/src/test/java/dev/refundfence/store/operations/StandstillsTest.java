@@ -12,7 +12,6 @@ import dev.refundfence.store.Rows;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Transactions;
-import dev.refundfence.store.job.LockOuts;
 import dev.refundfence.store.operations.Standstills.Cause;
 import dev.refundfence.store.operations.Standstills.Standstill;
 import java.time.Duration;
@@ -80,7 +79,7 @@ class StandstillsTest {
         account = "another";
         assertThat(causes()).containsExactly(Cause.NOT_CONFIGURED);
 
-        new LockOuts(store.transactions).begin(StoreFixture.LEDGER, Duration.ofHours(1));
+        new ProviderControls(store.transactions).lockOut(StoreFixture.LEDGER, Duration.ofHours(1));
         assertThat(causes()).containsExactly(Cause.LOCKED_OUT);
 
         store.rows.pauseSends("maintenance");
