@@ -19,11 +19,7 @@ final class AbsenceCheck {
     AbsenceCheck(RefundFacts facts, ProviderContract contract) {
         this.promise = contract.lookup();
         this.visibleFrom = facts.visibleFrom(contract);
-        this.counted = facts.calls().stream()
-                .filter(call -> call.isNotFoundBegunAfter(visibleFrom))
-                .map(RefundFacts.Call::begun)
-                .sorted()
-                .toList();
+        this.counted = facts.notFoundAfter(visibleFrom);
     }
 
     /** Whether there are enough not-founds, spread as widely as the contract requires. */

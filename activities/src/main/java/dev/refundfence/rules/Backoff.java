@@ -14,7 +14,7 @@ public final class Backoff {
     static final Duration LONGEST = Duration.ofMinutes(5);
 
     /** The longest Retry-After that is obeyed, so that a provider cannot delay a refund indefinitely. */
-    public static final Duration LONGEST_ASKED_FOR = Duration.ofHours(1);
+    private static final Duration LONGEST_ASKED_FOR = Duration.ofHours(1);
 
     // 2^9 seconds already exceed LONGEST; more doublings could overflow.
     private static final int MOST_DOUBLINGS = 9;
@@ -25,12 +25,6 @@ public final class Backoff {
     static Duration after(int tries) {
         int doublings = Math.clamp(tries - 1L, 0, MOST_DOUBLINGS);
         return shorter(FIRST.multipliedBy(1L << doublings), LONGEST);
-    }
-
-    /** The same, but at least the provider's {@code retryAfter}, if there is one. */
-    static Duration after(int tries, @Nullable Duration retryAfter) {
-        Duration own = after(tries);
-        return retryAfter == null ? own : longer(own, shorter(retryAfter, LONGEST_ASKED_FOR));
     }
 
     /** A wait equal to the elapsed time, from a second to an hour: for retries that become ever less likely to help. */
@@ -48,8 +42,13 @@ public final class Backoff {
 
     /** The wait, or the provider's Retry-After if that is longer. {@code outcome} is that of the last call; null if it was answered. */
     public static Duration atLeastAsAsked(Duration wait, @Nullable ProviderOutcome outcome) {
+        return longer(wait, askedFor(outcome));
+    }
+
+    /** The provider's Retry-After, as far as it is obeyed; zero if the outcome has none. */
+    public static Duration askedFor(@Nullable ProviderOutcome outcome) {
         return outcome instanceof ProviderOutcome.NotSent notSent && notSent.retryAfter() != null
-                ? longer(wait, shorter(notSent.retryAfter(), LONGEST_ASKED_FOR))
-                : wait;
+                ? shorter(notSent.retryAfter(), LONGEST_ASKED_FOR)
+                : Duration.ZERO;
     }
 }

@@ -16,8 +16,7 @@ public record Doubt(@Nullable Instant from, Instant until, boolean mayBeUnwanted
 
     /** From when a look-up shows every lost send. */
     public Instant visibleFrom(ProviderContract contract) {
-        return until.plus(contract.timeLimits().maxInFlight())
-                .plus(contract.lookup().visibilityDelay());
+        return until.plus(contract.sendShowsWithin());
     }
 
     /** Whether only a send can be lost, and the provider would still recognise its key. */

@@ -279,7 +279,7 @@ public record OutflowStatus(
         Duration age = Duration.between(doubt == null ? countedAt : doubt.since(), now);
         // A booking is read again when its request can no longer arrive, and then ever more rarely.
         if (contract.goesByDifference() && !needsLookUp()) {
-            return Backoff.longer(limits.maxInFlight().plus(contract.lookup().visibilityDelay()), age);
+            return Backoff.longer(contract.sendShowsWithin(), age);
         }
         LookupPromise promise = contract.lookup();
         Duration betweenDenials = doubt == null || doubt.denials() == 0 || doubt.denials() >= promise.notFoundTimes()

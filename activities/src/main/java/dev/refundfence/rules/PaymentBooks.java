@@ -438,8 +438,7 @@ public final class PaymentBooks {
      * @param askedAt a database time before the payment was read
      */
     public boolean mayUnansweredSendArrive(Refund refund, ProviderContract contract, Instant askedAt) {
-        Instant shownIfBegunBy = askedAt.minus(contract.timeLimits().maxInFlight())
-                .minus(contract.lookup().visibilityDelay());
+        Instant shownIfBegunBy = askedAt.minus(contract.sendShowsWithin());
         return refunds.values().stream()
                 .filter(other -> other.endedUnpaid() && other.id() != refund.id())
                 .flatMap(other -> Stream.ofNullable(other.lastUnansweredAt()))

@@ -79,6 +79,11 @@ public record RefundFacts(
         return calls.stream().filter(Call::isOpenSend).toList();
     }
 
+    /** The open sends that the provider has not declined, oldest first. */
+    public List<Call> undeclinedSends() {
+        return calls.stream().filter(Call::isUndeclinedSend).toList();
+    }
+
     /** When the latest send began or may have begun, whatever its outcome; empty if none has. */
     public Optional<Instant> lastSendBegunAt() {
         return latestOrLost(begunSends());
@@ -86,9 +91,7 @@ public record RefundFacts(
 
     /** When the latest send began or may have begun that has got no answer; empty if there is none. */
     public Optional<Instant> lastUnansweredSendAt() {
-        return latestOrLost(openSends().stream()
-                .filter(send ->
-                        send.outcome() == null || send.outcome().equals(new ProviderOutcome.Unknown("").word())));
+        return latestOrLost(openSends().stream().filter(send -> send.outcome() == null || Call.UNKNOWN.equals(send.outcome())));
     }
 
     private Optional<Instant> latestOrLost(Stream<Call> sends) {
@@ -135,7 +138,17 @@ public record RefundFacts(
 
     /** Whether the current claim is a look-up that began after {@code time} and reported a failure. */
     public boolean isFailureReportedAfter(Instant time) {
-        return !calls.isEmpty() && calls.getLast().isFailureBegunAfter(time);
+        return !calls.isEmpty() && calls.getLast().isLookUp(Call.FAILED) && calls.getLast().begun().isAfter(time);
+    }
+
+    /** When the look-ups began that started after {@code time} and found nothing, oldest first. */
+    List<Instant> notFoundAfter(Instant time) {
+        return calls.stream()
+                .filter(call -> call.isLookUp(Call.NOT_FOUND))
+.map(Call::begun)
+.filter(time::isBefore)
+                .sorted()
+                .toList();
     }
 
     /** Whether the provider declined any send of this refund. */
@@ -150,19 +163,18 @@ public record RefundFacts(
 
     /** Whether there are open sends and all were declined, so that no money moved or will move. */
     public boolean everySendWasDeclined() {
-        return hasDeclinedSend() && openSends().stream().allMatch(Call::isDeclined);
+        return hasDeclinedSend() && undeclinedSends().isEmpty();
     }
 
     /** Whether a send may have moved money (guards every-send-was-refused and stored-refusal-is-final in docs/reference/fencing-guards.md). */
     public boolean hasSendInDoubt(ProviderContract contract) {
-        return openSends().stream()
-                .anyMatch(send -> !send.isDeclined() || contract.key().resend().storesRefusals());
+        return !(contract.key().resend().storesRefusals() ? openSends() : undeclinedSends()).isEmpty();
     }
 
     /** Whether a success may be the provider's stored reply to an earlier send, and so older than the refund's failure. */
     public boolean maySuccessBeReplayed() {
-        return openSends().stream().filter(send -> !send.isDeclined()).count() > 1
-                && !calls.getLast().isSuccessfulLookUp();
+        return undeclinedSends().size() > 1
+                && !calls.getLast().isLookUp(Call.SUCCEEDED);
     }
 
     /** Whether a send at {@code now} could be a second refund, because the key may have expired when it arrives. */
@@ -182,8 +194,8 @@ public record RefundFacts(
      * counts that was not declined, if there is any. Claims from before a loss of commits do not count.
      */
     public Optional<Instant> underWaySince() {
-        return openSends().stream()
-                .filter(send -> hasDeclinedSend() && !send.isDeclined())
+        return undeclinedSends().stream()
+.filter(send -> hasDeclinedSend())
                 .findFirst()
                 .map(Call::begun)
                 .or(() -> Optional.ofNullable(firstSentAt))
@@ -249,8 +261,13 @@ public record RefundFacts(
         private static final String PENDING = new ProviderOutcome.Pending(null, "").word();
         private static final String FAILED = new ProviderOutcome.Failed("", "").word();
         private static final String DECLINED = new ProviderOutcome.Declined("").word();
-        private static final Set<String> INCONCLUSIVE =
-                Set.of(new ProviderOutcome.Unknown("").word(), NOT_FOUND, NOT_SENT);
+        private static final String UNKNOWN = new ProviderOutcome.Unknown("").word();
+        private static final Set<String> INCONCLUSIVE = Set.of(UNKNOWN, NOT_FOUND, NOT_SENT);
+
+        /** Whether this is an open send that the provider has not declined, and so may have carried out. */
+        public boolean isUndeclinedSend() {
+            return isOpenSend() && !isDeclined();
+        }
 
         /** Whether this is a send that may have reached the provider. */
         public boolean isOpenSend() {
@@ -267,24 +284,13 @@ public record RefundFacts(
             return DECLINED.equals(outcome);
         }
 
-        /** Whether this is a look-up that began after {@code time} and found nothing. */
-        boolean isNotFoundBegunAfter(Instant time) {
-            return kind == NextAction.RECONCILE
-                    && NOT_FOUND.equals(outcome)
-                    && calledAt != null
-                    && calledAt.isAfter(time);
+        /** Whether this is a look-up with this outcome. */
+        private boolean isLookUp(String word) {
+            return kind == NextAction.RECONCILE && word.equals(outcome);
         }
 
         private boolean isAccepted() {
             return PENDING.equals(outcome) || SUCCEEDED.equals(outcome) || FAILED.equals(outcome);
-        }
-
-        private boolean isSuccessfulLookUp() {
-            return kind == NextAction.RECONCILE && SUCCEEDED.equals(outcome);
-        }
-
-        private boolean isFailureBegunAfter(Instant time) {
-            return kind == NextAction.RECONCILE && FAILED.equals(outcome) && calledAt != null && calledAt.isAfter(time);
         }
 
         private boolean isInconclusive() {

@@ -222,15 +222,15 @@ public final class RefundPolicy {
     private Decision onNotSent(NotSent notSent) {
         Why why = Why.because("not sent: " + notSent.why());
         SendRules.Consequence consequence = SendRules.consequence(notSent.reason());
+        boolean mayHavePaid = !facts.undeclinedSends().isEmpty();
         return switch (consequence.effect()) {
             case LOOK_UP -> onUnknown(new Unknown(notSent.why()));
             case RETRY, WAIT -> retry(notSent, why);
             case REVIEW -> new Review(consequence.review(), why);
             case REVIEW_UNLESS_IN_DOUBT ->
-                hasSendInDoubt() ? retry(notSent, why) : new Review(consequence.review(), why);
+                mayHavePaid ? retry(notSent, why) : new Review(consequence.review(), why);
             case FAIL ->
-                hasSendInDoubt()
-                        ? retry(notSent, why)
+                mayHavePaid ? retry(notSent, why)
                         : new Fail(notSent.reason().word());
         };
     }
@@ -254,7 +254,7 @@ public final class RefundPolicy {
             case NOT_CAPTURED, OTHER_REFUND_PENDING ->
                 Backoff.shorter(timeLeft(wait), contract.timeLimits().pollAfter(Math.max(0, tries - 1)));
             case TOTAL_DIFFERS -> backoff(tries);
-            default -> Backoff.after(tries, notSent.retryAfter());
+            default -> Backoff.atLeastAsAsked(Backoff.after(tries), notSent);
         };
         return new Reschedule(sameAction(), Backoff.longer(Backoff.FIRST, pause), why);
     }
@@ -274,14 +274,8 @@ public final class RefundPolicy {
     // This call was not made, but an earlier send may have been executed.
     private Decision giveUp(Wait wait, Why why) {
         return new Review(
-                hasSendInDoubt()
-                        ? ReviewReason.OUTCOME_UNKNOWN
-                        : SendRules.consequence(wait.cause()).review(),
+facts.undeclinedSends().isEmpty() ? SendRules.consequence(wait.cause()).review() : ReviewReason.OUTCOME_UNKNOWN,
                 why);
-    }
-
-    private boolean hasSendInDoubt() {
-        return !facts.openSends().isEmpty() && !facts.everySendWasDeclined();
     }
 
     private NextAction sameAction() {
@@ -369,13 +363,12 @@ public final class RefundPolicy {
 
     /** The time until a look-up can rule out that an unanswered send arrives late; null if one has, or none is needed or possible. */
     private @Nullable Duration untilLastLookUp() {
-        Duration maxInFlight = contract.timeLimits().maxInFlight();
         boolean isNeeded = facts.doubt() == null
                 && contract.lookup().findsWithoutId()
-                && facts.lacksLookUp(sent -> sent.plus(maxInFlight));
+                && facts.lacksLookUp(this::arrivesBy);
         return isNeeded
                 ? Duration.between(
-                        now, facts.lastUnansweredSendAt().orElseThrow().plus(maxInFlight))
+                        now, arrivesBy(facts.lastUnansweredSendAt().orElseThrow()))
                 : null;
     }
 
@@ -427,18 +420,18 @@ public final class RefundPolicy {
      * arrived later and paid (docs/reference/fencing-guards.md, failed-looks-again).
      */
     private boolean isFailureFinal() {
-        Duration maxInFlight = contract.timeLimits().maxInFlight();
-        return facts.lastSendBegunAt()
-                .filter(begun -> facts.isFailureReportedAfter(begun.plus(maxInFlight)))
-                .isPresent();
+        return facts.lastSendBegunAt().map(this::arrivesBy).filter(facts::isFailureReportedAfter).isPresent();
     }
 
     /** Negative once no send is in flight. At exactly zero the request may still execute. */
     private Duration remainingInFlight() {
-        Duration maxInFlight = contract.timeLimits().maxInFlight();
         return facts.lastSendBegunAt()
-                .map(begun -> Duration.between(now, begun.plus(maxInFlight)))
+                .map(begun -> Duration.between(now, arrivesBy(begun)))
                 .orElse(Duration.ofNanos(-1));
+    }
+
+    private Instant arrivesBy(Instant sent) {
+        return sent.plus(contract.timeLimits().maxInFlight());
     }
 
     private boolean isUnknownForTooLong() {

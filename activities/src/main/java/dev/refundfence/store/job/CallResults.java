@@ -23,8 +23,6 @@ import dev.refundfence.store.evidence.Origin;
 import dev.refundfence.store.evidence.OutcomeColumns;
 import dev.refundfence.store.job.FencedCalls.Stored;
 import dev.refundfence.store.payment.Outflows;
-import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -73,7 +71,7 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
                 outcome.word(),
                 notSent == null ? null : notSent.reason().word(),
                 OutcomeColumns.detail(outcome),
-                notSent == null ? null : retryAfterMillis(notSent),
+                Backoff.askedFor(outcome).toMillis(),
                 result.fence().claimId().toString());
         boolean late = !result.fence().equals(refund.holder());
         if (result.reply() != null) {
@@ -110,13 +108,6 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
                         new ProviderOutcome.Succeeded(first),
                         result.reply())
                 : result;
-    }
-
-    static @Nullable Long retryAfterMillis(ProviderOutcome.NotSent notSent) {
-        Duration requested = notSent.retryAfter();
-        return requested == null
-                ? null
-                : Collections.min(List.of(requested, Backoff.LONGEST_ASKED_FOR)).toMillis();
     }
 
     private static Outflow.Source source(CallResult result) {

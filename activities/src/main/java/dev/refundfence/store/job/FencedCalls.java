@@ -11,6 +11,7 @@ import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.Sending;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Fence;
+import dev.refundfence.rules.Backoff;
 import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.rules.BeginAnswer.Begun;
 import dev.refundfence.rules.BeginAnswer.Refused;
@@ -116,10 +117,8 @@ public final class FencedCalls {
             refund.claim.setCalledAt(refusal == null ? refund.now() : null);
             refund.claim.setStopReason(refusal == null ? null : refusal.reason().word());
             refund.claim.setDetail(refusal == null ? null : Bounded.text(refusal.note(), OutcomeColumns.DETAIL_LENGTH));
-            refund.claim.setRetryAfterMs(
-                    read instanceof PaymentRead.NoAnswer missing
-                            ? CallResults.retryAfterMillis(missing.notSent())
-                            : null);
+            var unanswered = read instanceof PaymentRead.NoAnswer missing ? missing.notSent() : null;
+            refund.claim.setRetryAfterMs(Backoff.askedFor(unanswered).toMillis());
             refund.update();
             if (refusal == null && kind == NextAction.SEND) {
                 Witnesses.witnessSend(sql, refund.history().database().epoch(), fence.claimId());

@@ -313,12 +313,12 @@ public record RefundHistory(
 
     /** Whether the provider may have carried out one of our sends. */
     boolean maySendHavePaid() {
-        return claims.stream().map(Claim::call).anyMatch(call -> call.isOpenSend() && !call.isDeclined());
+        return claims.stream().map(Claim::call).anyMatch(RefundFacts.Call::isUndeclinedSend);
     }
 
     /** Whether a send under the refund's present key is neither declined nor proven failed. */
     boolean mayPresentKeyHavePaid() {
-        return facts().openSends().stream().anyMatch(send -> !send.isDeclined()) && !hasFailedForNow();
+        return !facts().undeclinedSends().isEmpty() && !hasFailedForNow();
     }
 
     /** Whether the provider has replied to a send that it has made or accepted the refund. */

@@ -20,17 +20,11 @@ import dev.refundfence.store.payment.Outflows;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** A look-up at a provider without keys: hands the payment's refunded total and the refund's send to {@link DifferenceRules}. */
 final class TotalLookUps {
 
     private TotalLookUps() {}
-
-    /** The provider's reply that it has accepted our send; null if there is none. */
-    private static ProviderOutcome.@Nullable Pending acceptance(RefundHistory history) {
-        return pending(history, "send").findFirst().orElse(null);
-    }
 
     private static Stream<ProviderOutcome.Pending> pending(RefundHistory history, String kind) {
         return history.observations().stream()
@@ -43,11 +37,8 @@ final class TotalLookUps {
     /** Judges a total that the refund's holder has read, and stores it with the claim. */
     static CallResult judge(LockedRefund refund, long capturedMinor, RefundedTotal total, ProviderContract contract) {
         RefundJobsRecord row = refund.row;
-        RefundHistory history = refund.history();
-        RefundFacts facts = history.facts();
         PaymentBooks books = refund.payment.allBooks();
-        RefundFacts.Call send = facts.openSends().stream()
-                .filter(call -> !call.isDeclined())
+        RefundFacts.Call send = refund.facts().undeclinedSends().stream()
                 .findFirst()
                 .orElse(null);
         RefundAttemptsRecord stored = send == null
@@ -101,12 +92,11 @@ final class TotalLookUps {
     private static DifferenceRules.Send send(
             LockedRefund refund, RefundAttemptsRecord call, ProviderContract contract, String localId) {
         Instant shownBy = Objects.requireNonNull(call.getCalledAt())
-                .plus(contract.timeLimits().maxInFlight())
-                .plus(contract.lookup().visibilityDelay());
+                .plus(contract.sendShowsWithin());
         return new DifferenceRules.Send(
                 Objects.requireNonNull(call.getRefundedMinor(), "a send begins only with its baseline"),
                 refund.row.getAmountMinor(),
-                acceptance(refund.history()),
+                pending(refund.history(), "send").findFirst().orElse(null),
                 pending(refund.history(), "lookup").findAny().isPresent(),
                 refund.history().claims().getLast().call().claimedAt().isAfter(shownBy),
                 localId);

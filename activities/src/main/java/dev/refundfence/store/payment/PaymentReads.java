@@ -212,7 +212,7 @@ public final class PaymentReads {
         return since == null || now.isAfter(since.plus(limits.pendingFor()))
                 ? null
                 : Collections.max(List.of(
-                        limits.maxInFlight().plus(contract.lookup().visibilityDelay()), Duration.between(since, now)));
+                        contract.sendShowsWithin(), Duration.between(since, now)));
     }
 
     /** When a refund whose send may have been executed last ended unpaid, or a transfer was last confirmed; null if never. */

@@ -106,10 +106,7 @@ record OpenSends(RefundHistory history, ProviderContract contract) {
 
     // Our records lack a lost send, so only a read can show it. That takes the visibility delay on top of its flight.
     private Instant arrivesBy(Instant sent) {
-        return facts().doubt() == null
-                ? sent.plus(contract.timeLimits().maxInFlight())
-                : sent.plus(contract.timeLimits().maxInFlight())
-                        .plus(contract.lookup().visibilityDelay());
+        return sent.plus(facts().doubt() == null ? contract.timeLimits().maxInFlight() : contract.sendShowsWithin());
     }
 
     private boolean isInReview() {

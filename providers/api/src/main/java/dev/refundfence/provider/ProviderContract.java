@@ -389,6 +389,11 @@ public record ProviderContract(
         return key.resend() != Resend.EXECUTES_FAILED_AGAIN;
     }
 
+    /** How long after its start an unanswered send can no longer arrive, and shows in every look-up if it has arrived. */
+    public Duration sendShowsWithin() {
+        return timeLimits.maxInFlight().plus(lookup.visibilityDelay());
+    }
+
     /** How long before the key expires a resend must begin, so that it arrives in time. */
     public Duration margin() {
         return SLACK.plus(exchangeTimeout(1)).plus(timeLimits.maxInFlight());
