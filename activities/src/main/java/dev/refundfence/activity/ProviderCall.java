@@ -68,7 +68,7 @@ public final class ProviderCall {
     @Nullable
     ProviderOutcome make(Fence fence, NextAction kind) {
         long started = nanoClock.getAsLong();
-        BeginAnswer answer = calls.begin(fence, kind, order -> request(order, PaymentRead.NONE));
+        BeginAnswer answer = calls.begin(fence, kind, PaymentRead.NONE, 0, order -> request(order, PaymentRead.NONE));
         if (answer instanceof BeginAnswer.ReadFirst(PaymentQuery query, long readVersion)) {
             PaymentRead read = readPayment(query);
             started = nanoClock.getAsLong();

@@ -21,9 +21,6 @@ public record DatabaseTrust(
         @Nullable LostKeys lostKeys,
         @Nullable Instant repeatsSince) {
 
-    /** Nothing was lost. */
-    public static final DatabaseTrust FULL = new DatabaseTrust(Check.PASSED, false, null, null, null);
-
     /** What the checks for lost commits say now. Nothing is sent or cancelled unless they have passed. */
     public enum Check {
         PASSED,

@@ -336,7 +336,7 @@ class LostKeyRenewalTest {
         var writes = new FencedWrites(store.transactions, "worker", any -> contract());
         for (int round = 0; round < MOST_CLAIMS_IN_A_ROW && state().equals("ready"); round++) {
             store.rows.isDue(job);
-            ClaimAnswer claim = claims.claim(store.rows.key(job), UUID.randomUUID());
+            ClaimAnswer claim = claims.claim(store.rows.key(job), UUID.randomUUID(), null);
             call.make(claim.fence(), claim.refund().nextAction());
             writes.write(claim.fence());
         }

@@ -140,10 +140,10 @@ final class OnePayment {
     /** Skips the refund's wait, then claims, calls and writes once. Returns the answer to the claim. */
     ClaimAnswer.Result turn(long job) {
         RefundKey key = store.rows.key(job);
-        ClaimAnswer answer = claims.claim(key, UUID.randomUUID());
+        ClaimAnswer answer = claims.claim(key, UUID.randomUUID(), null);
         if (answer.result() == ClaimAnswer.Result.NOT_DUE) {
             store.rows.isDue(job);
-            answer = claims.claim(key, UUID.randomUUID());
+            answer = claims.claim(key, UUID.randomUUID(), null);
         }
         if (answer.fence() != null) {
             call.make(answer.fence(), answer.refund().nextAction());

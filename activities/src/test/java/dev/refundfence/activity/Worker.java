@@ -60,7 +60,7 @@ final class Worker {
 
     /** Claims without a rate limit. */
     ClaimAnswer claim(RefundKey key, UUID claimId) {
-        return claims.claim(key, claimId);
+        return claims.claim(key, claimId, null);
     }
 
     /** Advances this worker's clock. */

@@ -99,7 +99,7 @@ record CallHistory(List<Call> calls) {
                 firstSentAt,
                 calls,
                 pauseChangedAt,
-                DatabaseTrust.FULL,
+                new DatabaseTrust(DatabaseTrust.Check.PASSED, false, null, null, null),
                 null,
                 ClaimFacts.waitBefore(calls));
     }

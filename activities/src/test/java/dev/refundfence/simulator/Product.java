@@ -445,7 +445,7 @@ class Product {
     /** One round of the workflow: claim, call, write. Returns whether the claim was granted. {@code reached} may stall or throw. */
     boolean work(Request request, Consumer<String> reached) {
         tick();
-        ClaimAnswer claim = claims.claim(key(request), UUID.randomUUID());
+        ClaimAnswer claim = claims.claim(key(request), UUID.randomUUID(), null);
         workflowSees(claim.refund());
         if (claim.fence() == null) {
             return false;

@@ -165,7 +165,7 @@ final class Till {
 
     ClaimAnswer claim(String name) {
         tick();
-        return claims.claim(key(name), UUID.randomUUID());
+        return claims.claim(key(name), UUID.randomUUID(), null);
     }
 
     /** Begin-call, the call and its result, without the write. */

@@ -69,7 +69,7 @@ class CostTest {
                         request, sql -> SeenNonces.insert(sql, "shop", "/v1/refunds", "" + UUID.randomUUID()))));
         long job = store.rows.jobId(request.key());
         UUID claimId = UUID.randomUUID();
-        said.addAll(saidBy("claim", () -> far.claims.claim(request.key(), claimId)));
+        said.addAll(saidBy("claim", () -> far.claims.claim(request.key(), claimId, null)));
         Fence fence = new Fence(job, new Attempt(1), claimId);
         said.addAll(saidBy("begin-call", () -> far.begin(fence, NextAction.SEND)));
         CallResult result = store.callResult(fence, NextAction.SEND, StoreFixture.succeeded(fence));

@@ -129,7 +129,7 @@ enum Operation {
 
     private static Question claimOf(StoreFixture store, long job) {
         UUID claimId = UUID.randomUUID();
-        return new Question(job, asked -> asked.claims.claim(store.rows.key(job), claimId));
+        return new Question(job, asked -> asked.claims.claim(store.rows.key(job), claimId, null));
     }
 
     private static Question beginCall(StoreFixture store) {

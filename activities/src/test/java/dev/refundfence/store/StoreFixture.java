@@ -282,7 +282,7 @@ public final class StoreFixture implements AutoCloseable {
     }
 
     public ClaimAnswer claim(long jobId, UUID claimId) {
-        return claims.claim(rows.key(jobId), claimId);
+        return claims.claim(rows.key(jobId), claimId, null);
     }
 
     /** Claims it, for a send unless it was claimed before. */
@@ -310,7 +310,7 @@ public final class StoreFixture implements AutoCloseable {
     }
 
     public BeginAnswer begin(Fence fence, NextAction kind) {
-        return calls.begin(fence, kind, order -> "request of " + order.providerKey());
+        return calls.begin(fence, kind, PaymentRead.NONE, 0, order -> "request of " + order.providerKey());
     }
 
     /** Stores the provider's reply to this claim's call. */

@@ -10,6 +10,7 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Scope;
+import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.Reply;
@@ -124,7 +125,7 @@ public final class RefundScene {
     }
 
     ClaimAnswer claim(long jobId) {
-        return claims.claim(key(jobId), UUID.randomUUID());
+        return claims.claim(key(jobId), UUID.randomUUID(), null);
     }
 
     public Fence claimed(long jobId) {
@@ -159,7 +160,7 @@ public final class RefundScene {
     }
 
     BeginAnswer begin(Fence fence, NextAction kind) {
-        return calls.begin(fence, kind, order -> "request");
+        return calls.begin(fence, kind, PaymentRead.NONE, 0, order -> "request");
     }
 
     /** The lease expires and another worker takes the refund over. */

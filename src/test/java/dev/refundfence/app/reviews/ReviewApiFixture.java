@@ -320,10 +320,10 @@ final class ReviewApiFixture implements AutoCloseable {
                 .query(String.class)
                 .single());
         Fence fence = new Claims(transactions, new Claims.Holder("w", any -> lease), provider -> "default")
-                .claim(new RefundKey(SHOP, key), UUID.randomUUID())
+                .claim(new RefundKey(SHOP, key), UUID.randomUUID(), null)
                 .fence();
         new FencedCalls(transactions, ReviewApiFixture::contract, provider -> "default", lease)
-                .begin(fence, call, order -> "request");
+                .begin(fence, call, PaymentRead.NONE, 0, order -> "request");
         new ForcedWrites(new FencedWrites(transactions, "w", ReviewApiFixture::contract))
                 .review(fence, ReviewReason.OUTCOME_UNKNOWN);
         sendsWereBegun(jobId, "2 HOUR");

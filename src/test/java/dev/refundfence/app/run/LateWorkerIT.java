@@ -8,6 +8,7 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Scope;
+import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundRequest;
@@ -60,7 +61,7 @@ class LateWorkerIT {
     void a_worker_that_stalls_after_its_send_cannot_write_and_its_reply_is_kept_as_evidence() {
         ProviderGateway ledger = providers.get("ledger");
         Held held = claimed();
-        var begun = (BeginAnswer.Begun) calls.begin(held.fence(), NextAction.SEND, ledger::render);
+        var begun = (BeginAnswer.Begun) calls.begin(held.fence(), NextAction.SEND, PaymentRead.NONE, 0, ledger::render);
         ProviderGateway.ProviderResult reply = ledger.send(begun.order(), begun.sending());
 
         forceTakeoverAndAwaitSuccess(held);
@@ -77,7 +78,7 @@ class LateWorkerIT {
 
         forceTakeoverAndAwaitSuccess(held);
 
-        assertThat(calls.begin(held.fence(), NextAction.SEND, providers.get("ledger")::render))
+        assertThat(calls.begin(held.fence(), NextAction.SEND, PaymentRead.NONE, 0, providers.get("ledger")::render))
                 .isInstanceOf(BeginAnswer.Superseded.class);
         assertThat(writes.write(held.fence()).result()).isEqualTo(WriteAnswer.Result.SUPERSEDED);
         isPaidAndBookedOnce(held);
@@ -89,7 +90,7 @@ class LateWorkerIT {
         RefundKey key = new RefundKey(new Scope(StackClient.SCOPE), new OperationKey(name));
         SHOP.capture(name, 2 * AMOUNT.minor(), AMOUNT.currency());
         intake.accept(new RefundRequest(key, name, AMOUNT, RefundRequest.Extras.NONE));
-        Fence fence = claims.claim(key, UUID.randomUUID()).fence();
+        Fence fence = claims.claim(key, UUID.randomUUID(), null).fence();
         return fence == null ? claimed() : new Held(name, key, fence);
     }
 

@@ -168,7 +168,7 @@ class OptionalProviderDataIT {
         String sale = subscription();
         var key = new RefundKey(new Scope(SCOPE), new OperationKey(sale));
         intake.accept(new RefundRequest(key, sale, new Money(3_000, "EUR"), RefundRequest.Extras.NONE));
-        return claims.claim(key, UUID.randomUUID()).fence() == null ? claimedByAStalledWorker() : sale;
+        return claims.claim(key, UUID.randomUUID(), null).fence() == null ? claimedByAStalledWorker() : sale;
     }
 
     private static int deliver(String event) throws InterruptedException {

@@ -69,17 +69,13 @@ public final class FencedCalls {
         this.beginWithin = beginWithin;
     }
 
-    /** Begin-call without a read of the payment. */
-    public BeginAnswer begin(Fence fence, NextAction kind, Function<CallOrder, @Nullable String> request) {
-        return begin(fence, kind, PaymentRead.NONE, 0, request);
-    }
-
     /**
      * Decides whether this claim's call may be made now. Call the provider only on {@code Begun}, and never after a
      * {@link CommitUnknownException}. The reason for a refusal is stored with the claim, for the write that follows.
      *
      * <p>After {@code ReadFirst} nothing is stored. The caller reads the payment at the provider, and begins again with the answer.
      *
+     * @param read {@link PaymentRead#NONE} at first
      * @param readVersion as in the {@code ReadFirst} that asked for {@code read}
      * @param request renders the request text; must be pure. Returns null if the stored request does not match the
      *     order

@@ -83,15 +83,7 @@ public final class LockedRefund {
 
     /** Null unless this fence holds the refund. An expired lease still counts until another claim takes over. */
     static @Nullable LockedRefund lock(DSLContext sql, Fence fence) {
-        return forItsWorkflow(lock(sql, "id = ?", List.of(fence.jobId()), fence));
-    }
-
-    /** Null if there is no such refund. */
-    static @Nullable LockedRefund lockForClaim(DSLContext sql, RefundKey key) {
-        return forItsWorkflow(lock(sql, key));
-    }
-
-    private static @Nullable LockedRefund forItsWorkflow(@Nullable LockedRefund refund) {
+        LockedRefund refund = lock(sql, "id = ?", List.of(fence.jobId()), fence);
         if (refund != null) {
             refund.isOfItsWorkflow = true;
         }
@@ -202,6 +194,7 @@ public final class LockedRefund {
 
     /** Ends its admission, or its wait to be woken, because its workflow is reading the row. An update must follow. */
     void answerWakeUp() {
+        isOfItsWorkflow = true;
         row.setPermits(isAdmitted() ? row.getPermits() : 0);
         // If the refund is claimed, the claim may belong to a run that this one has replaced. Nothing else would tell
         // this run that the old one has closed the refund, so it is woken when that lease ends.

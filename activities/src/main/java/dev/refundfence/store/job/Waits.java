@@ -30,7 +30,7 @@ public final class Waits {
 
     /** Stores the wait that the refund's newest claim has left. A refund that is queued for a top-up goes on waiting for that. */
     static void afterClaim(LockedRefund refund) {
-        if (!isForTopUp(refund.row)) {
+        if (!WaitingRefunds.TOP_UP.equals(refund.row.getWaitsFor())) {
             Wait wait = refund.facts().waiting();
             if (wait == null) {
                 end(refund.row);
@@ -38,10 +38,6 @@ public final class Waits {
                 set(refund.row, wait.cause().word(), wait.since());
             }
         }
-    }
-
-    static boolean isForTopUp(RefundJobsRecord row) {
-        return WaitingRefunds.TOP_UP.equals(row.getWaitsFor());
     }
 
     /** Null unless its last call was stopped. */

@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
@@ -73,7 +74,7 @@ class ClaimsTest {
     void claim_repeated_by_its_id_gets_the_same_answer_and_no_second_attempt() {
         Fence first = store.held();
         assertThat(store.claims
-                        .claim(store.rows.key(first.jobId()), first.claimId())
+                        .claim(store.rows.key(first.jobId()), first.claimId(), null)
                         .fence())
                 .isEqualTo(first);
         assertThat(store.rows.job(first.jobId()).getAttempt()).isEqualTo(1);
@@ -131,10 +132,10 @@ class ClaimsTest {
                 provider -> "acct_other");
         Fence lost = store.held();
         store.rows.leaseIsOver(lost.jobId());
-        assertPaused(other.claim(store.rows.key(lost.jobId()), UUID.randomUUID()), "wrong_account");
+        assertPaused(other.claim(store.rows.key(lost.jobId()), UUID.randomUUID(), null), "wrong_account");
         long waiting = store.accepted();
         store.rows.changeTime(waiting, REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6) - INTERVAL 10 MINUTE");
-        assertPaused(other.claim(store.rows.key(waiting), UUID.randomUUID()), "wrong_account");
+        assertPaused(other.claim(store.rows.key(waiting), UUID.randomUUID(), null), "wrong_account");
     }
 
     @ParameterizedTest
@@ -160,11 +161,11 @@ class ClaimsTest {
         store.rows.changeTime(job, REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6) - INTERVAL 61 MINUTE");
         var holder = new Claims.Holder("worker-2", any -> Duration.ofSeconds(30));
         ClaimAnswer claim = new Claims(store.transactions, holder, provider -> "acct_other")
-                .claim(store.rows.key(job), UUID.randomUUID());
+                .claim(store.rows.key(job), UUID.randomUUID(), null);
         var calls = new FencedCalls(
                 store.transactions, StoreFixture::contract, provider -> "acct_other", StoreFixture.BEGIN_WITHIN);
 
-        assertThat(calls.begin(claim.fence(), claim.refund().nextAction(), order -> "request"))
+        assertThat(calls.begin(claim.fence(), claim.refund().nextAction(), PaymentRead.NONE, 0, order -> "request"))
                 .satisfies(AnswerWord.stoppedBy(StopReason.WRONG_ACCOUNT));
         return store.writes.write(claim.fence()).refund().state();
     }
@@ -176,7 +177,7 @@ class ClaimsTest {
         store.rows.leaseIsOver(lost.jobId());
         store.rows.pauseSends("credentials_refused");
         try {
-            assertPaused(store.claims.claim(store.rows.key(send), UUID.randomUUID()), "credentials_refused");
+            assertPaused(store.claims.claim(store.rows.key(send), UUID.randomUUID(), null), "credentials_refused");
             assertThat(store.claim(lost.jobId()).result()).isEqualTo(CLAIMED);
         } finally {
             store.rows.resumeSends();
@@ -217,7 +218,7 @@ class ClaimsTest {
     @Test
     void refund_of_another_database_is_not_found() {
         RefundKey unknown = StoreFixture.request("pay-nowhere", 1).key();
-        assertThat(store.claims.claim(unknown, UUID.randomUUID()).result()).isEqualTo(NOT_FOUND);
+        assertThat(store.claims.claim(unknown, UUID.randomUUID(), null).result()).isEqualTo(NOT_FOUND);
     }
 
     private static void assertPaused(ClaimAnswer answer, String why) {

@@ -119,9 +119,9 @@ class FencedCallsTest {
                 store.transactions, StoreFixture::contract, provider -> "acct_other", StoreFixture.BEGIN_WITHIN);
         Fence send = store.held();
         Fence lookUp = store.takenOver(store.held());
-        assertThat(other.begin(send, NextAction.SEND, order -> ""))
+        assertThat(other.begin(send, NextAction.SEND, PaymentRead.NONE, 0, order -> ""))
                 .satisfies(AnswerWord.stoppedBy(StopReason.WRONG_ACCOUNT));
-        assertThat(other.begin(lookUp, NextAction.RECONCILE, order -> ""))
+        assertThat(other.begin(lookUp, NextAction.RECONCILE, PaymentRead.NONE, 0, order -> ""))
                 .satisfies(AnswerWord.stoppedBy(StopReason.WRONG_ACCOUNT));
     }
 
@@ -161,7 +161,7 @@ class FencedCallsTest {
     @Test
     void resend_is_the_first_request_to_the_byte() {
         Fence again = resending(new Unknown("timeout"));
-        Begun begun = (Begun) store.calls.begin(again, NextAction.SEND, order -> "rendered anew");
+        Begun begun = (Begun) store.calls.begin(again, NextAction.SEND, PaymentRead.NONE, 0, order -> "rendered anew");
         assertThat(begun.order().sentRequest()).startsWith("request of ");
     }
 
@@ -206,7 +206,7 @@ class FencedCallsTest {
         Fence fence = store.held();
         store.rows.goesBy(fence.jobId(), before + " SECOND");
 
-        BeginAnswer answer = calls.begin(fence, NextAction.SEND, order -> "request");
+        BeginAnswer answer = calls.begin(fence, NextAction.SEND, PaymentRead.NONE, 0, order -> "request");
         if (answer instanceof BeginAnswer.ReadFirst) {
             store.rows.goesBy(fence.jobId(), during + " SECOND");
             Money plenty =
@@ -227,7 +227,7 @@ class FencedCallsTest {
         FencedCalls calls =
                 new FencedCalls(store.transactions, any -> slow, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
 
-        assertThat(calls.begin(store.held(), NextAction.SEND, order -> "request"))
+        assertThat(calls.begin(store.held(), NextAction.SEND, PaymentRead.NONE, 0, order -> "request"))
                 .satisfies(AnswerWord.stoppedBy(StopReason.STALLED));
     }
 
@@ -237,7 +237,7 @@ class FencedCallsTest {
                 store.transactions, StoreFixture::contract, StoreFixture::account, CallLimits.BEGIN_WITHIN);
         Fence fence = store.held();
         store.rows.goesBy(fence.jobId(), "6 SECOND");
-        assertThat(prompt.begin(fence, NextAction.SEND, order -> "request"))
+        assertThat(prompt.begin(fence, NextAction.SEND, PaymentRead.NONE, 0, order -> "request"))
                 .satisfies(AnswerWord.stoppedBy(StopReason.STALLED));
         RefundStatus refund = store.writes.write(fence).refund();
         assertThat(refund.nextAction()).isEqualTo(NextAction.SEND);

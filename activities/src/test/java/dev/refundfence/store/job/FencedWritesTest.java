@@ -8,6 +8,7 @@ import static dev.refundfence.refund.WriteAnswer.Result.APPLIED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.ProviderOutcome.Mismatch;
@@ -238,7 +239,7 @@ class FencedWritesTest {
     @Test
     void copy_that_was_refused_is_not_believed_over_one_that_began() {
         Fence fence = store.held();
-        assertThat(store.calls.begin(fence, SEND, order -> null)).isInstanceOf(Refused.class);
+        assertThat(store.calls.begin(fence, SEND, PaymentRead.NONE, 0, order -> null)).isInstanceOf(Refused.class);
         store.begin(fence, SEND);
         RefundStatus refund = store.writes.write(fence).refund();
         assertThat(refund.state()).isEqualTo(RefundState.READY);

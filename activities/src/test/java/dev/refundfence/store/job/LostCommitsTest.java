@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.ProviderKey;
+import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.NotFound;
@@ -179,7 +180,7 @@ class LostCommitsTest {
                 new FencedCalls(store.transactions, any -> listing, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
         store.rows.isDue(job);
 
-        assertThat(calls.begin(store.claimed(job), SEND, order -> "request")).isInstanceOf(BeginAnswer.ReadFirst.class);
+        assertThat(calls.begin(store.claimed(job), SEND, PaymentRead.NONE, 0, order -> "request")).isInstanceOf(BeginAnswer.ReadFirst.class);
     }
 
     @Test
@@ -467,7 +468,7 @@ class LostCommitsTest {
         var calls = new FencedCalls(store.transactions, any -> blind, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
         Fence fence = store.claimed(story.equals("accepted before") ? older : store.accepted());
 
-        BeginAnswer answer = calls.begin(fence, NextAction.SEND, order -> "request");
+        BeginAnswer answer = calls.begin(fence, NextAction.SEND, PaymentRead.NONE, 0, order -> "request");
 
         assertThat(answer instanceof Refused refused ? refused.reason() : null).isEqualTo(reason);
     }

@@ -6,6 +6,7 @@ import dev.refundfence.model.ClaimKind;
 import dev.refundfence.model.Event;
 import dev.refundfence.model.Operation;
 import dev.refundfence.model.WriteDecision;
+import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.Reply;
@@ -59,7 +60,7 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
     }
 
     private String claim(Operation.Claim claim) {
-        ClaimAnswer answer = session.claims.claim(refund.key, refund.claim(claim.claim()));
+        ClaimAnswer answer = session.claims.claim(refund.key, refund.claim(claim.claim()), null);
         return answer.fence() == null
                 ? answer.result().word()
                 : answer.refund().nextAction().word() + " " + answer.fence().attempt();
@@ -67,7 +68,7 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
 
     private String begin(Operation.Holder holder) {
         BeginAnswer answer =
-                session.calls.begin(fence(holder), kind(holder), order -> "request of " + order.providerKey());
+                session.calls.begin(fence(holder), kind(holder), PaymentRead.NONE, 0, order -> "request of " + order.providerKey());
         return AnswerWord.of(answer);
     }
 

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Declined;
@@ -307,7 +308,7 @@ class TopUpTest {
     }
 
     private BeginAnswer begin(Fence fence, NextAction kind) {
-        return calls.begin(fence, kind, order -> "request of " + order.providerKey());
+        return calls.begin(fence, kind, PaymentRead.NONE, 0, order -> "request of " + order.providerKey());
     }
 
     private void topUp() {

@@ -4,6 +4,7 @@ import static dev.refundfence.store.StoreFixture.LEDGER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
@@ -150,7 +151,7 @@ class WebhookGapTest {
         Fence fence = store.claimed(job);
         BeginAnswer answer = new FencedCalls(
                         transactions, any -> contract, StoreFixture::account, StoreFixture.BEGIN_WITHIN)
-                .begin(fence, NextAction.SEND, order -> "request");
+                .begin(fence, NextAction.SEND, PaymentRead.NONE, 0, order -> "request");
         if (answer instanceof BeginAnswer.Refused refused) {
             new FencedWrites(transactions, "worker", any -> contract).write(fence);
             return refused.reason().word();

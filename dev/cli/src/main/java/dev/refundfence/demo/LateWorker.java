@@ -9,6 +9,7 @@ import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Scope;
 import dev.refundfence.demo.ShopFiles.PaidOrder;
+import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.ledger.LedgerProvider;
@@ -79,9 +80,9 @@ record LateWorker(Stack stack, LedgerShop ledger, OurRecords records, PrintStrea
         var intake = new RefundIntake(database, any -> provider.contract(), noLimits, Map.of(), null, request -> {});
         intake.accept(new RefundRequest(key, NAME, AMOUNT, RefundRequest.Extras.NONE));
         var claims = new Claims(database, new Claims.Holder("A", any -> LEASE), any -> provider.account());
-        ClaimAnswer claim = claims.claim(key, UUID.randomUUID());
+        ClaimAnswer claim = claims.claim(key, UUID.randomUUID(), null);
         Fence fence = Objects.requireNonNull(claim.fence());
-        BeginAnswer answer = calls.begin(fence, NextAction.SEND, provider::render);
+        BeginAnswer answer = calls.begin(fence, NextAction.SEND, PaymentRead.NONE, 0, provider::render);
         if (!(answer instanceof BeginAnswer.Begun begun)) {
             throw new IllegalStateException("worker A may not send: " + answer);
         }
