@@ -91,7 +91,8 @@ public record RefundFacts(
 
     /** When the latest send began or may have begun that has got no answer; empty if there is none. */
     public Optional<Instant> lastUnansweredSendAt() {
-        return latestOrLost(openSends().stream().filter(send -> send.outcome() == null || Call.UNKNOWN.equals(send.outcome())));
+        return latestOrLost(
+                openSends().stream().filter(send -> send.outcome() == null || Call.UNKNOWN.equals(send.outcome())));
     }
 
     private Optional<Instant> latestOrLost(Stream<Call> sends) {
@@ -138,15 +139,17 @@ public record RefundFacts(
 
     /** Whether the current claim is a look-up that began after {@code time} and reported a failure. */
     public boolean isFailureReportedAfter(Instant time) {
-        return !calls.isEmpty() && calls.getLast().isLookUp(Call.FAILED) && calls.getLast().begun().isAfter(time);
+        return !calls.isEmpty()
+                && calls.getLast().isLookUp(Call.FAILED)
+                && calls.getLast().begun().isAfter(time);
     }
 
     /** When the look-ups began that started after {@code time} and found nothing, oldest first. */
     List<Instant> notFoundAfter(Instant time) {
         return calls.stream()
                 .filter(call -> call.isLookUp(Call.NOT_FOUND))
-.map(Call::begun)
-.filter(time::isBefore)
+                .map(Call::begun)
+                .filter(time::isBefore)
                 .sorted()
                 .toList();
     }
@@ -173,8 +176,7 @@ public record RefundFacts(
 
     /** Whether a success may be the provider's stored reply to an earlier send, and so older than the refund's failure. */
     public boolean maySuccessBeReplayed() {
-        return undeclinedSends().size() > 1
-                && !calls.getLast().isLookUp(Call.SUCCEEDED);
+        return undeclinedSends().size() > 1 && !calls.getLast().isLookUp(Call.SUCCEEDED);
     }
 
     /** Whether a send at {@code now} could be a second refund, because the key may have expired when it arrives. */
@@ -195,7 +197,7 @@ public record RefundFacts(
      */
     public Optional<Instant> underWaySince() {
         return undeclinedSends().stream()
-.filter(send -> hasDeclinedSend())
+                .filter(send -> hasDeclinedSend())
                 .findFirst()
                 .map(Call::begun)
                 .or(() -> Optional.ofNullable(firstSentAt))

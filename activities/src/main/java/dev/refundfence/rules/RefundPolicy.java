@@ -227,11 +227,9 @@ public final class RefundPolicy {
             case LOOK_UP -> onUnknown(new Unknown(notSent.why()));
             case RETRY, WAIT -> retry(notSent, why);
             case REVIEW -> new Review(consequence.review(), why);
-            case REVIEW_UNLESS_IN_DOUBT ->
-                mayHavePaid ? retry(notSent, why) : new Review(consequence.review(), why);
+            case REVIEW_UNLESS_IN_DOUBT -> mayHavePaid ? retry(notSent, why) : new Review(consequence.review(), why);
             case FAIL ->
-                mayHavePaid ? retry(notSent, why)
-                        : new Fail(notSent.reason().word());
+                mayHavePaid ? retry(notSent, why) : new Fail(notSent.reason().word());
         };
     }
 
@@ -274,7 +272,9 @@ public final class RefundPolicy {
     // This call was not made, but an earlier send may have been executed.
     private Decision giveUp(Wait wait, Why why) {
         return new Review(
-facts.undeclinedSends().isEmpty() ? SendRules.consequence(wait.cause()).review() : ReviewReason.OUTCOME_UNKNOWN,
+                facts.undeclinedSends().isEmpty()
+                        ? SendRules.consequence(wait.cause()).review()
+                        : ReviewReason.OUTCOME_UNKNOWN,
                 why);
     }
 
@@ -363,12 +363,10 @@ facts.undeclinedSends().isEmpty() ? SendRules.consequence(wait.cause()).review()
 
     /** The time until a look-up can rule out that an unanswered send arrives late; null if one has, or none is needed or possible. */
     private @Nullable Duration untilLastLookUp() {
-        boolean isNeeded = facts.doubt() == null
-                && contract.lookup().findsWithoutId()
-                && facts.lacksLookUp(this::arrivesBy);
+        boolean isNeeded =
+                facts.doubt() == null && contract.lookup().findsWithoutId() && facts.lacksLookUp(this::arrivesBy);
         return isNeeded
-                ? Duration.between(
-                        now, arrivesBy(facts.lastUnansweredSendAt().orElseThrow()))
+                ? Duration.between(now, arrivesBy(facts.lastUnansweredSendAt().orElseThrow()))
                 : null;
     }
 
@@ -420,7 +418,10 @@ facts.undeclinedSends().isEmpty() ? SendRules.consequence(wait.cause()).review()
      * arrived later and paid (docs/reference/fencing-guards.md, failed-looks-again).
      */
     private boolean isFailureFinal() {
-        return facts.lastSendBegunAt().map(this::arrivesBy).filter(facts::isFailureReportedAfter).isPresent();
+        return facts.lastSendBegunAt()
+                .map(this::arrivesBy)
+                .filter(facts::isFailureReportedAfter)
+                .isPresent();
     }
 
     /** Negative once no send is in flight. At exactly zero the request may still execute. */

@@ -57,7 +57,14 @@ public final class ClaimFacts {
                 List.of(),
                 new PaymentBooks.Summed(0, bookedMinor),
                 PaymentBooks.Read.NOT_NEEDED);
-        var history = new RefundFacts(NextAction.SEND, null, List.of(), null, new DatabaseTrust(DatabaseTrust.Check.PASSED, false, null, null, null), null, null);
+        var history = new RefundFacts(
+                NextAction.SEND,
+                null,
+                List.of(),
+                null,
+                new DatabaseTrust(DatabaseTrust.Check.PASSED, false, null, null, null),
+                null,
+                null);
         return SendRules.stop(new SendFacts(
                 now,
                 Contracts.BY_DIFFERENCE,

@@ -236,7 +236,8 @@ class Product {
         FencedCalls calls = new FencedCalls(transactions, any -> contract, any -> account(), BEGIN_WITHIN);
         call = new ProviderCall(calls, providers, new ProviderControls(transactions), inbox, () -> 0);
         writes = new FencedWrites(transactions, "worker", any -> contract);
-        outside = new OutflowCalls(new OutflowLookUps(transactions, lease), inbox, providers, new ProviderControls(transactions));
+        outside = new OutflowCalls(
+                new OutflowLookUps(transactions, lease), inbox, providers, new ProviderControls(transactions));
         holds = new Holds(transactions);
         watch = new DatabaseWatch(new Transactions(database), new InMemoryRegistry(), WATCH);
     }

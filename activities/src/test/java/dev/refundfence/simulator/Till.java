@@ -80,7 +80,8 @@ final class Till {
         var calls = new FencedCalls(transactions, any -> line.contract(), any -> line.account(), Duration.ofSeconds(5));
         call = new ProviderCall(calls, providers, new ProviderControls(transactions), inbox, () -> 0);
         writes = new FencedWrites(transactions, "worker", any -> line.contract());
-        outflows = new OutflowCalls(new OutflowLookUps(transactions, lease), inbox, providers, new ProviderControls(transactions));
+        outflows = new OutflowCalls(
+                new OutflowLookUps(transactions, lease), inbox, providers, new ProviderControls(transactions));
         resolutions = new Resolutions(
                 transactions,
                 any -> line.contract(),

@@ -105,7 +105,11 @@ public class ProcessingConfiguration {
 
     @Bean
     OutflowCalls outflowCalls(
-            Transactions transactions, EvidenceInbox inbox, Providers providers, ProviderControls controls, RefundsProperties properties) {
+            Transactions transactions,
+            EvidenceInbox inbox,
+            Providers providers,
+            ProviderControls controls,
+            RefundsProperties properties) {
         return new OutflowCalls(new OutflowLookUps(transactions, properties.lease()), inbox, providers, controls);
     }
 

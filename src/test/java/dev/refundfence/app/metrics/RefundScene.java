@@ -120,7 +120,8 @@ public final class RefundScene {
         var outflows = new OutflowCalls(
                 new OutflowLookUps(transactions, Duration.ofSeconds(30)),
                 new EvidenceInbox(transactions),
-                new Providers(Map.of()), new ProviderControls(transactions));
+                new Providers(Map.of()),
+                new ProviderControls(transactions));
         return new Dispatcher(admissions, balances, outflows, client);
     }
 

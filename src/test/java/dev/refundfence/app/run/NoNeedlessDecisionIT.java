@@ -81,7 +81,9 @@ class NoNeedlessDecisionIT {
         var key = new RefundKey(new Scope(Purchase.SCOPE), new OperationKey(purchase.key("unsent")));
         intake.accept(new RefundRequest(
                 key, purchase.id(), new Money(3_000, purchase.currency()), RefundRequest.Extras.NONE));
-        return claims.claim(key, UUID.randomUUID(), null).fence() == null ? claimedByAStalledWorker(provider) : purchase;
+        return claims.claim(key, UUID.randomUUID(), null).fence() == null
+                ? claimedByAStalledWorker(provider)
+                : purchase;
     }
 
     private static void refundInDashboard(Purchase purchase) throws InterruptedException {

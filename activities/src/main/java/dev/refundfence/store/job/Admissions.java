@@ -142,7 +142,12 @@ public final class Admissions {
 
     /** A provider's row of {@code provider_rate_limits}, with its controls. {@code perSecond} is null unless an operator has set it. */
     private record Limit(
-            String provider, Instant now, Instant paidUntil, @Nullable Double perSecond, boolean paused, boolean lockedOut) {}
+            String provider,
+            Instant now,
+            Instant paidUntil,
+            @Nullable Double perSecond,
+            boolean paused,
+            boolean lockedOut) {}
 
     /** Admissions that no claim has used yet. */
     private record Unclaimed(int count, int permits) {
@@ -420,7 +425,7 @@ public final class Admissions {
                         };
                         return new Refund(
                                 job.getId(),
-Jobs.request(job),
+                                Jobs.request(job),
                                 new Permits(name, permits),
                                 job.getAttempt(),
                                 queue.lane() == Lane.ADMITTED);

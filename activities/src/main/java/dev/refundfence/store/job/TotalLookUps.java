@@ -38,9 +38,8 @@ final class TotalLookUps {
     static CallResult judge(LockedRefund refund, long capturedMinor, RefundedTotal total, ProviderContract contract) {
         RefundJobsRecord row = refund.row;
         PaymentBooks books = refund.payment.allBooks();
-        RefundFacts.Call send = refund.facts().undeclinedSends().stream()
-                .findFirst()
-                .orElse(null);
+        RefundFacts.Call send =
+                refund.facts().undeclinedSends().stream().findFirst().orElse(null);
         RefundAttemptsRecord stored = send == null
                 ? null
                 : refund.sql.fetchSingle(
@@ -91,8 +90,7 @@ final class TotalLookUps {
 
     private static DifferenceRules.Send send(
             LockedRefund refund, RefundAttemptsRecord call, ProviderContract contract, String localId) {
-        Instant shownBy = Objects.requireNonNull(call.getCalledAt())
-                .plus(contract.sendShowsWithin());
+        Instant shownBy = Objects.requireNonNull(call.getCalledAt()).plus(contract.sendShowsWithin());
         return new DifferenceRules.Send(
                 Objects.requireNonNull(call.getRefundedMinor(), "a send begins only with its baseline"),
                 refund.row.getAmountMinor(),

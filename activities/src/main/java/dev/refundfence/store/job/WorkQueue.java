@@ -33,12 +33,20 @@ public record WorkQueue(String provider, String account, Lane lane, String scope
 
     /** All queues that are not empty. */
     public static List<WorkQueue> readAll(DSLContext sql) {
-        return sql.resultQuery(HEADS)
-                .coerce(REFUND_JOBS.PROVIDER, REFUND_JOBS.PROVIDER_ACCOUNT, REFUND_JOBS.LANE, REFUND_JOBS.SCOPE, REFUND_JOBS.DUE_AT)
-                .fetch().stream()
-.filter(row -> row.value5() != null)
-.map(row -> new WorkQueue(
-                        row.value1(), row.value2(), Worded.parse(Lane.class, row.value3()), row.value4(), row.value5())).toList();
+        return sql
+                .resultQuery(HEADS)
+                .coerce(
+                        REFUND_JOBS.PROVIDER,
+                        REFUND_JOBS.PROVIDER_ACCOUNT,
+                        REFUND_JOBS.LANE,
+                        REFUND_JOBS.SCOPE,
+                        REFUND_JOBS.DUE_AT)
+                .fetch()
+                .stream()
+                .filter(row -> row.value5() != null)
+                .map(row -> new WorkQueue(
+                        row.value1(), row.value2(), Worded.parse(Lane.class, row.value3()), row.value4(), row.value5()))
+                .toList();
     }
 
     /** Its rows of {@code refund_jobs}: one range of {@code ix_refund_jobs_queue}. */

@@ -211,8 +211,7 @@ public final class PaymentReads {
         Instant since = contract.goesByDifference() ? lastUnpaidSendOrTransfer(payment) : null;
         return since == null || now.isAfter(since.plus(limits.pendingFor()))
                 ? null
-                : Collections.max(List.of(
-                        contract.sendShowsWithin(), Duration.between(since, now)));
+                : Collections.max(List.of(contract.sendShowsWithin(), Duration.between(since, now)));
     }
 
     /** When a refund whose send may have been executed last ended unpaid, or a transfer was last confirmed; null if never. */

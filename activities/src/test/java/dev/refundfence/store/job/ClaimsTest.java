@@ -218,7 +218,8 @@ class ClaimsTest {
     @Test
     void refund_of_another_database_is_not_found() {
         RefundKey unknown = StoreFixture.request("pay-nowhere", 1).key();
-        assertThat(store.claims.claim(unknown, UUID.randomUUID(), null).result()).isEqualTo(NOT_FOUND);
+        assertThat(store.claims.claim(unknown, UUID.randomUUID(), null).result())
+                .isEqualTo(NOT_FOUND);
     }
 
     private static void assertPaused(ClaimAnswer answer, String why) {

@@ -239,7 +239,8 @@ class FencedWritesTest {
     @Test
     void copy_that_was_refused_is_not_believed_over_one_that_began() {
         Fence fence = store.held();
-        assertThat(store.calls.begin(fence, SEND, PaymentRead.NONE, 0, order -> null)).isInstanceOf(Refused.class);
+        assertThat(store.calls.begin(fence, SEND, PaymentRead.NONE, 0, order -> null))
+                .isInstanceOf(Refused.class);
         store.begin(fence, SEND);
         RefundStatus refund = store.writes.write(fence).refund();
         assertThat(refund.state()).isEqualTo(RefundState.READY);

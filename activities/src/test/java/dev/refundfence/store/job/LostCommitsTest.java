@@ -180,7 +180,8 @@ class LostCommitsTest {
                 new FencedCalls(store.transactions, any -> listing, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
         store.rows.isDue(job);
 
-        assertThat(calls.begin(store.claimed(job), SEND, PaymentRead.NONE, 0, order -> "request")).isInstanceOf(BeginAnswer.ReadFirst.class);
+        assertThat(calls.begin(store.claimed(job), SEND, PaymentRead.NONE, 0, order -> "request"))
+                .isInstanceOf(BeginAnswer.ReadFirst.class);
     }
 
     @Test

@@ -67,8 +67,8 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
     }
 
     private String begin(Operation.Holder holder) {
-        BeginAnswer answer =
-                session.calls.begin(fence(holder), kind(holder), PaymentRead.NONE, 0, order -> "request of " + order.providerKey());
+        BeginAnswer answer = session.calls.begin(
+                fence(holder), kind(holder), PaymentRead.NONE, 0, order -> "request of " + order.providerKey());
         return AnswerWord.of(answer);
     }
 

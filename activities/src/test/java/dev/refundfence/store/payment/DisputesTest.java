@@ -180,7 +180,8 @@ class DisputesTest {
         var claims =
                 new Claims(session, new Claims.Holder("worker-1", any -> Duration.ofMinutes(1)), StoreFixture::account);
         long before = selects(session);
-        assertThat(claims.claim(request.key(), UUID.randomUUID(), null).result()).isEqualTo(ClaimAnswer.Result.CLAIMED);
+        assertThat(claims.claim(request.key(), UUID.randomUUID(), null).result())
+                .isEqualTo(ClaimAnswer.Result.CLAIMED);
         return selects(session) - before;
     }
 
