@@ -48,7 +48,7 @@ public final class OutflowCalls {
     public Duration readPayment(String provider, String scope, String paymentId) {
         ProviderContract contract = providers.get(provider).contract();
         PaymentReads reads = lookUps.reads();
-        PaymentReads.Claim claim = reads.claim(scope, paymentId, contract);
+        PaymentReads.Claim claim = reads.claim(scope, paymentId, contract).orElse(null);
         if (claim == null) {
             return Duration.ZERO;
         }
@@ -74,8 +74,8 @@ public final class OutflowCalls {
         Payment payment = claim.payment();
         if (outflow.kind() != Outflow.Kind.REFUND || (contract.goesByDifference() && payment != null)) {
             return payment != null && showsOutflow(contract, outflow)
-                    ? read(claim, payment, contract)
-                    : unshown(claim, NO_WAY, contract);
+                    ? read(claim, payment)
+                    : unshown(claim, NO_WAY);
         }
         ProviderResult result = find(gateway, claim);
         if (payment != null) {
@@ -96,13 +96,13 @@ public final class OutflowCalls {
             boolean ofAnother = payment != null
                     && !named.isEmpty()
                     && !named.contains(payment.at().providerPaymentId());
-            lookUps.writeNoRefund(claim, ofAnother, contract);
+            lookUps.writeNoRefund(claim, ofAnother);
             return Duration.ZERO;
         }
         if (shown.isEmpty()) {
-            return unshown(claim, result.outcome(), contract);
+            return unshown(claim, result.outcome());
         }
-        lookUps.writeShown(claim, shown.get(), contract);
+        lookUps.writeShown(claim, shown.get());
         return Duration.ZERO;
     }
 
@@ -118,12 +118,12 @@ public final class OutflowCalls {
         };
     }
 
-    private Duration read(Claim claim, Payment payment, ProviderContract contract) {
+    private Duration read(Claim claim, Payment payment) {
         PaymentResult result = read(payment);
         if (result.read() instanceof PaymentRead.NoAnswer missing) {
-            return unshown(claim, missing.notSent(), contract);
+            return unshown(claim, missing.notSent());
         }
-        lookUps.writeRead(claim, (PaymentRead.Shown) result.read(), result.refunds(), result.disputes(), contract);
+        lookUps.writeRead(claim, result);
         return Duration.ZERO;
     }
 
@@ -131,8 +131,8 @@ public final class OutflowCalls {
         return reader.read(payment.query(0, null, null));
     }
 
-    private Duration unshown(Claim claim, ProviderOutcome outcome, ProviderContract contract) {
-        lookUps.writeUnshown(claim, outcome, contract);
+    private Duration unshown(Claim claim, ProviderOutcome outcome) {
+        lookUps.writeUnshown(claim, outcome);
         return restAfter(outcome);
     }
 

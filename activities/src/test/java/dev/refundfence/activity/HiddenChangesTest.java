@@ -67,7 +67,7 @@ class HiddenChangesTest extends ReadablePayment {
         refund.status = Status.PENDING;
 
         books.lookUps.writeShown(
-                slow.getFirst(), provider.event(refund, DashboardProvider.Form.FULL), provider.contract());
+                slow.getFirst(), provider.event(refund, DashboardProvider.Form.FULL));
         books.lookUp();
 
         assertThat(books.cases()).containsExactly("not_paid_after_all");

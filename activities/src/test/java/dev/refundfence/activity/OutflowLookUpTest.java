@@ -205,7 +205,7 @@ class OutflowLookUpTest {
 
         refund.status = Status.FAILED;
         books.lookUp();
-        books.lookUps.writeShown(old, success, provider.contract());
+        books.lookUps.writeShown(old, success);
 
         assertThat(books.entries()).containsExactly("reversed 0");
     }
@@ -218,7 +218,7 @@ class OutflowLookUpTest {
         refund.status = Status.FAILED;
         books.tell(provider.event(refund, Form.THIN));
 
-        books.lookUps.writeShown(slow, success, provider.contract());
+        books.lookUps.writeShown(slow, success);
         books.lookUpDue();
 
         assertThat(books.entries()).containsExactly("reversed 0");
@@ -232,7 +232,7 @@ class OutflowLookUpTest {
         scripted = DashboardProvider.silence();
         books.lookUp();
 
-        books.lookUps.writeUnshown(lost, new ProviderOutcome.NotFound("by its id"), provider.contract());
+        books.lookUps.writeUnshown(lost, new ProviderOutcome.NotFound("by its id"));
 
         assertThat(books.entries()).containsExactly("reported 3000");
     }

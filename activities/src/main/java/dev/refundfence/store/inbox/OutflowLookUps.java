@@ -9,6 +9,7 @@ import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderGateway.PaymentResult;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.ReportedRefund;
@@ -80,8 +81,7 @@ public final class OutflowLookUps {
     public record Claim(
             Outflow outflow,
             long attempt,
-            Origin origin,
-            @Nullable Payment payment,
+            Origin origin, ProviderContract contract, @Nullable Payment payment,
             @Nullable CallOrder order) {}
 
     /** Claims a look-up that the dispatcher has admitted. Empty if it is no longer due, or if an open refund's own claims poll it. */
@@ -110,7 +110,7 @@ public final class OutflowLookUps {
             CallOrder order = job == null || owner == null ? null : Jobs.order(job, owner.row.getProviderPaymentId());
             var origin = Origin.ofLookUp(row.getProvider(), row.getProviderAccount(), contract, Origin.Grade.CURRENT);
             return TransactionResult.commit(
-                    Optional.of(new Claim(locked.outflow(), row.getAttempt(), origin, payment, order)));
+                    Optional.of(new Claim(locked.outflow(), row.getAttempt(), origin, contract, payment, order)));
         });
     }
 
@@ -119,7 +119,8 @@ public final class OutflowLookUps {
      *
      * @param shown must have a {@link ProviderEvent#refund}
      */
-    public void writeShown(Claim claim, ProviderEvent shown, ProviderContract contract) {
+    public void writeShown(Claim claim, ProviderEvent shown) {
+ProviderContract contract = claim.contract();
         ReportedRefund told = Objects.requireNonNull(shown.refund());
         transactions.write(sql -> {
             LockedRefund refund = EvidenceInbox.lockRefund(sql, claim.origin(), shown.about());
@@ -139,11 +140,8 @@ public final class OutflowLookUps {
             Outflow before = outflow.outflow();
             outflow.learn(told, origin, refund == null ? null : refund.row);
             if (newest) {
-                conclude(
-                        outflow,
-                        before.status().shown(told.status(), contract.isFailureFinal(), contract, outflow.now()),
-                        null,
-                        contract);
+OutflowStatus status = before.status().shown(told.status(), contract.isFailureFinal(), contract, outflow.now());
+conclude(outflow, status, null, contract);
             }
             ProviderOutcome outcome =
                     refund == null ? told.outcome() : shown.meaning().apply(refund.order());
@@ -205,15 +203,12 @@ public final class OutflowLookUps {
                         .isPresent();
     }
 
-    /** Ends the look-up of an outflow that only a read of its payment can show. {@code refunds} and {@code disputes}: what that read lists. */
-    public void writeRead(
-            Claim claim,
-            PaymentRead.Shown shown,
-            List<ProviderEvent> refunds,
-            List<Dispute> disputes,
-            ProviderContract contract) {
+    /** Ends the look-up of an outflow that only a read of its payment can show. {@code read} must have shown the payment. */
+    public void writeRead(Claim claim, PaymentResult read) {
+var shown = (PaymentRead.Shown) read.read();
+ProviderContract contract = claim.contract();
         Outflow outflow = claim.outflow();
-        write(claim, null, contract, locked -> {
+        write(claim, null, locked -> {
             LockedPayment payment = Objects.requireNonNull(locked.payment());
             if (outflow.kind() == Outflow.Kind.REFUND) {
                 return afterTotal(locked, Objects.requireNonNull(shown.total()), payment.books(), contract);
@@ -222,8 +217,8 @@ public final class OutflowLookUps {
             Optional<Status> found = outflow.kind() == Outflow.Kind.UNEXPLAINED
                     ? Optional.of(Status.FAILED)
                             .filter(reversed -> shown.refunds() == PaymentRead.Refunds.EXPLAINED
-                                    && namesItsMoney(refunds, disputes, outflow, payment.row.getProviderPaymentId()))
-                    : disputes.stream()
+                                    && namesItsMoney(read, outflow, payment.row.getProviderPaymentId()))
+                    : read.disputes().stream()
                             .filter(dispute -> dispute.id().equals(outflow.reference()))
                             .map(dispute -> dispute.status().ofMoney())
                             .findFirst();
@@ -235,17 +230,17 @@ public final class OutflowLookUps {
 
     /** For example, a send is refused as "already refunded". A read that lists no refund and no dispute does not explain that. */
     private static boolean namesItsMoney(
-            List<ProviderEvent> refunds, List<Dispute> disputes, Outflow unexplained, String providerPaymentId) {
+            PaymentResult read, Outflow unexplained, String providerPaymentId) {
         if (unexplained.source() != Outflow.Source.BANK) {
             return unexplained.amount() != null
-                    || refunds.stream()
+                    || read.refunds().stream()
                             .anyMatch(listed ->
                                     listed.refund() == null || listed.refund().status() != Status.FAILED)
-                    || !disputes.isEmpty();
+                    || !read.disputes().isEmpty();
         }
         Predicate<String> awaits =
                 id -> unexplained.reference().equals(Outflow.unexplainedReference(providerPaymentId, id));
-        return disputes.stream()
+        return read.disputes().stream()
                 .anyMatch(dispute -> awaits.test(dispute.id())
                         || (awaits.test(PaymentHint.ANY_DISPUTE) && dispute.status() != Dispute.Status.WON));
     }
@@ -270,13 +265,14 @@ public final class OutflowLookUps {
     }
 
     /** Ends a look-up that has shown an entry which is probably no refund. */
-    public void writeNoRefund(Claim claim, boolean ofAnotherPayment, ProviderContract contract) {
-        write(claim, null, contract, locked -> locked.outflow().status().noRefund(ofAnotherPayment, locked.now()));
+    public void writeNoRefund(Claim claim, boolean ofAnotherPayment) {
+        write(claim, null, locked -> locked.outflow().status().noRefund(ofAnotherPayment, locked.now()));
     }
 
     /** Ends a look-up that has not shown the outflow. Only {@code NotFound} counts as a denial. */
-    public void writeUnshown(Claim claim, ProviderOutcome outcome, ProviderContract contract) {
-        write(claim, outcome, contract, locked -> {
+    public void writeUnshown(Claim claim, ProviderOutcome outcome) {
+ProviderContract contract = claim.contract();
+        write(claim, outcome, locked -> {
             Outflow outflow = locked.outflow();
             // A look-up by our key may have found another refund.
             if (outcome instanceof ProviderOutcome.Failed failed
@@ -291,16 +287,14 @@ public final class OutflowLookUps {
 
     private void write(
             Claim claim,
-            @Nullable ProviderOutcome unshown,
-            ProviderContract contract,
-            Function<LockedOutflow, OutflowStatus> result) {
+            @Nullable ProviderOutcome unshown, Function<LockedOutflow, OutflowStatus> result) {
         transactions.write(sql -> {
             LockedOutflow outflow = LockedOutflow.lock(sql, claim.outflow().id());
             if (outflow.row().getAttempt() != claim.attempt()) {
                 return false;
             }
             boolean wasOverdue = outflow.row().getOverdue();
-            conclude(outflow, result.apply(outflow), unshown, contract);
+            conclude(outflow, result.apply(outflow), unshown, claim.contract());
             if (outflow.row().getScope() == null
                     && outflow.outflow().kind() != Outflow.Kind.UNEXPLAINED
                     && outflow.row().getOverdue()

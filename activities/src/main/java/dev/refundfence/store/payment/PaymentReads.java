@@ -131,28 +131,25 @@ public final class PaymentReads {
     /** A read that is under way. {@code version} and {@code leaseUntil} are the payment's read version and due time as the claim left them. */
     public record Claim(Payment payment, long version, Instant leaseUntil) {}
 
-    /** Claims a read that the dispatcher has admitted. Null if it is no longer due, or cannot be made: a request is then a case at once. */
-    public @Nullable Claim claim(String scope, String paymentId, ProviderContract contract) {
-        return transactions
-                .write(sql -> claim(LockedPayment.lockExisting(sql, scope, paymentId), contract))
-                .orElse(null);
-    }
-
-    private Optional<Claim> claim(LockedPayment payment, ProviderContract contract) {
+    /** Claims a read that the dispatcher has admitted. Empty if it is no longer due, or cannot be made: a request is then a case at once. */
+    public Optional<Claim> claim(String scope, String paymentId, ProviderContract contract) {
+return transactions.write(sql -> {
+LockedPayment payment = LockedPayment.lockExisting(sql, scope, paymentId);
         PaymentsRecord row = payment.row;
-        Instant now = DatabaseClock.read(payment.sql);
+        Instant now = DatabaseClock.read(sql);
         if (row.getReadDueAt() == null || row.getReadDueAt().isAfter(now)) {
             return Optional.empty();
         }
         // A list of refunds answers a request, but shows no dispute.
         if (!contract.terms().readsPayment()
-                && (!contract.showsOutflows() || needed(payment.sql, row) == PaymentBooks.Read.NOT_NEEDED)) {
+                && (!contract.showsOutflows() || needed(sql, row) == PaymentBooks.Read.NOT_NEEDED)) {
             row.setReadDueAt(null);
             markOverdue(payment);
             return Optional.empty();
         }
         row.setReadDueAt(now.plus(Collections.max(List.of(lease, contract.longestCall()))));
         return Optional.of(new Claim(Balances.payment(row), row.getReadVersion(), row.getReadDueAt()));
+});
     }
 
     /** Ends a read whose refunds and disputes are stored already, and schedules the next one if any is needed. */

@@ -149,11 +149,11 @@ final class OutflowScene {
             case OUTSIDE_HINT -> store(over, event(false, Status.SUCCEEDED), false);
             case OUTSIDE_FAILURE_HINT -> store(over, event(false, Status.FAILED), false);
             case SHOWN -> {
-                lookUps(over).writeShown(lookUp, event(false, Status.SUCCEEDED), CONTRACT);
+                lookUps(over).writeShown(lookUp, event(false, Status.SUCCEEDED));
                 yield "written";
             }
             case NOT_FOUND -> {
-                lookUps(over).writeUnshown(lookUp, new ProviderOutcome.NotFound("by id"), CONTRACT);
+                lookUps(over).writeUnshown(lookUp, new ProviderOutcome.NotFound("by id"));
                 yield "written";
             }
             case APPROVE ->
