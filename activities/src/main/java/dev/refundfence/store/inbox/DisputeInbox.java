@@ -75,18 +75,12 @@ public final class DisputeInbox {
                 }));
     }
 
-    /** What became of a provider's event. */
-    enum Stored {
-        /** It is news about a registered payment. */
-        APPLIED,
-        /** It is old, or its payment is not registered. */
-        KEPT,
-        /** No report of its dispute has named a payment yet. */
-        UNPLACED
-    }
 
-    /** An event that names no payment belongs to the payment that another event of its dispute names, whichever comes first. */
-    Stored storeEvent(String provider, String account, Dispute event) {
+    /**
+     * An event that names no payment belongs to the payment that another event of its dispute names, whichever comes first.
+     * Returns whether it is news about a registered payment.
+     */
+    boolean storeEvent(String provider, String account, Dispute event) {
         return transactions.write(sql -> {
             boolean namesPayment = !event.providerPaymentIds().isEmpty();
             List<String> ids = namesPayment
@@ -96,9 +90,7 @@ public final class DisputeInbox {
             // Even without a payment to lock, the report's row is now this transaction's first lock.
             LockedPayment.takeFirstLock(sql);
             if (!namesPayment) {
-                ids = DisputeReports.keep(sql, provider, account, event).stream()
-                        .distinct()
-                        .toList();
+                ids = DisputeReports.keep(sql, provider, account, event);
             }
             var placed = new Dispute(event.id(), ids, event.status(), event.amount(), event.reportedAt());
             boolean applied = store(sql, provider, account, placed);
@@ -106,11 +98,10 @@ public final class DisputeInbox {
                     namesPayment ? DisputeReports.kept(sql, provider, account, event) : List.<Dispute>of()) {
                 applied |= store(sql, provider, account, kept);
             }
-            if (!applied) {
-                return ids.isEmpty() ? Stored.UNPLACED : Stored.KEPT;
-            }
-            LockedPayment.lock(sql, provider, account, ids).forEach(Holds::update);
-            return Stored.APPLIED;
+            if (applied) {
+LockedPayment.lock(sql, provider, account, ids).forEach(Holds::update);
+}
+return applied;
         });
     }
 
@@ -144,12 +135,8 @@ public final class DisputeInbox {
     public void storeChargeback(String provider, String account, ReportedRefund chargeback) {
         // No failure is final, because a dispute that was won can still be lost.
         var origin = new Origin(provider, account, Outflow.Source.SETTLEMENT, Origin.Grade.HINT, false);
-        transactions.write(sql -> storeLine(sql, origin, chargeback));
-    }
-
-    /** Applies a settlement file's line about a dispute, in the caller's transaction. Returns whether our records have changed. */
-    private static boolean storeLine(DSLContext sql, Origin origin, ReportedRefund chargeback) {
-        LockedPayment.lock(sql, origin.provider(), origin.account(), chargeback.providerPaymentIds());
+        transactions.write(sql -> {
+LockedPayment.lock(sql, provider, account, chargeback.providerPaymentIds());
         LockedOutflow outflow =
                 LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.DISPUTE, chargeback.providerRefundId());
         boolean isReversal = chargeback.status() == ReportedRefund.Status.FAILED;
@@ -169,5 +156,6 @@ public final class DisputeInbox {
             }
         }
         return saved;
+});
     }
 }

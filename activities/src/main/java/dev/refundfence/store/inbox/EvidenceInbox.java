@@ -28,6 +28,7 @@ import dev.refundfence.store.evidence.Origin;
 import dev.refundfence.store.job.EvidenceRule;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.LockedRefund;
+import dev.refundfence.store.payment.DisputeReports;
 import dev.refundfence.store.payment.LockedPayment;
 import dev.refundfence.store.payment.Outflows;
 import dev.refundfence.store.payment.Payment;
@@ -233,9 +234,8 @@ public final class EvidenceInbox {
      * @return whether the report is new and about a registered payment
      */
     public boolean store(Origin origin, Dispute dispute) {
-        DisputeInbox.Stored stored =
-                new DisputeInbox(transactions).storeEvent(origin.provider(), origin.account(), dispute);
-        if (stored == DisputeInbox.Stored.UNPLACED) {
+boolean applied = new DisputeInbox(transactions).storeEvent(origin.provider(), origin.account(), dispute);
+if (dispute.providerPaymentIds().isEmpty() && transactions.read(sql -> DisputeReports.paymentIds(sql, origin.provider(), origin.account(), dispute.id()).isEmpty())) {
             // Listed among the orphans, so that people see it.
             String status = dispute.status().word();
             store(
@@ -245,7 +245,7 @@ public final class EvidenceInbox {
                             "{\"dispute_without_payment\":%s,\"status\":\"%s\"}"
                                     .formatted(Json.quoted(dispute.id()), status)));
         }
-        return stored == DisputeInbox.Stored.APPLIED;
+        return applied;
     }
 
     /** The same for a dispute that a read of its payment has just shown after {@code took}. It is newer than all reports from before that read. */

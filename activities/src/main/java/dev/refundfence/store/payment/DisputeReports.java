@@ -88,7 +88,7 @@ public final class DisputeReports {
         save(sql, nowhere, dispute, false, of(sql, nowhere, dispute.id()));
         List<String> known = paymentIds(sql, provider, account, dispute.id());
         return known.isEmpty()
-                ? awaited(sql, placed(provider, account, dispute.id())).getValues(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID)
+                ? List.copyOf(awaited(sql, placed(provider, account, dispute.id())).intoSet(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID))
                 : known;
     }
 
