@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes a resolution that its rules have allowed under the same locks.
  *
- * @param locked the refund that the resolution is about, or that its outflow pays; null if neither
+ * @param locked the refund that the resolution is about; null for a decision about the payment
  */
 record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, ProposedResolution proposed) {
 

@@ -1,6 +1,5 @@
 package dev.refundfence.store.review;
 
-import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
 import dev.refundfence.core.Scope;
@@ -24,7 +23,6 @@ import dev.refundfence.store.job.LockedRefund;
 import dev.refundfence.store.job.RefundHistory;
 import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.payment.LockedPayment;
-import dev.refundfence.store.payment.Outflows;
 import dev.refundfence.store.review.DecisionStep.ReadFirst;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.ResolutionAnswer.Applied;
@@ -111,8 +109,8 @@ public final class Resolutions {
         if (!staff.has(proposal.proposedBy(), Staff.Role.REVIEWER)) {
             return new Refused(Obstacle.ROLE_MISSING, "deciding needs the role reviewer");
         }
-        ResolutionAnswer answer = run((sql, read) -> {
-            Locked locked = lock(sql, proposal.subject(), proposal.details().outflow(), read);
+        ResolutionAnswer answer = run(null, (sql, read) -> {
+            Locked locked = lock(sql, proposal.subject(), read);
             if (locked == null) {
                 return refuse(new Refused(Obstacle.NOT_FOUND, "there is no such refund or payment"));
             }
@@ -255,7 +253,7 @@ public final class Resolutions {
             long id,
             BiFunction<DSLContext, ProposedResolution, ResolutionAnswer> aboutGap,
             BiFunction<Locked, ProposedResolution, TransactionResult<DecisionStep>> action) {
-        return run((sql, read) -> {
+        return run(null, (sql, read) -> {
             ProposedResolution found = ProposedResolution.find(sql, id);
             if (found == null) {
                 return refuse(new Refused(Obstacle.NOT_FOUND, "there is no resolution of this id"));
@@ -264,7 +262,7 @@ public final class Resolutions {
                 return TransactionResult.commit(aboutGap.apply(sql, found));
             }
             Locked locked = Objects.requireNonNull(
-                    lock(sql, found.subject(sql), found.details().outflow(), read));
+                    lock(sql, found.subject(sql), read));
             // Its status may have changed while we waited for the lock.
             return action.apply(locked, Objects.requireNonNull(ProposedResolution.find(sql, id)));
         });
@@ -325,17 +323,14 @@ public final class Resolutions {
         TransactionResult<DecisionStep> make(DSLContext sql, ReadRules.@Nullable Read read);
     }
 
-    private ResolutionAnswer run(Decision decision) {
-        return run(decision, null);
-    }
 
-    private ResolutionAnswer run(Decision decision, ReadRules.@Nullable Read read) {
+    private ResolutionAnswer run(ReadRules.@Nullable Read read, Decision decision) {
         try {
             DecisionStep step = transactions.run(sql -> decision.make(sql, read));
             return switch (step) {
                 case ResolutionAnswer answer -> answer;
                 case ReadFirst(PaymentQuery query, Instant at) ->
-                    run(decision, new ReadRules.Read(payments.apply(query), at));
+                    run(new ReadRules.Read(payments.apply(query), at), decision);
             };
         } catch (DuplicateKeyException taken) {
             // The operator gave a provider id that belongs to another refund. That is a refusal, not an error.
@@ -350,26 +345,17 @@ public final class Resolutions {
         return TransactionResult.rollBack(refused);
     }
 
-    /** {@code refund}: the subject, or the one that the named outflow pays; null if neither. */
+    /** {@code refund}: the subject; null for a decision about the payment. */
     private record Locked(@Nullable LockedRefund refund, Situation situation, ReadRules.@Nullable Read read) {}
 
     private static @Nullable Locked lock(
-            DSLContext sql, Subject subject, @Nullable Long outflow, ReadRules.@Nullable Read read) {
+            DSLContext sql, Subject subject, ReadRules.@Nullable Read read) {
         if (subject instanceof Subject.OfPayment(Scope scope, String paymentId)) {
             LockedPayment payment = LockedPayment.lock(sql, scope.value(), paymentId);
-            if (payment == null) {
-                return null;
-            }
-            Long pays = sql.fetchValue(
-                    OUTFLOWS.JOB_ID, OUTFLOWS.ID.eq(outflow).and(Outflows.ofPayment(scope.value(), paymentId)));
-            LockedRefund refund = pays == null ? null : LockedRefund.lock(sql, pays);
-            return new Locked(refund, Situation.of(payment, null), read);
+return payment == null ? null : new Locked(null, Situation.of(payment, null), read);
         }
         LockedRefund refund = LockedRefund.lock(sql, ((Subject.OfRefund) subject).key());
-        if (refund == null) {
-            return null;
-        }
-        return new Locked(refund, Situation.of(refund.payment, refund.history()), read);
+        return refund == null ? null : new Locked(refund, Situation.of(refund.payment, refund.history()), read);
     }
 
     private static @Nullable Situation peek(DSLContext sql, Subject subject) {
