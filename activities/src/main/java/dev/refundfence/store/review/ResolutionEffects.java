@@ -106,14 +106,8 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
     private void overrule(LockedOutflow outflow, Outflow.State state) {
         outflow.set(outflow.outflow().status().overruledAs(state));
         EvidenceRule.save(sql(), locked, outflow, proposed.resolution().word());
-        if (outflow.outflow().kind() == Outflow.Kind.TRANSFER && state == Outflow.State.CONFIRMED) {
-            watchBesideTransfer();
-        }
-    }
-
-    // No webhook would tell of a refund in the dashboard, which may still be pending or may not show yet.
-    private void watchBesideTransfer() {
-        if (rules.contract().goesByDifference()) {
+        // No webhook would tell of a refund in the dashboard, which may still be pending or may not show yet.
+if (outflow.outflow().kind() == Outflow.Kind.TRANSFER && state == Outflow.State.CONFIRMED && rules.contract().goesByDifference()) {
             PaymentReads.request(payment());
         }
     }
@@ -137,9 +131,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
                 }
             }
             case PAID_ANOTHER_WAY -> {
-                LockedOutflow transfer = transfer();
-                transfer.set(transfer.outflow().status().overruledAs(Outflow.State.CONFIRMED));
-                transfer.save();
+                overrule(transfer(), Outflow.State.CONFIRMED);
                 endUnpaid(refund, cause);
             }
             case ALREADY_PAID -> {
@@ -171,9 +163,6 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
             }
         }
         Transitions.apply(refund, cause, actor, reason);
-        if (cause == Cause.PAID_ANOTHER_WAY) {
-            watchBesideTransfer();
-        }
     }
 
     private void book(LockedRefund refund) {
