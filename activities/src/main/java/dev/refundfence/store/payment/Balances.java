@@ -27,6 +27,7 @@ import org.jooq.DSLContext;
 import org.jooq.DataType;
 import org.jooq.Field;
 import org.jooq.Record;
+import org.jooq.Table;
 import org.jooq.impl.DSL;
 import org.jooq.impl.SQLDataType;
 import org.jspecify.annotations.Nullable;
@@ -95,7 +96,8 @@ public final class Balances {
                 new Money(row.getCapturedMinor(), row.getCurrency()));
     }
 
-    static Payment.At at(PaymentsRecord payment) {
+    /** The payment at its provider. */
+public static Payment.At at(PaymentsRecord payment) {
         return new Payment.At(payment.getProvider(), payment.getProviderAccount(), payment.getProviderPaymentId());
     }
 
@@ -103,11 +105,11 @@ public final class Balances {
         return PAYMENTS.SCOPE.eq(scope).and(PAYMENTS.PAYMENT_ID.eq(paymentId));
     }
 
-    public static Condition is(Payment.At payment) {
-        return PAYMENTS.PROVIDER
-                .eq(payment.provider())
-                .and(PAYMENTS.PROVIDER_ACCOUNT.eq(payment.account()))
-                .and(PAYMENTS.PROVIDER_PAYMENT_ID.eq(payment.providerPaymentId()));
+    /** Selects the payment's rows in a table that has the columns provider, provider_account and provider_payment_id. */
+    public static Condition is(Table<?> table, Payment.At payment) {
+        return DSL.condition(
+                "{0}.provider = {1} AND {0}.provider_account = {2} AND {0}.provider_payment_id = {3}",
+                table, payment.provider(), payment.account(), payment.providerPaymentId());
     }
 
     /**

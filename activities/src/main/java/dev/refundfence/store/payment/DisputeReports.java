@@ -36,7 +36,7 @@ public final class DisputeReports {
     public static List<Instant> eventDates(DSLContext sql, PaymentsRecord payment) {
         return sql.select(DISPUTE_REPORTS.EVENT_AT)
                 .from(DISPUTE_REPORTS)
-                .where(ofPayment(Balances.at(payment)), DISPUTE_REPORTS.EVENT_AT.isNotNull())
+                .where(Balances.is(DISPUTE_REPORTS, Balances.at(payment)), DISPUTE_REPORTS.EVENT_AT.isNotNull())
                 .orderBy(DISPUTE_REPORTS.EVENT_AT)
                 .fetch(DISPUTE_REPORTS.EVENT_AT);
     }
@@ -120,16 +120,9 @@ public final class DisputeReports {
     }
 
     static Condition ofDispute(Payment.At payment, String disputeId) {
-        return ofPayment(payment).and(DISPUTE_REPORTS.DISPUTE_ID.eq(disputeId));
+        return Balances.is(DISPUTE_REPORTS, payment).and(DISPUTE_REPORTS.DISPUTE_ID.eq(disputeId));
     }
 
-    static Condition ofPayment(Payment.At payment) {
-        return DISPUTE_REPORTS
-                .PROVIDER
-                .eq(payment.provider())
-                .and(DISPUTE_REPORTS.PROVIDER_ACCOUNT.eq(payment.account()))
-                .and(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID.eq(payment.providerPaymentId()));
-    }
 
     static List<DisputeReportsRecord> of(DSLContext sql, Payment.At payment, String disputeId) {
         return sql.fetch(DISPUTE_REPORTS, ofDispute(payment, disputeId));
@@ -137,7 +130,7 @@ public final class DisputeReports {
 
     /** The reports of each of the payment's disputes. */
     static Collection<Result<DisputeReportsRecord>> byDispute(DSLContext sql, PaymentsRecord payment) {
-        return sql.fetch(DISPUTE_REPORTS, ofPayment(Balances.at(payment)))
+        return sql.fetch(DISPUTE_REPORTS, Balances.is(DISPUTE_REPORTS, Balances.at(payment)))
                 .intoGroups(DISPUTE_REPORTS.DISPUTE_ID)
                 .values();
     }

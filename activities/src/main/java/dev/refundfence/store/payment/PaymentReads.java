@@ -23,9 +23,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.jooq.Condition;
 import org.jooq.DSLContext;
-import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,7 +82,7 @@ public final class PaymentReads {
     static boolean adopt(DSLContext sql, Payment.At at) {
         // The lock waits for a request that is being stored.
         boolean isRequested =
-                sql.selectOne().from(READ_REQUESTS).where(isOf(at)).forUpdate().fetchOne() != null;
+                sql.selectOne().from(READ_REQUESTS).where(Balances.is(READ_REQUESTS, at)).forUpdate().fetchOne() != null;
         if (isRequested) {
             request(Objects.requireNonNull(LockedPayment.lock(sql, at)));
         }
@@ -111,7 +109,7 @@ public final class PaymentReads {
 
     /** Lets money leave the payment again. */
     public static void endRequest(LockedPayment payment) {
-        if (payment.sql.deleteFrom(READ_REQUESTS).where(isOf(payment.at())).execute() > 0) {
+        if (payment.sql.deleteFrom(READ_REQUESTS).where(Balances.is(READ_REQUESTS, payment.at())).execute() > 0) {
             payment.recount();
         }
     }
@@ -121,7 +119,7 @@ public final class PaymentReads {
         // Each request raises the version, which spares most payments the statement.
         Boolean overdue = payment.getReadVersion() == 0
                 ? null
-                : sql.fetchValue(READ_REQUESTS.OVERDUE, isOf(Balances.at(payment)));
+                : sql.fetchValue(READ_REQUESTS.OVERDUE, Balances.is(READ_REQUESTS, Balances.at(payment)));
         if (overdue == null) {
             return PaymentBooks.Read.NOT_NEEDED;
         }
@@ -164,7 +162,7 @@ LockedPayment payment = LockedPayment.lockExisting(sql, scope, paymentId);
             }
             Instant now = DatabaseClock.read(sql);
             Instant requestedAt = sql.fetchValue(
-                    READ_REQUESTS.REQUESTED_AT, isOf(claim.payment().at()));
+                    READ_REQUESTS.REQUESTED_AT, Balances.is(READ_REQUESTS, claim.payment().at()));
             if (requestedAt != null
                     && !now.isBefore(requestedAt.plus(contract.timeLimits().unknownFor()))) {
                 markOverdue(payment);
@@ -236,7 +234,7 @@ LockedPayment payment = LockedPayment.lockExisting(sql, scope, paymentId);
         int marked = payment.sql
                 .update(READ_REQUESTS)
                 .set(READ_REQUESTS.OVERDUE, true)
-                .where(isOf(payment.at()), READ_REQUESTS.OVERDUE.isFalse())
+                .where(Balances.is(READ_REQUESTS, payment.at()), READ_REQUESTS.OVERDUE.isFalse())
                 .execute();
         if (marked > 0) {
             payment.recount();
@@ -253,10 +251,4 @@ LockedPayment payment = LockedPayment.lockExisting(sql, scope, paymentId);
                 at.providerPaymentId());
     }
 
-    private static Condition isOf(Payment.At at) {
-        return DSL.and(
-                READ_REQUESTS.PROVIDER.eq(at.provider()),
-                READ_REQUESTS.PROVIDER_ACCOUNT.eq(at.account()),
-                READ_REQUESTS.PROVIDER_PAYMENT_ID.eq(at.providerPaymentId()));
-    }
 }

@@ -99,7 +99,7 @@ public final class Payments {
                 .read(sql -> sql.select(PAYMENTS.PAYMENT_ID)
                         .from(PAYMENTS)
                         .where(PAYMENTS.SCOPE.eq(payment.scope().value()))
-                        .and(Balances.is(payment.at()))
+                        .and(Balances.is(PAYMENTS, payment.at()))
                         .fetchOptional(PAYMENTS.PAYMENT_ID))
                 .map(id -> "provider_payment_id is registered already, as payment_id " + id
                         + "; one payment has one balance: ask for refunds of that one")
