@@ -44,7 +44,7 @@ public record Outflow(
     }
 
     /** For people: the type of the event that an {@link Source#UNCOLLECTED} outflow stands for; null for any other source. */
-    static @Nullable String uncollectedBy(Source source, String reference) {
+    public @Nullable String uncollectedBy() {
         return source == Source.UNCOLLECTED ? reference.substring(reference.indexOf(' ') + 1) : null;
     }
 
@@ -196,7 +196,7 @@ public record Outflow(
     /** For people, such as {@code refund re_1 of 25.00 EUR}. */
     public String describe() {
         if (source == Source.UNCOLLECTED) {
-            return "an uncollected amount (" + uncollectedBy(source, reference) + ")";
+            return "an uncollected amount (" + uncollectedBy() + ")";
         }
         String of = amount == null ? "" : " of " + amount;
         return kind == Kind.UNEXPLAINED ? "an unexplained outflow" + of : kind.word() + " " + reference + of;

@@ -2,7 +2,6 @@ package dev.refundfence.rules;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.ProviderContract;
-import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Outflow.Kind;
 import dev.refundfence.rules.Outflow.State;
@@ -155,31 +154,14 @@ public final class PaymentBooks {
     /**
      * An outflow as people see it.
      *
-     * @param amount as reported; null if unknown
      * @param countedMinor what it takes from the balance unless a reservation covers it; zero if it is reversed
      * @param operationKey the refund that it pays; null if none
-     * @param proven what the provider has last proven; null if nothing
-     * @param inDoubt whether a hint about it waits for its proof
-     * @param since since when it counts; null if it never did
      */
-    public record Entry(
-            long id,
-            Kind kind,
-            String reference,
-            State state,
-            @Nullable Money amount,
-            long countedMinor,
-            @Nullable String operationKey,
-            Outflow.Source source,
-            ReportedRefund.@Nullable Status proven,
-            boolean inDoubt,
-            @Nullable Instant since) {
+    public record Entry(Outflow outflow, long countedMinor, @Nullable String operationKey) {
 
-        /** The provider's event that says that the payment was never collected; null if it stands for money that has left. */
-        public @Nullable String uncollectedBy() {
-            return Outflow.uncollectedBy(source, reference);
-        }
-    }
+/** The outflow's id, by which a resolution names it. */
+public long id() { return outflow.id(); }
+}
 
     /** Whether a report has put the books in doubt, so that no money may leave until the payment has been read at its provider. */
     public enum Read {
@@ -370,18 +352,7 @@ public final class PaymentBooks {
 
     public Entry entry(Outflow outflow) {
         Refund refund = refunds.get(outflow.pays());
-        return new Entry(
-                outflow.id(),
-                outflow.kind(),
-                outflow.reference(),
-                outflow.state(),
-                outflow.amount(),
-                outflow.counts() ? counted(outflow) : 0,
-                refund == null ? null : refund.operationKey(),
-                outflow.source(),
-                outflow.status().proven(),
-                outflow.status().isInDoubt(),
-                outflow.countedAt());
+return new Entry(outflow, outflow.counts() ? counted(outflow) : 0, refund == null ? null : refund.operationKey());
     }
 
     /** A refund takes the sum of its outflows from the balance, and while it is open at least its order. */

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.rules.Outflow;
-import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.ProposalDetails;
 import dev.refundfence.store.review.Resolution;
@@ -73,8 +72,8 @@ class ClosingDisputesTest extends ReadablePayment {
         store.decide(closing("dp", 3_000L));
 
         assertThat(store.resolutions.standing(payment).outflows())
-                .filteredOn(outflow -> outflow.source() == Outflow.Source.CALLER)
-                .extracting(PaymentBooks.Entry::inDoubt)
+                .filteredOn(entry -> entry.outflow().source() == Outflow.Source.CALLER)
+                .extracting(entry -> entry.outflow().status().isInDoubt())
                 .containsExactly(true);
     }
 

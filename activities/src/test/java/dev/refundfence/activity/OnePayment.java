@@ -195,7 +195,7 @@ final class OnePayment {
     /** The state and the counted amount of each outflow that no refund accounts for, the newest first. */
     List<String> entries() {
         return store.payments.outsideMoney(SHOP, name, 100).stream()
-                .map(entry -> entry.state().word() + " " + entry.countedMinor())
+                .map(entry -> entry.outflow().state().word() + " " + entry.countedMinor())
                 .toList();
     }
 

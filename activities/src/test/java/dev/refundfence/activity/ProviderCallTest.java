@@ -14,7 +14,6 @@ import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.rules.Decision;
 import dev.refundfence.rules.Decision.Why;
-import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.store.LossyDataSource;
 import dev.refundfence.store.StoreFixture;
@@ -88,7 +87,7 @@ class ProviderCallTest {
         });
         ProviderOutcome heard = worker.send(fence);
         assertThat(store.payments.outsideMoney(StoreFixture.SHOP, payment, 10))
-                .extracting(PaymentBooks.Entry::reference)
+                .extracting(entry -> entry.outflow().reference())
                 .containsExactly(heard.namedRefundId());
     }
 

@@ -215,7 +215,7 @@ abstract class ReadablePayment {
         var payment = new Subject.OfPayment(SHOP, provider.name);
         Standing standing = store.resolutions.standing(payment);
         long id = standing.outflows().stream()
-                .filter(entry -> entry.kind() == kind)
+                .filter(entry -> entry.outflow().kind() == kind)
                 .findAny()
                 .orElseThrow()
                 .id();

@@ -366,7 +366,7 @@ class SameDebtTest extends ReadablePayment {
                 resolution,
                 resolution == Resolution.ALREADY_PAID
                         ? ProposalDetails.ofOutflow(suspect.id())
-                        : Details.booking(suspect.reference(), null));
+                        : Details.booking(suspect.outflow().reference(), null));
         provider.refunds.getFirst().status = Status.FAILED;
 
         books.lookUp();

@@ -192,7 +192,7 @@ class TwoPayoutsTest extends ReadablePayment {
         refundInDashboard();
         long second = books.accept(3_000);
         turn(second);
-        apply(second, Resolution.ALREADY_PAID, suspect(second, entry -> entry.kind() == Outflow.Kind.TRANSFER));
+        apply(second, Resolution.ALREADY_PAID, suspect(second, entry -> entry.outflow().kind() == Outflow.Kind.TRANSFER));
 
         comesBack(provider.refunds.getFirst());
 
@@ -303,7 +303,7 @@ class TwoPayoutsTest extends ReadablePayment {
     }
 
     private Details suspect(long job, String reference) {
-        return suspect(job, entry -> entry.reference().equals(reference));
+        return suspect(job, entry -> entry.outflow().reference().equals(reference));
     }
 
     private Details suspect(long job, Predicate<PaymentBooks.Entry> which) {

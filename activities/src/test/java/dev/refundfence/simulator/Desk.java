@@ -272,18 +272,19 @@ final class Desk {
                         || !standing.laterRefunds().isEmpty());
     }
 
-    private static Listed listed(PaymentBooks.Entry outflow) {
+    private static Listed listed(PaymentBooks.Entry entry) {
+Outflow outflow = entry.outflow();
         return new Listed(
                 outflow.id(),
                 outflow.reference().replaceFirst("^caller:(.*)@.*", "$1"),
-                outflow.countedMinor(),
+                entry.countedMinor(),
                 outflow.kind() == Outflow.Kind.REFUND,
                 outflow.kind() == Outflow.Kind.TRANSFER,
                 outflow.state() != Outflow.State.REVERSED,
                 outflow.state() == Outflow.State.CONFIRMED,
-                outflow.proven() == ReportedRefund.Status.PENDING,
-                outflow.inDoubt(),
-                outflow.operationKey());
+                outflow.status().proven() == ReportedRefund.Status.PENDING,
+                outflow.status().isInDoubt(),
+                entry.operationKey());
     }
 
     private static Subject subject(int payment, Request request) {

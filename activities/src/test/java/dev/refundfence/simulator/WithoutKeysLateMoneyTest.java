@@ -6,7 +6,6 @@ import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.rules.Outflow;
-import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.simulator.Line.Fault;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.payment.Payments;
@@ -95,7 +94,7 @@ class WithoutKeysLateMoneyTest extends OnePaymentWithoutKeys {
         till.recordTransfer(300);
 
         assertThat(new Payments(till.transactions).outsideMoney(StoreFixture.SHOP, Till.PAYMENT, 10))
-                .extracting(PaymentBooks.Entry::kind)
+                .extracting(entry -> entry.outflow().kind())
                 .containsExactly(Outflow.Kind.TRANSFER);
     }
 

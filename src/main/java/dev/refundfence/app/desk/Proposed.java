@@ -31,11 +31,11 @@ record Proposed(
     /** {@code amount}: the refund's, as it is shown; empty for a payment. */
     static Proposed of(Resolved proposal, Standing standing, String amount, Reader reader) {
         Resolution resolution = Worded.parse(Resolution.class, proposal.resolution());
-        Optional<PaymentBooks.Entry> named = Stream.concat(standing.outflows().stream(), standing.suspects().stream())
+        Optional<Outflow> named = Stream.concat(standing.outflows().stream(), standing.suspects().stream()).map(PaymentBooks.Entry::outflow)
                 .filter(outflow -> Objects.equals(proposal.outflow(), outflow.id()))
                 .findAny();
         boolean isShopsLossInDoubt = named.filter(
-                        outflow -> outflow.source() == Outflow.Source.CALLER && outflow.inDoubt())
+                        outflow -> outflow.source() == Outflow.Source.CALLER && outflow.status().isInDoubt())
                 .isPresent();
         return new Proposed(
                 proposal,
@@ -44,7 +44,7 @@ record Proposed(
                 named.map(outflow -> Words.outflow(outflow, reader))
                         .orElse(Objects.requireNonNullElse(proposal.disputeId(), "")),
                 !isShopsLossInDoubt
-                        && named.map(PaymentBooks.Entry::proven)
+                        && named.map(outflow -> outflow.status().proven())
                                 .filter(proven -> resolution
                                         == (proven == Status.FAILED
                                                 ? Resolution.CONFIRM_OUTFLOW

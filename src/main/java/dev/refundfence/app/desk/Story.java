@@ -105,8 +105,10 @@ record Story(
         }
         long elsewhere = standing.suspects().stream()
                 .filter(suspect -> suspect.operationKey() == null)
-                .filter(suspect ->
-                        suspect.amount() == null || suspect.amount().currency().equals(refund().currency()))
+                .filter(suspect -> {
+Money amount = suspect.outflow().amount();
+return amount == null || amount.currency().equals(refund().currency());
+})
                 .mapToLong(Entry::countedMinor)
                 .sum();
         if (elsewhere >= refund().amountMinor()) {
@@ -114,13 +116,13 @@ record Story(
         }
         if (isUnpaid()
                 && standing.outflows().stream()
-                        .anyMatch(own -> own.state() != Outflow.State.REVERSED && !isOnlyProposed(own))) {
+                        .anyMatch(own -> own.outflow().counts() && !isOnlyProposed(own))) {
             return say("doubt.reported");
         }
         if (ReviewReason.REFUSAL_UNCLEAR.word().equals(refund().reviewReason())) {
             return say("doubt.refusal");
         }
-        if (standing.suspects().stream().anyMatch(suspect -> suspect.state() == Outflow.State.REVERSED)) {
+        if (standing.suspects().stream().anyMatch(suspect -> !suspect.outflow().counts())) {
             return say("doubt.dismissed");
         }
         return standing.suspects().isEmpty() && standing.laterRefunds().isEmpty() ? "" : say("doubt.possibly");
@@ -129,8 +131,8 @@ record Story(
     private boolean isOnlyProposed(Entry own) {
         Resolved proposal = proposal();
         return proposal != null
-                && own.kind() == Outflow.Kind.TRANSFER
-                && own.reference().equals(Outflow.transferOf(proposal.id()));
+                && own.outflow().kind() == Outflow.Kind.TRANSFER
+                && own.outflow().reference().equals(Outflow.transferOf(proposal.id()));
     }
 
     /** The largest first, so that small ones cannot push them off the page. */
@@ -143,7 +145,7 @@ record Story(
 
     public List<Entry> confirmedSuspects() {
         return suspects().stream()
-                .filter(suspect -> suspect.state() == Outflow.State.CONFIRMED)
+                .filter(suspect -> suspect.outflow().isConfirmed())
                 .toList();
     }
 

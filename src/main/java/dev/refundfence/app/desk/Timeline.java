@@ -4,7 +4,7 @@ import static dev.refundfence.app.desk.Words.say;
 
 import dev.refundfence.app.desk.Story.Background;
 import dev.refundfence.core.Money;
-import dev.refundfence.rules.PaymentBooks;
+import dev.refundfence.rules.Outflow;
 import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.query.RefundDetails.Claim;
 import dev.refundfence.store.query.RefundDetails.Observation;
@@ -76,7 +76,7 @@ final class Timeline {
             line.answer(evidence.get(i), i >= evidence.size() - MOST_PAYLOADS);
         }
         others.stream().filter(other -> other.at().isAfter(refund.createdAt())).forEach(line.events::add);
-        standing.suspects().forEach(line::suspect);
+        standing.suspects().forEach(entry -> line.suspect(entry.outflow()));
         line.events.addAll(decisions(details.resolutions()));
 
         details.transitions().forEach(line::change);
@@ -192,8 +192,8 @@ final class Timeline {
                 .orElse(null);
     }
 
-    private void suspect(PaymentBooks.Entry outflow) {
-        Instant since = outflow.since();
+    private void suspect(Outflow outflow) {
+        Instant since = outflow.countedAt();
         if (since != null && since.isAfter(details.refund().createdAt())) {
             add(since, "warn", say("timeline.other_money"), Words.outflow(outflow, reader));
         }

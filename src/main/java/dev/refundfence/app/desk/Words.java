@@ -5,7 +5,6 @@ import dev.refundfence.core.Worded;
 import dev.refundfence.rules.Cause;
 import dev.refundfence.rules.Hold;
 import dev.refundfence.rules.Outflow;
-import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.store.job.LowBalances.LowBalance;
 import dev.refundfence.store.job.WaitingRefunds;
 import dev.refundfence.store.operations.Standstills.Standstill;
@@ -112,7 +111,7 @@ final class Words {
     }
 
     /** {@code €15.00 · Refund at the provider re_1 · Confirmed}. */
-    public static String outflow(PaymentBooks.Entry outflow, Reader reader) {
+    public static String outflow(Outflow outflow, Reader reader) {
         Money amount = outflow.amount();
         return (amount == null ? say("common.amount_unknown") : reader.money(amount.minor(), amount.currency()))
                 + " · " + of("kind", outflow.kind().word())

@@ -10,6 +10,7 @@ import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.StrictJson;
 import dev.refundfence.refund.PaymentRequest;
+import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.store.inbox.DisputeInbox;
 import dev.refundfence.store.payment.Payments;
@@ -256,16 +257,17 @@ class PaymentsController {
             @Nullable Instant since) {
 
         static OutsideAnswer of(PaymentBooks.Entry entry) {
-            Money amount = entry.amount();
+Outflow outflow = entry.outflow();
+            Money amount = outflow.amount();
             return new OutsideAnswer(
-                    entry.kind().word(),
-                    entry.reference(),
-                    entry.state().word(),
+                    outflow.kind().word(),
+                    outflow.reference(),
+                    outflow.state().word(),
                     amount == null ? null : amount.minor(),
                     amount == null ? null : amount.currency(),
                     entry.countedMinor(),
-                    entry.source().word(),
-                    entry.since());
+                    outflow.source().word(),
+                    outflow.countedAt());
         }
     }
 }

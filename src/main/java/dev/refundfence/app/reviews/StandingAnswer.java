@@ -3,6 +3,7 @@ package dev.refundfence.app.reviews;
 import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.core.Money;
 import dev.refundfence.http.Problem;
+import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.store.review.ResolutionAnswer;
 import dev.refundfence.store.review.Standing;
@@ -71,7 +72,7 @@ record StandingAnswer(
         }
     }
 
-    /** The fields are those of {@link PaymentBooks.Entry}. {@code amountMinor} and {@code currency} are null while unknown. */
+    /** The fields are those of {@link PaymentBooks.Entry} and its {@link Outflow}. {@code amountMinor} and {@code currency} are null while unknown. */
     record Entry(
             long id,
             String kind,
@@ -86,19 +87,20 @@ record StandingAnswer(
             @Nullable Instant since) {
 
         static Entry of(PaymentBooks.Entry entry) {
-            Money amount = entry.amount();
+Outflow outflow = entry.outflow();
+            Money amount = outflow.amount();
             return new Entry(
                     entry.id(),
-                    entry.kind().word(),
-                    entry.reference(),
-                    entry.state().word(),
+                    outflow.kind().word(),
+                    outflow.reference(),
+                    outflow.state().word(),
                     amount == null ? null : amount.minor(),
                     amount == null ? null : amount.currency(),
                     entry.countedMinor(),
                     entry.operationKey(),
-                    entry.source().word(),
-                    entry.inDoubt(),
-                    entry.since());
+                    outflow.source().word(),
+                    outflow.status().isInDoubt(),
+                    outflow.countedAt());
         }
     }
 

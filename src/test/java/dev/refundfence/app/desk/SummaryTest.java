@@ -6,6 +6,7 @@ import dev.refundfence.app.desk.Story.Background;
 import dev.refundfence.provider.BankDetailsWait;
 import dev.refundfence.rules.Hold;
 import dev.refundfence.rules.Outflow;
+import dev.refundfence.rules.OutflowStatus;
 import dev.refundfence.rules.PaymentBooks.Entry;
 import dev.refundfence.store.query.QueuePlaces.Place;
 import dev.refundfence.store.query.RefundDetails;
@@ -175,18 +176,9 @@ class SummaryTest {
     }
 
     private static Entry lost(long minor) {
-        return new Entry(
-                1,
-                Outflow.Kind.DISPUTE,
-                "dp_1",
-                Outflow.State.CONFIRMED,
-                null,
-                minor,
-                null,
-                Outflow.Source.EVENT,
-                null,
-                false,
-                NOW);
+var status = new OutflowStatus(Outflow.State.CONFIRMED, null, false, null);
+var loss = new Outflow(1, Outflow.Kind.DISPUTE, "dp_1", null, false, null, status, Outflow.Source.EVENT, false, null, NOW, NOW);
+return new Entry(loss, minor, null);
     }
 
     private static Story story(String state, String failure, boolean mayHaveLostSend, Observation... evidence) {

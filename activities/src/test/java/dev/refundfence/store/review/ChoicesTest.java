@@ -129,8 +129,8 @@ class ChoicesTest {
             case CONFIRM_SUCCEEDED ->
                 Details.booking(
                         shown.stream()
-                                .filter(entry -> entry.state() == Outflow.State.CONFIRMED)
-                                .map(PaymentBooks.Entry::reference)
+                                .filter(entry -> entry.outflow().state() == Outflow.State.CONFIRMED)
+                                .map(entry -> entry.outflow().reference())
                                 .findFirst()
                                 .orElse("typed-" + UUID.randomUUID()),
                         null);

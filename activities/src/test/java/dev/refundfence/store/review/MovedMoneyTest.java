@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.provider.ProviderOutcome.Failed;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.operations.BookAudit;
@@ -140,7 +139,7 @@ class MovedMoneyTest {
         confirm(job, null);
 
         assertThat(store.standing(job).outflows())
-                .extracting(PaymentBooks.Entry::inDoubt)
+                .extracting(entry -> entry.outflow().status().isInDoubt())
                 .containsExactly(true);
     }
 }

@@ -57,7 +57,7 @@ class ResolutionsTest {
         assertThat(store.rows.transitions(job).getLast().getActor()).isEqualTo("ann, approved by bob");
         assertThat(store.standing(job).outflows())
                 .as("an id that only operators have named is looked up")
-                .extracting(PaymentBooks.Entry::state, PaymentBooks.Entry::inDoubt)
+                .extracting(entry -> entry.outflow().state(), entry -> entry.outflow().status().isInDoubt())
                 .containsExactly(tuple(Outflow.State.CONFIRMED, true));
     }
 
@@ -96,7 +96,7 @@ class ResolutionsTest {
 
         assertThat(List.of(
                         "pr-" + desk.succeeded(),
-                        desk.standing(other).outflows().getFirst().reference()))
+                        desk.standing(other).outflows().getFirst().outflow().reference()))
                 .map(id -> obstacle(desk.propose(store.proposal(job, CONFIRM_SUCCEEDED, Details.booking(id, null)))))
                 .containsOnly(Obstacle.PROVIDER_REFUND_ID_TAKEN);
         assertThat(store.rows.job(job).getState()).isEqualTo("manual_review");
