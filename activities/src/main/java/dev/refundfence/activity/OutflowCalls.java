@@ -73,9 +73,7 @@ public final class OutflowCalls {
         Outflow outflow = claim.outflow();
         Payment payment = claim.payment();
         if (outflow.kind() != Outflow.Kind.REFUND || (contract.goesByDifference() && payment != null)) {
-            return payment != null && showsOutflow(contract, outflow)
-                    ? read(claim, payment)
-                    : unshown(claim, NO_WAY);
+            return payment != null && showsOutflow(contract, outflow) ? read(claim, payment) : unshown(claim, NO_WAY);
         }
         ProviderResult result = find(gateway, claim);
         if (payment != null) {

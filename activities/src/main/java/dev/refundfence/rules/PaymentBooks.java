@@ -157,11 +157,14 @@ public final class PaymentBooks {
      * @param countedMinor what it takes from the balance unless a reservation covers it; zero if it is reversed
      * @param operationKey the refund that it pays; null if none
      */
-    public record Entry(Outflow outflow, long countedMinor, @Nullable String operationKey) {
+    public record Entry(
+            Outflow outflow, long countedMinor, @Nullable String operationKey) {
 
-/** The outflow's id, by which a resolution names it. */
-public long id() { return outflow.id(); }
-}
+        /** The outflow's id, by which a resolution names it. */
+        public long id() {
+            return outflow.id();
+        }
+    }
 
     /** Whether a report has put the books in doubt, so that no money may leave until the payment has been read at its provider. */
     public enum Read {
@@ -352,7 +355,8 @@ public long id() { return outflow.id(); }
 
     public Entry entry(Outflow outflow) {
         Refund refund = refunds.get(outflow.pays());
-return new Entry(outflow, outflow.counts() ? counted(outflow) : 0, refund == null ? null : refund.operationKey());
+        return new Entry(
+                outflow, outflow.counts() ? counted(outflow) : 0, refund == null ? null : refund.operationKey());
     }
 
     /** A refund takes the sum of its outflows from the balance, and while it is open at least its order. */

@@ -192,7 +192,10 @@ class TwoPayoutsTest extends ReadablePayment {
         refundInDashboard();
         long second = books.accept(3_000);
         turn(second);
-        apply(second, Resolution.ALREADY_PAID, suspect(second, entry -> entry.outflow().kind() == Outflow.Kind.TRANSFER));
+        apply(
+                second,
+                Resolution.ALREADY_PAID,
+                suspect(second, entry -> entry.outflow().kind() == Outflow.Kind.TRANSFER));
 
         comesBack(provider.refunds.getFirst());
 

@@ -273,7 +273,7 @@ final class Desk {
     }
 
     private static Listed listed(PaymentBooks.Entry entry) {
-Outflow outflow = entry.outflow();
+        Outflow outflow = entry.outflow();
         return new Listed(
                 outflow.id(),
                 outflow.reference().replaceFirst("^caller:(.*)@.*", "$1"),

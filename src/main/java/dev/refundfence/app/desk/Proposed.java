@@ -31,11 +31,12 @@ record Proposed(
     /** {@code amount}: the refund's, as it is shown; empty for a payment. */
     static Proposed of(Resolved proposal, Standing standing, String amount, Reader reader) {
         Resolution resolution = Worded.parse(Resolution.class, proposal.resolution());
-        Optional<Outflow> named = Stream.concat(standing.outflows().stream(), standing.suspects().stream()).map(PaymentBooks.Entry::outflow)
+        Optional<Outflow> named = Stream.concat(standing.outflows().stream(), standing.suspects().stream())
+                .map(PaymentBooks.Entry::outflow)
                 .filter(outflow -> Objects.equals(proposal.outflow(), outflow.id()))
                 .findAny();
-        boolean isShopsLossInDoubt = named.filter(
-                        outflow -> outflow.source() == Outflow.Source.CALLER && outflow.status().isInDoubt())
+        boolean isShopsLossInDoubt = named.filter(outflow -> outflow.source() == Outflow.Source.CALLER
+                        && outflow.status().isInDoubt())
                 .isPresent();
         return new Proposed(
                 proposal,

@@ -106,17 +106,16 @@ record Story(
         long elsewhere = standing.suspects().stream()
                 .filter(suspect -> suspect.operationKey() == null)
                 .filter(suspect -> {
-Money amount = suspect.outflow().amount();
-return amount == null || amount.currency().equals(refund().currency());
-})
+                    Money amount = suspect.outflow().amount();
+                    return amount == null || amount.currency().equals(refund().currency());
+                })
                 .mapToLong(Entry::countedMinor)
                 .sum();
         if (elsewhere >= refund().amountMinor()) {
             return say("doubt.probably");
         }
         if (isUnpaid()
-                && standing.outflows().stream()
-                        .anyMatch(own -> own.outflow().counts() && !isOnlyProposed(own))) {
+                && standing.outflows().stream().anyMatch(own -> own.outflow().counts() && !isOnlyProposed(own))) {
             return say("doubt.reported");
         }
         if (ReviewReason.REFUSAL_UNCLEAR.word().equals(refund().reviewReason())) {

@@ -257,7 +257,7 @@ class PaymentsController {
             @Nullable Instant since) {
 
         static OutsideAnswer of(PaymentBooks.Entry entry) {
-Outflow outflow = entry.outflow();
+            Outflow outflow = entry.outflow();
             Money amount = outflow.amount();
             return new OutsideAnswer(
                     outflow.kind().word(),

@@ -87,7 +87,7 @@ record StandingAnswer(
             @Nullable Instant since) {
 
         static Entry of(PaymentBooks.Entry entry) {
-Outflow outflow = entry.outflow();
+            Outflow outflow = entry.outflow();
             Money amount = outflow.amount();
             return new Entry(
                     entry.id(),

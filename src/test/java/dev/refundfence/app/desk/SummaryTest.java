@@ -176,9 +176,21 @@ class SummaryTest {
     }
 
     private static Entry lost(long minor) {
-var status = new OutflowStatus(Outflow.State.CONFIRMED, null, false, null);
-var loss = new Outflow(1, Outflow.Kind.DISPUTE, "dp_1", null, false, null, status, Outflow.Source.EVENT, false, null, NOW, NOW);
-return new Entry(loss, minor, null);
+        var status = new OutflowStatus(Outflow.State.CONFIRMED, null, false, null);
+        var loss = new Outflow(
+                1,
+                Outflow.Kind.DISPUTE,
+                "dp_1",
+                null,
+                false,
+                null,
+                status,
+                Outflow.Source.EVENT,
+                false,
+                null,
+                NOW,
+                NOW);
+        return new Entry(loss, minor, null);
     }
 
     private static Story story(String state, String failure, boolean mayHaveLostSend, Observation... evidence) {

@@ -75,7 +75,6 @@ public final class DisputeInbox {
                 }));
     }
 
-
     /**
      * An event that names no payment belongs to the payment that another event of its dispute names, whichever comes first.
      * Returns whether it is news about a registered payment.
@@ -99,9 +98,9 @@ public final class DisputeInbox {
                 applied |= store(sql, provider, account, kept);
             }
             if (applied) {
-LockedPayment.lock(sql, provider, account, ids).forEach(Holds::update);
-}
-return applied;
+                LockedPayment.lock(sql, provider, account, ids).forEach(Holds::update);
+            }
+            return applied;
         });
     }
 
@@ -136,26 +135,26 @@ return applied;
         // No failure is final, because a dispute that was won can still be lost.
         var origin = new Origin(provider, account, Outflow.Source.SETTLEMENT, Origin.Grade.HINT, false);
         transactions.write(sql -> {
-LockedPayment.lock(sql, provider, account, chargeback.providerPaymentIds());
-        LockedOutflow outflow =
-                LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.DISPUTE, chargeback.providerRefundId());
-        boolean isReversal = chargeback.status() == ReportedRefund.Status.FAILED;
-        // The comparison hands over no line that a dismissal has answered, so this is a further chargeback.
-        if (outflow.row().getOverruled() && !outflow.outflow().counts() && !isReversal) {
-            outflow.set(OutflowStatus.NONE);
-        }
-        Disputes.learnLine(sql, outflow, origin, chargeback);
-        outflow.hint(outflow.outflow().status().chargedBackAgain(outflow.now()));
-        boolean saved = EvidenceRule.save(sql, null, outflow, "failed");
-        LockedPayment payment = outflow.payment();
-        if ((saved || isReversal) && payment != null) {
-            Outflows.doubtCallersLosses(payment);
-            // The reversal may be for a part of a loss that we missed, or have a wrong id.
-            if (isReversal && !outflow.outflow().counts()) {
-                PaymentReads.request(payment);
+            LockedPayment.lock(sql, provider, account, chargeback.providerPaymentIds());
+            LockedOutflow outflow =
+                    LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.DISPUTE, chargeback.providerRefundId());
+            boolean isReversal = chargeback.status() == ReportedRefund.Status.FAILED;
+            // The comparison hands over no line that a dismissal has answered, so this is a further chargeback.
+            if (outflow.row().getOverruled() && !outflow.outflow().counts() && !isReversal) {
+                outflow.set(OutflowStatus.NONE);
             }
-        }
-        return saved;
-});
+            Disputes.learnLine(sql, outflow, origin, chargeback);
+            outflow.hint(outflow.outflow().status().chargedBackAgain(outflow.now()));
+            boolean saved = EvidenceRule.save(sql, null, outflow, "failed");
+            LockedPayment payment = outflow.payment();
+            if ((saved || isReversal) && payment != null) {
+                Outflows.doubtCallersLosses(payment);
+                // The reversal may be for a part of a loss that we missed, or have a wrong id.
+                if (isReversal && !outflow.outflow().counts()) {
+                    PaymentReads.request(payment);
+                }
+            }
+            return saved;
+        });
     }
 }

@@ -28,6 +28,7 @@ import dev.refundfence.store.evidence.Origin;
 import dev.refundfence.store.job.EvidenceRule;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.LockedRefund;
+import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.payment.DisputeReports;
 import dev.refundfence.store.payment.LockedPayment;
 import dev.refundfence.store.payment.Outflows;
@@ -158,12 +159,12 @@ public final class EvidenceInbox {
 
     /** The provider's ids of the payment's refunds that count, or that the provider has ever shown. Reads without a lock. */
     public List<String> knownRefundIds(PaymentQuery payment) {
+        var at = new Payment.At(payment.provider(), payment.account(), payment.providerPaymentId());
         return transactions.read(sql -> sql.select(OUTFLOWS.REFERENCE)
                 .from(PAYMENTS)
                 .join(OUTFLOWS)
                 .on(OUTFLOWS.SCOPE.eq(PAYMENTS.SCOPE), OUTFLOWS.PAYMENT_ID.eq(PAYMENTS.PAYMENT_ID))
-                .where(PAYMENTS.PROVIDER.eq(payment.provider()), PAYMENTS.PROVIDER_ACCOUNT.eq(payment.account()))
-                .and(PAYMENTS.PROVIDER_PAYMENT_ID.eq(payment.providerPaymentId()))
+                .where(Balances.is(PAYMENTS, at))
                 .and(OUTFLOWS.KIND.eq(Outflow.Kind.REFUND.word()))
                 .and(OUTFLOWS.STATE.ne(Outflow.State.REVERSED.word()).or(OUTFLOWS.PROVEN.isNotNull()))
                 .fetch(OUTFLOWS.REFERENCE));
@@ -234,8 +235,11 @@ public final class EvidenceInbox {
      * @return whether the report is new and about a registered payment
      */
     public boolean store(Origin origin, Dispute dispute) {
-boolean applied = new DisputeInbox(transactions).storeEvent(origin.provider(), origin.account(), dispute);
-if (dispute.providerPaymentIds().isEmpty() && transactions.read(sql -> DisputeReports.paymentIds(sql, origin.provider(), origin.account(), dispute.id()).isEmpty())) {
+        boolean applied = new DisputeInbox(transactions).storeEvent(origin.provider(), origin.account(), dispute);
+        if (dispute.providerPaymentIds().isEmpty()
+                && transactions.read(
+                        sql -> DisputeReports.paymentIds(sql, origin.provider(), origin.account(), dispute.id())
+                                .isEmpty())) {
             // Listed among the orphans, so that people see it.
             String status = dispute.status().word();
             store(

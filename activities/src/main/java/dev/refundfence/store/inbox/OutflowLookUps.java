@@ -81,7 +81,9 @@ public final class OutflowLookUps {
     public record Claim(
             Outflow outflow,
             long attempt,
-            Origin origin, ProviderContract contract, @Nullable Payment payment,
+            Origin origin,
+            ProviderContract contract,
+            @Nullable Payment payment,
             @Nullable CallOrder order) {}
 
     /** Claims a look-up that the dispatcher has admitted. Empty if it is no longer due, or if an open refund's own claims poll it. */
@@ -120,7 +122,7 @@ public final class OutflowLookUps {
      * @param shown must have a {@link ProviderEvent#refund}
      */
     public void writeShown(Claim claim, ProviderEvent shown) {
-ProviderContract contract = claim.contract();
+        ProviderContract contract = claim.contract();
         ReportedRefund told = Objects.requireNonNull(shown.refund());
         transactions.write(sql -> {
             LockedRefund refund = EvidenceInbox.lockRefund(sql, claim.origin(), shown.about());
@@ -140,8 +142,9 @@ ProviderContract contract = claim.contract();
             Outflow before = outflow.outflow();
             outflow.learn(told, origin, refund == null ? null : refund.row);
             if (newest) {
-OutflowStatus status = before.status().shown(told.status(), contract.isFailureFinal(), contract, outflow.now());
-conclude(outflow, status, null, contract);
+                OutflowStatus status =
+                        before.status().shown(told.status(), contract.isFailureFinal(), contract, outflow.now());
+                conclude(outflow, status, null, contract);
             }
             ProviderOutcome outcome =
                     refund == null ? told.outcome() : shown.meaning().apply(refund.order());
@@ -205,8 +208,8 @@ conclude(outflow, status, null, contract);
 
     /** Ends the look-up of an outflow that only a read of its payment can show. {@code read} must have shown the payment. */
     public void writeRead(Claim claim, PaymentResult read) {
-var shown = (PaymentRead.Shown) read.read();
-ProviderContract contract = claim.contract();
+        var shown = (PaymentRead.Shown) read.read();
+        ProviderContract contract = claim.contract();
         Outflow outflow = claim.outflow();
         write(claim, null, locked -> {
             LockedPayment payment = Objects.requireNonNull(locked.payment());
@@ -229,8 +232,7 @@ ProviderContract contract = claim.contract();
     }
 
     /** For example, a send is refused as "already refunded". A read that lists no refund and no dispute does not explain that. */
-    private static boolean namesItsMoney(
-            PaymentResult read, Outflow unexplained, String providerPaymentId) {
+    private static boolean namesItsMoney(PaymentResult read, Outflow unexplained, String providerPaymentId) {
         if (unexplained.source() != Outflow.Source.BANK) {
             return unexplained.amount() != null
                     || read.refunds().stream()
@@ -271,7 +273,7 @@ ProviderContract contract = claim.contract();
 
     /** Ends a look-up that has not shown the outflow. Only {@code NotFound} counts as a denial. */
     public void writeUnshown(Claim claim, ProviderOutcome outcome) {
-ProviderContract contract = claim.contract();
+        ProviderContract contract = claim.contract();
         write(claim, outcome, locked -> {
             Outflow outflow = locked.outflow();
             // A look-up by our key may have found another refund.
@@ -285,9 +287,7 @@ ProviderContract contract = claim.contract();
         });
     }
 
-    private void write(
-            Claim claim,
-            @Nullable ProviderOutcome unshown, Function<LockedOutflow, OutflowStatus> result) {
+    private void write(Claim claim, @Nullable ProviderOutcome unshown, Function<LockedOutflow, OutflowStatus> result) {
         transactions.write(sql -> {
             LockedOutflow outflow = LockedOutflow.lock(sql, claim.outflow().id());
             if (outflow.row().getAttempt() != claim.attempt()) {

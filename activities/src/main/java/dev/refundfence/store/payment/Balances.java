@@ -97,7 +97,7 @@ public final class Balances {
     }
 
     /** The payment at its provider. */
-public static Payment.At at(PaymentsRecord payment) {
+    public static Payment.At at(PaymentsRecord payment) {
         return new Payment.At(payment.getProvider(), payment.getProviderAccount(), payment.getProviderPaymentId());
     }
 

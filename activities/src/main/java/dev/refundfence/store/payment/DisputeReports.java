@@ -88,7 +88,8 @@ public final class DisputeReports {
         save(sql, nowhere, dispute, false, of(sql, nowhere, dispute.id()));
         List<String> known = paymentIds(sql, provider, account, dispute.id());
         return known.isEmpty()
-                ? List.copyOf(awaited(sql, placed(provider, account, dispute.id())).intoSet(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID))
+                ? List.copyOf(awaited(sql, placed(provider, account, dispute.id()))
+                        .intoSet(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID))
                 : known;
     }
 
@@ -122,7 +123,6 @@ public final class DisputeReports {
     static Condition ofDispute(Payment.At payment, String disputeId) {
         return Balances.is(DISPUTE_REPORTS, payment).and(DISPUTE_REPORTS.DISPUTE_ID.eq(disputeId));
     }
-
 
     static List<DisputeReportsRecord> of(DSLContext sql, Payment.At payment, String disputeId) {
         return sql.fetch(DISPUTE_REPORTS, ofDispute(payment, disputeId));

@@ -261,7 +261,8 @@ public final class Disputes {
 
     /** Applies earlier reports to a payment that this transaction has inserted. Returns whether there were any. */
     static boolean applyEarlier(DSLContext sql, Payment.At at) {
-        Collection<Result<DisputeReportsRecord>> disputes = DisputeReports.awaited(sql, Balances.is(DISPUTE_REPORTS, at))
+        Collection<Result<DisputeReportsRecord>> disputes = DisputeReports.awaited(
+                        sql, Balances.is(DISPUTE_REPORTS, at))
                 .intoGroups(DISPUTE_REPORTS.DISPUTE_ID)
                 .values();
         if (!disputes.isEmpty()) {

@@ -81,8 +81,12 @@ public final class PaymentReads {
     /** Applies a request that came before this transaction registered the payment. Returns whether there is one. */
     static boolean adopt(DSLContext sql, Payment.At at) {
         // The lock waits for a request that is being stored.
-        boolean isRequested =
-                sql.selectOne().from(READ_REQUESTS).where(Balances.is(READ_REQUESTS, at)).forUpdate().fetchOne() != null;
+        boolean isRequested = sql.selectOne()
+                        .from(READ_REQUESTS)
+                        .where(Balances.is(READ_REQUESTS, at))
+                        .forUpdate()
+                        .fetchOne()
+                != null;
         if (isRequested) {
             request(Objects.requireNonNull(LockedPayment.lock(sql, at)));
         }
@@ -109,7 +113,11 @@ public final class PaymentReads {
 
     /** Lets money leave the payment again. */
     public static void endRequest(LockedPayment payment) {
-        if (payment.sql.deleteFrom(READ_REQUESTS).where(Balances.is(READ_REQUESTS, payment.at())).execute() > 0) {
+        if (payment.sql
+                        .deleteFrom(READ_REQUESTS)
+                        .where(Balances.is(READ_REQUESTS, payment.at()))
+                        .execute()
+                > 0) {
             payment.recount();
         }
     }
@@ -131,23 +139,23 @@ public final class PaymentReads {
 
     /** Claims a read that the dispatcher has admitted. Empty if it is no longer due, or cannot be made: a request is then a case at once. */
     public Optional<Claim> claim(String scope, String paymentId, ProviderContract contract) {
-return transactions.write(sql -> {
-LockedPayment payment = LockedPayment.lockExisting(sql, scope, paymentId);
-        PaymentsRecord row = payment.row;
-        Instant now = DatabaseClock.read(sql);
-        if (row.getReadDueAt() == null || row.getReadDueAt().isAfter(now)) {
-            return Optional.empty();
-        }
-        // A list of refunds answers a request, but shows no dispute.
-        if (!contract.terms().readsPayment()
-                && (!contract.showsOutflows() || needed(sql, row) == PaymentBooks.Read.NOT_NEEDED)) {
-            row.setReadDueAt(null);
-            markOverdue(payment);
-            return Optional.empty();
-        }
-        row.setReadDueAt(now.plus(Collections.max(List.of(lease, contract.longestCall()))));
-        return Optional.of(new Claim(Balances.payment(row), row.getReadVersion(), row.getReadDueAt()));
-});
+        return transactions.write(sql -> {
+            LockedPayment payment = LockedPayment.lockExisting(sql, scope, paymentId);
+            PaymentsRecord row = payment.row;
+            Instant now = DatabaseClock.read(sql);
+            if (row.getReadDueAt() == null || row.getReadDueAt().isAfter(now)) {
+                return Optional.empty();
+            }
+            // A list of refunds answers a request, but shows no dispute.
+            if (!contract.terms().readsPayment()
+                    && (!contract.showsOutflows() || needed(sql, row) == PaymentBooks.Read.NOT_NEEDED)) {
+                row.setReadDueAt(null);
+                markOverdue(payment);
+                return Optional.empty();
+            }
+            row.setReadDueAt(now.plus(Collections.max(List.of(lease, contract.longestCall()))));
+            return Optional.of(new Claim(Balances.payment(row), row.getReadVersion(), row.getReadDueAt()));
+        });
     }
 
     /** Ends a read whose refunds and disputes are stored already, and schedules the next one if any is needed. */
@@ -162,7 +170,8 @@ LockedPayment payment = LockedPayment.lockExisting(sql, scope, paymentId);
             }
             Instant now = DatabaseClock.read(sql);
             Instant requestedAt = sql.fetchValue(
-                    READ_REQUESTS.REQUESTED_AT, Balances.is(READ_REQUESTS, claim.payment().at()));
+                    READ_REQUESTS.REQUESTED_AT,
+                    Balances.is(READ_REQUESTS, claim.payment().at()));
             if (requestedAt != null
                     && !now.isBefore(requestedAt.plus(contract.timeLimits().unknownFor()))) {
                 markOverdue(payment);
@@ -250,5 +259,4 @@ LockedPayment payment = LockedPayment.lockExisting(sql, scope, paymentId);
                 at.account(),
                 at.providerPaymentId());
     }
-
 }

@@ -119,7 +119,8 @@ public final class PaymentQueries {
 
     private static List<DisputeReport> disputes(DSLContext sql, PaymentsRecord payment) {
         return sql.selectFrom(DISPUTE_REPORTS)
-                .where(Balances.is(DISPUTE_REPORTS, Balances.at(payment))).orderBy(DSL.coalesce(DISPUTE_REPORTS.REPORTED_AT, DISPUTE_REPORTS.RECEIVED_AT)
+                .where(Balances.is(DISPUTE_REPORTS, Balances.at(payment)))
+                .orderBy(DSL.coalesce(DISPUTE_REPORTS.REPORTED_AT, DISPUTE_REPORTS.RECEIVED_AT)
                         .desc())
                 .limit(MOST_ROWS)
                 .fetch(row -> new DisputeReport(

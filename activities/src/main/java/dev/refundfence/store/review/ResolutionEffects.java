@@ -107,7 +107,9 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
         outflow.set(outflow.outflow().status().overruledAs(state));
         EvidenceRule.save(sql(), locked, outflow, proposed.resolution().word());
         // No webhook would tell of a refund in the dashboard, which may still be pending or may not show yet.
-if (outflow.outflow().kind() == Outflow.Kind.TRANSFER && state == Outflow.State.CONFIRMED && rules.contract().goesByDifference()) {
+        if (outflow.outflow().kind() == Outflow.Kind.TRANSFER
+                && state == Outflow.State.CONFIRMED
+                && rules.contract().goesByDifference()) {
             PaymentReads.request(payment());
         }
     }

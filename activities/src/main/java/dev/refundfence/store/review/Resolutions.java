@@ -261,8 +261,7 @@ public final class Resolutions {
             if (found.row().getProvider() != null) {
                 return TransactionResult.commit(aboutGap.apply(sql, found));
             }
-            Locked locked = Objects.requireNonNull(
-                    lock(sql, found.subject(sql), read));
+            Locked locked = Objects.requireNonNull(lock(sql, found.subject(sql), read));
             // Its status may have changed while we waited for the lock.
             return action.apply(locked, Objects.requireNonNull(ProposedResolution.find(sql, id)));
         });
@@ -323,7 +322,6 @@ public final class Resolutions {
         TransactionResult<DecisionStep> make(DSLContext sql, ReadRules.@Nullable Read read);
     }
 
-
     private ResolutionAnswer run(ReadRules.@Nullable Read read, Decision decision) {
         try {
             DecisionStep step = transactions.run(sql -> decision.make(sql, read));
@@ -348,11 +346,10 @@ public final class Resolutions {
     /** {@code refund}: the subject; null for a decision about the payment. */
     private record Locked(@Nullable LockedRefund refund, Situation situation, ReadRules.@Nullable Read read) {}
 
-    private static @Nullable Locked lock(
-            DSLContext sql, Subject subject, ReadRules.@Nullable Read read) {
+    private static @Nullable Locked lock(DSLContext sql, Subject subject, ReadRules.@Nullable Read read) {
         if (subject instanceof Subject.OfPayment(Scope scope, String paymentId)) {
             LockedPayment payment = LockedPayment.lock(sql, scope.value(), paymentId);
-return payment == null ? null : new Locked(null, Situation.of(payment, null), read);
+            return payment == null ? null : new Locked(null, Situation.of(payment, null), read);
         }
         LockedRefund refund = LockedRefund.lock(sql, ((Subject.OfRefund) subject).key());
         return refund == null ? null : new Locked(refund, Situation.of(refund.payment, refund.history()), read);

@@ -57,7 +57,9 @@ class ResolutionsTest {
         assertThat(store.rows.transitions(job).getLast().getActor()).isEqualTo("ann, approved by bob");
         assertThat(store.standing(job).outflows())
                 .as("an id that only operators have named is looked up")
-                .extracting(entry -> entry.outflow().state(), entry -> entry.outflow().status().isInDoubt())
+                .extracting(
+                        entry -> entry.outflow().state(),
+                        entry -> entry.outflow().status().isInDoubt())
                 .containsExactly(tuple(Outflow.State.CONFIRMED, true));
     }
 
