@@ -121,7 +121,7 @@ public final class OutflowCalls {
         if (result.read() instanceof PaymentRead.NoAnswer missing) {
             return unshown(claim, missing.notSent());
         }
-        lookUps.writeRead(claim, result);
+        lookUps.writeRead(claim, (PaymentRead.Shown) result.read(), result.refunds(), result.disputes());
         return Duration.ZERO;
     }
 

@@ -9,7 +9,6 @@ import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderEvent;
-import dev.refundfence.provider.ProviderGateway.PaymentResult;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.ReportedRefund;
@@ -206,9 +205,8 @@ public final class OutflowLookUps {
                         .isPresent();
     }
 
-    /** Ends the look-up of an outflow that only a read of its payment can show. {@code read} must have shown the payment. */
-    public void writeRead(Claim claim, PaymentResult read) {
-        var shown = (PaymentRead.Shown) read.read();
+    /** Ends the look-up of an outflow that only a read of its payment can show. {@code refunds} and {@code disputes}: what that read lists. */
+    public void writeRead(Claim claim, PaymentRead.Shown shown, List<ProviderEvent> refunds, List<Dispute> disputes) {
         ProviderContract contract = claim.contract();
         Outflow outflow = claim.outflow();
         write(claim, null, locked -> {
@@ -220,8 +218,8 @@ public final class OutflowLookUps {
             Optional<Status> found = outflow.kind() == Outflow.Kind.UNEXPLAINED
                     ? Optional.of(Status.FAILED)
                             .filter(reversed -> shown.refunds() == PaymentRead.Refunds.EXPLAINED
-                                    && namesItsMoney(read, outflow, payment.row.getProviderPaymentId()))
-                    : read.disputes().stream()
+                                    && namesItsMoney(refunds, disputes, outflow, payment.row.getProviderPaymentId()))
+                    : disputes.stream()
                             .filter(dispute -> dispute.id().equals(outflow.reference()))
                             .map(dispute -> dispute.status().ofMoney())
                             .findFirst();
@@ -232,17 +230,18 @@ public final class OutflowLookUps {
     }
 
     /** For example, a send is refused as "already refunded". A read that lists no refund and no dispute does not explain that. */
-    private static boolean namesItsMoney(PaymentResult read, Outflow unexplained, String providerPaymentId) {
+    private static boolean namesItsMoney(
+            List<ProviderEvent> refunds, List<Dispute> disputes, Outflow unexplained, String providerPaymentId) {
         if (unexplained.source() != Outflow.Source.BANK) {
             return unexplained.amount() != null
-                    || read.refunds().stream()
+                    || refunds.stream()
                             .anyMatch(listed ->
                                     listed.refund() == null || listed.refund().status() != Status.FAILED)
-                    || !read.disputes().isEmpty();
+                    || !disputes.isEmpty();
         }
         Predicate<String> awaits =
                 id -> unexplained.reference().equals(Outflow.unexplainedReference(providerPaymentId, id));
-        return read.disputes().stream()
+        return disputes.stream()
                 .anyMatch(dispute -> awaits.test(dispute.id())
                         || (awaits.test(PaymentHint.ANY_DISPUTE) && dispute.status() != Dispute.Status.WON));
     }
