@@ -196,12 +196,13 @@ final class Shop implements AutoCloseable {
 
     /** The same for every send of the refund, so that none can still arrive. */
     void backdateSends(String operationKey, String ago) {
-        backdateFirstSend(operationKey, ago);
         updates.sql(
                         "UPDATE refund_attempts a JOIN refund_jobs j ON j.id = a.job_id SET a.called_at = a.called_at - INTERVAL "
                                 + ago + " WHERE j.scope = ? AND j.operation_key = ? AND a.kind = 'send'")
                 .params(scope, operationKey)
                 .update();
+        // Last. A write between the two would else see an expired limit beside a send in flight, and wait an hour.
+        backdateFirstSend(operationKey, ago);
     }
 
     /** Moves the retry times of all undelivered events into the past; {@code time} is an SQL interval. */
