@@ -398,9 +398,8 @@ public final class SendRules {
 
     // Suspects has the exact rule. In short: confirmed money that left in another way may have paid this debt if it has
     // the same amount, or if we learnt of it only after the request. Goodwill of 5.00 does not stop a refund of 25.00
-    // if we knew of it before, or if the provider dates it more than a day before the request. A dispute is a suspect
-    // at
-    // any age, and so is all such money once a refund of the payment has ended unpaid.
+    // if we knew of it before, or if the provider dates it more than a day before the request. A dispute is a
+    // suspect at any age, and so is all such money once a refund of the payment has ended unpaid.
     private @Nullable String suspect() {
         Suspects suspects = books.suspects(refund);
         return Stream.concat(
