@@ -66,7 +66,7 @@ public enum OperatorProblem implements ProblemCode {
      */
     MAY_BE_PAID(409, "May be paid"),
     /**
-     * A failover may have lost webhooks about the payment, and the provider cannot be asked. Close that gap before a transfer (see
+     * A failover may have lost reports about the payment, and no read would show them. Close that gap before a transfer (see
      * docs/explanation/failover.md).
      */
     WEBHOOK_GAP(409, "Webhook gap"),

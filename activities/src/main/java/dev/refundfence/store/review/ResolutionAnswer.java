@@ -44,7 +44,7 @@ public sealed interface ResolutionAnswer extends DecisionStep {
         PAYMENT_DISPUTED,
         /** A transfer needs the provider's account of the payment, and it gave none that can be used. */
         PAYMENT_UNREAD,
-        /** A failover may have lost webhooks about the payment, and the provider cannot be asked. */
+        /** A failover may have lost reports about the payment, and no read would show them. */
         WEBHOOK_GAP,
         /** The refund's caller has cancelled it. */
         CANCEL_REQUESTED,

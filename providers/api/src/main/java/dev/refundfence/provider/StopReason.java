@@ -23,7 +23,7 @@ public enum StopReason {
     DATABASE_IN_DOUBT,
     /** The database may have lost a send, a cancel or a decision, and neither a look-up nor the key can tell. */
     LOST_COMMITS,
-    /** A failover may have lost webhooks about the payment, and the provider cannot be asked. */
+    /** A failover may have lost reports about the payment, and no read would show them. */
     WEBHOOK_GAP,
     /** A dispute of the payment was lost after the refund was accepted. */
     DISPUTE_LOST,
