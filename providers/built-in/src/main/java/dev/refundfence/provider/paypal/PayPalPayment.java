@@ -95,9 +95,11 @@ final class PayPalPayment {
         List<PayPalRefund> all = new ArrayList<>(Objects.requireNonNullElse(listed, List.of()));
         all.forEach(refund -> refunds.add(refund.report()));
         boolean foundAllKnown = addKnownRefunds(all);
-        if (listed == null) {
-            all.forEach(refund -> refunds.add(refund.report()));
-        }
+        // An order's list must explain the total by itself. But a failure is news, however it was found.
+        all.stream()
+                .skip(listed == null ? 0 : listed.size())
+                .filter(refund -> listed == null || refund.shown().status() == Status.FAILED)
+                .forEach(refund -> refunds.add(refund.report()));
         long total = all.stream()
                 .flatMap(refund -> Stream.ofNullable(refund.total()))
                 .mapToLong(Money::minor)
