@@ -219,8 +219,8 @@ public final class EvidenceInbox {
             stored |= Outflows.hint(payment, origin, hint);
         }
         // The read before a first send finds what was said about a payment before it was registered. But a provider
-        // whose webhooks are proof may have no such read.
-        if (payments.isEmpty() && origin.grade() == Origin.Grade.PROOF) {
+        // whose webhooks are proof may have no such read, and a dispute is kept like those that name their result.
+        if (payments.isEmpty() && (origin.isProof() || hint.disputeId() != null)) {
             hint.providerPaymentIds()
                     .forEach(id -> PaymentReads.requestOnceRegistered(
                             sql, new Payment.At(origin.provider(), origin.account(), id)));
