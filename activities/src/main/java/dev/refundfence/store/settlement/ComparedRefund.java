@@ -69,8 +69,10 @@ record ComparedRefund(
         if (difference == null) {
             // Operators may have booked an unproven id on another payment than its line names.
             boolean isUnproven = counting != null && counting.status().proven() == null;
+            // The file may be older than the return. Or the provider has paid after all, and that webhook was lost.
+            boolean lacksReturn = books != null && books.shown().state().equals("returned") && !isUndone(everywhere);
             return here.stream()
-                    .filter(line -> isUnproven && line.status() == Status.SUCCEEDED)
+                    .filter(line -> (isUnproven || lacksReturn) && line.status() == Status.SUCCEEDED)
                     .toList();
         }
         if (difference == DifferenceKind.CAME_BACK && isBooked()) {
