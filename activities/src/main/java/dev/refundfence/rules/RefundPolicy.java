@@ -241,7 +241,7 @@ public final class RefundPolicy {
         Duration grace =
                 reason == wait.cause() ? Duration.ZERO : contract.timeLimits().unknownFor();
         // One decision closes a webhook gap for all refunds, so no refund goes to review for it.
-        if (reason != StopReason.WEBHOOK_GAP && !timeLeft(wait).plus(grace).isPositive()) {
+        if (reason != StopReason.WEBHOOK_GAP && !timeLeft(wait).plus(grace).isPositive() && !isNewFault(reason, wait)) {
             return giveUp(wait, why);
         }
         int tries = facts.stoppedCalls().size();
@@ -255,6 +255,22 @@ public final class RefundPolicy {
             default -> Backoff.atLeastAsAsked(Backoff.after(tries), notSent);
         };
         return new Reschedule(sameAction(), Backoff.longer(Backoff.FIRST, pause), why);
+    }
+
+    /**
+     * Whether this is the first stop after the limit, and has another cause than the stops before it. For example, a refund waits a whole
+     * day for a report to be refuted, and its send then gets one 429. That send is tried once more.
+     */
+    private boolean isNewFault(StopReason reason, Wait wait) {
+        Wait before = facts.waitBefore();
+        return before != null && before.cause() != reason && reason == wait.cause() && stopsAfterLimit(wait) == 1;
+    }
+
+    private long stopsAfterLimit(Wait wait) {
+        Instant limit = now.plus(timeLeft(wait));
+        return facts.stoppedCalls().stream()
+                .filter(call -> !call.claimedAt().isBefore(limit))
+                .count();
     }
 
     // The limit begins anew at the latest pause or resume, because nothing is sent during a pause.
@@ -376,7 +392,7 @@ public final class RefundPolicy {
         // A claim that never reaches its call is taken over, looked up and sent again. If that repeats, it needs
         // backoff and a time limit, or it would loop unnoticed.
         Wait waiting = facts.waiting();
-        if (waiting != null && !timeLeft(waiting).isPositive()) {
+        if (waiting != null && stopsAfterLimit(waiting) > 0) {
             return giveUp(waiting, Why.because(text + "; tried again and again in vain"));
         }
         int repeats = facts.stoppedCalls().size() - 1;

@@ -330,7 +330,7 @@ enum PolicyRow {
             "no send is open, and our own workers have stalled for `unknown-for`",
             "review internal_fault",
             """
-            limit reached                             | claim-send 0, look-up 60 not_found, claim-send 7000, look-up 7060 not_found | not_found | usual | 7260 | review internal_fault
+            limit reached                             | claim-send 0, look-up 60 not_found, claim-send 7200, look-up 7259 not_found | not_found | usual | 7260 | review internal_fault
             limit reached where no look-up exists     | claim-send 0, claim-look-up 60, claim-send 61, claim-look-up 7200           | unknown   | blind | 7260 | review internal_fault
             """),
     NOT_FOUND_UNCONFIRMED(

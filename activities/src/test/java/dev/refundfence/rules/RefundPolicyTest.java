@@ -151,7 +151,10 @@ class RefundPolicyTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"not_sent, 'claim-send 0, claim-send 900000'", "not_found, 'claim-send 0, look-up 900000 not_found'"})
+    @CsvSource({
+        "not_sent, 'claim-send 0, claim-send 899990, claim-send 900000'",
+        "not_found, 'claim-send 0, claim-send 899990, look-up 900000 not_found'"
+    })
     void pause_uses_up_none_of_the_time_for_trying(String heard, String history) {
         CallHistory told = CallHistory.of(history);
         ProviderOutcome outcome = outcome(heard);

@@ -103,6 +103,12 @@ final class ProgressJudge {
         if (request.sendFaults > 1 || truth.wasHeldUp || made.stream().anyMatch(payout -> !payout.isLive())) {
             return false;
         }
+        // The key can expire while people decide about other money.
+        if (made.isEmpty()
+                && !outsideMoney(request.payment()).stream().allMatch(this::isOldGoodwill)
+                && truth.now.isAfter(request.sentTime.plus(contract.resendWindow()))) {
+            return false;
+        }
         boolean wasMadeAtOnce =
                 made.stream().anyMatch(payout -> payout.madeAt.isBefore(request.sentTime.plusSeconds(60)));
         return story.isAt(Brand.STRIPE, Brand.ADYEN, Brand.PAYPAL) || (story.isAt(Brand.MOLLIE) && wasMadeAtOnce);
