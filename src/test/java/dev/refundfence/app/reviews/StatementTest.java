@@ -59,9 +59,9 @@ class StatementTest {
 
         day.check(statement(ann.bring(format.word(), Files.readString(file)), ""));
 
-        // Eight of the twelve kinds of fault are open and in the file.
+        // Nine of the twelve kinds of fault have a line in the file that must be looked up.
         assertThat(count("provider_observations WHERE provider = '" + format.word() + "'"))
-                .isEqualTo(16);
+                .isEqualTo(18);
     }
 
     @Test
