@@ -120,6 +120,10 @@ class DeskFindIT {
                 .forEach((number, seconds) -> bookedAt(number, day, seconds));
 
         viewer.follow("Yesterday").assertAccessible().picture("find");
+        assertThat(viewer.text()).contains("return-7730", "return-7734").doesNotContain("return-7735");
+
+        // Other tests share the application, and soon after midnight their refunds are yesterday's too.
+        viewer.open(address + "&scope=" + SCOPE);
 
         assertThat(viewer.text())
                 .contains(
@@ -139,7 +143,7 @@ class DeskFindIT {
                 .contains(day + "T00:00:00+08:00")
                 .endsWith(",'=cmd|' /C calc'!A0");
         assertThat(viewer.open("/desk/audit?who=viewer&action=export").text())
-                .contains("refunds?when=given_back&from=" + day);
+                .contains("refunds?", "when=given_back", "from=" + day);
     }
 
     @Test
