@@ -27,7 +27,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 @Tag("slow")
 class DeskAskIT {
 
-    private static final String SCOPE = "boutique";
+    private static final String SCOPE = "gallery";
     private static final String SCRIPT = "\"><img src=x onerror=alert(1)>";
 
     private static Stack stack;
@@ -82,7 +82,7 @@ class DeskAskIT {
 
     @Test
     void one_refund_is_asked_for_once_however_often_it_is_sent_and_another_person_approves_it() {
-        ann.open("/desk/payment?scope=boutique&id=order-8001")
+        ann.open("/desk/payment?scope=gallery&id=order-8001")
                 .follow("Refund this payment")
                 .assertAccessible();
         String form = ann.page.url().substring(stack.applicationUrl().length());
@@ -109,7 +109,7 @@ class DeskAskIT {
                 .type("Reason", "again");
         assertThat(ann.press("Preview").text()).contains("already has a refund of the same amount");
 
-        String approval = "/desk/approval?scope=boutique&key=" + key;
+        String approval = "/desk/approval?scope=gallery&key=" + key;
         assertThat(ann.open(approval).text())
                 .contains("another person must approve")
                 .doesNotContain("Approve and send");
@@ -136,7 +136,7 @@ class DeskAskIT {
     void approver_is_told_of_a_refund_of_the_same_amount_however_late_or_buried_it_is() {
         shop.capture("order-8002", 10_000, "EUR");
         String waiting = "/desk/approvals?after=" + newestRefund();
-        String approval = "/desk/approval?scope=boutique&key=" + ask("order-8002", "40", "0001 \u202E");
+        String approval = "/desk/approval?scope=gallery&key=" + ask("order-8002", "40", "0001 \u202E");
         assertThat(bob.open(approval).text()).contains("0001 \uFFFD").doesNotContain("same amount");
 
         shop.refunds().request(new NewRefund("by-the-shop", "order-8002", new Money(4_000, "EUR")));

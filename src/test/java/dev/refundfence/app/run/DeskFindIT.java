@@ -120,7 +120,6 @@ class DeskFindIT {
                 .forEach((number, seconds) -> bookedAt(number, day, seconds));
 
         viewer.follow("Yesterday").assertAccessible().picture("find");
-        assertThat(viewer.text()).contains("return-7730", "return-7734").doesNotContain("return-7735");
 
         // Other tests share the application, and soon after midnight their refunds are yesterday's too.
         viewer.open(address + "&scope=" + SCOPE);

@@ -84,6 +84,7 @@ final class SharedStack {
                                         "victim",
                                         "standstill",
                                         "boutique",
+                                        "gallery",
                                         "cases",
                                         "by-hand",
                                         "disputes",
