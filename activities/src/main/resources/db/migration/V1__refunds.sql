@@ -90,7 +90,7 @@ CREATE TABLE refund_jobs (
         NOT refused AND NOT ended_unpaid AND (closed_at IS NOT NULL OR first_sent_at IS NULL)) STORED /* [jooq ignore stop] */,
     CONSTRAINT pk_refund_jobs PRIMARY KEY (id),
     CONSTRAINT uk_refund_jobs_scope_operation_key UNIQUE (scope, operation_key),
-    CONSTRAINT uk_refund_jobs_provider_key UNIQUE (provider, provider_account, provider_key),
+    CONSTRAINT uk_refund_jobs_provider_key UNIQUE (provider_key, provider, provider_account),
     CONSTRAINT uk_refund_jobs_provider_refund_id UNIQUE (provider, provider_account, provider_refund_id),
     CONSTRAINT ck_refund_jobs_amount CHECK (amount_minor > 0),
     CONSTRAINT ck_refund_jobs_attempt CHECK (attempt >= 0),
@@ -108,19 +108,20 @@ CREATE TABLE refund_jobs (
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 -- The refunds of all providers in one state, such as those in review.
-CREATE INDEX ix_refund_jobs_state ON refund_jobs (state, id);
+CREATE INDEX ix_refund_jobs_state ON refund_jobs (state, created_at);
 -- The dispatcher's queues: one for each lane and caller of an account.
 CREATE INDEX ix_refund_jobs_queue ON refund_jobs (provider, provider_account, lane, scope, due_at);
 -- A payment's refunds, and among them those that its books read one by one.
 CREATE INDEX ix_refund_jobs_payment ON refund_jobs (scope, payment_id, summed);
 -- A caller's own lists.
-CREATE INDEX ix_refund_jobs_scope_state ON refund_jobs (scope, state, id);
-CREATE INDEX ix_refund_jobs_scope ON refund_jobs (scope, id);
+CREATE INDEX ix_refund_jobs_scope_state ON refund_jobs (scope, state, created_at);
+CREATE INDEX ix_refund_jobs_scope ON refund_jobs (scope, created_at);
 -- Operators' lists and searches. Whoever searches by the provider's id may not know the account.
-CREATE INDEX ix_refund_jobs_provider_state ON refund_jobs (provider, state, id);
+CREATE INDEX ix_refund_jobs_created ON refund_jobs (created_at);
+CREATE INDEX ix_refund_jobs_provider_state ON refund_jobs (provider, state, created_at);
 CREATE INDEX ix_refund_jobs_waiting ON refund_jobs (waits_for, provider, waiting_since, id);
 CREATE INDEX ix_refund_jobs_find_by_provider_id ON refund_jobs (provider_refund_id, scope);
-CREATE INDEX ix_refund_jobs_amount ON refund_jobs (amount_minor);
+CREATE INDEX ix_refund_jobs_amount ON refund_jobs (amount_minor, created_at);
 
 -- Every claim that was ever granted, with its one call to the provider.
 CREATE TABLE refund_attempts (
@@ -212,6 +213,8 @@ CREATE TABLE payments (
         (outside_minor >= 0 AND reserved_minor + refunded_minor + outside_minor - excess_minor <= captured_minor)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 CREATE INDEX ix_payments_disputed ON payments (provider, dispute_open);
+-- Whoever searches by the provider's id may not know the account.
+CREATE INDEX ix_payments_find_by_provider_id ON payments (provider_payment_id);
 CREATE INDEX ix_payments_read_due ON payments (provider, provider_account, read_due_at);
 
 -- The payments whose records a report has put in doubt, registered or not yet (PaymentReads). No money leaves such a payment.

@@ -167,7 +167,9 @@ class ScaleTest {
         tasks.put("left-over holds", () -> new Holds(transactions).liftLeftOver(PAGE));
         tasks.put("top-ups", () -> new LowBalances(transactions).releaseToppedUp(PAGE));
         tasks.put("orphan matching", () -> new OrphanMatcher(transactions).matchNext(PAGE));
-        tasks.put("runs of reviews", () -> new RefundQueries(transactions).inReview(0, PAGE));
+        var inReview =
+                new RefundFilter(null, Set.of(RefundState.MANUAL_REVIEW), null, null, null, false, null, null, Ids.ANY);
+        tasks.put("runs of reviews", () -> new RefundSearch(transactions).page(inReview, null, PAGE));
         tasks.put(
                 "dispatcher",
                 () -> StoreFixture.admissions(transactions, new PermitBalances())

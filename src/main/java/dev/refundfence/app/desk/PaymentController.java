@@ -8,6 +8,7 @@ import dev.refundfence.core.Scope;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.rules.PaymentBooks.Entry;
 import dev.refundfence.store.database.PageCursor;
+import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.payment.Payments.StoredPayment;
 import dev.refundfence.store.query.PaymentQueries;
 import dev.refundfence.store.query.RefundFilter;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,14 +43,21 @@ class PaymentController {
     private static final int PAGE = 50;
 
     private final PaymentQueries payments;
+    private final Payments balances;
     private final RefundSearch refunds;
     private final Resolutions resolutions;
     private final ReviewService service;
 
-    PaymentController(PaymentQueries payments, RefundSearch refunds, Resolutions resolutions, ReviewService service) {
+    PaymentController(
+            PaymentQueries payments,
+            Payments balances,
+            RefundSearch refunds,
+            Resolutions resolutions,
+            ReviewService service) {
         this.resolutions = resolutions;
         this.service = service;
         this.payments = payments;
+        this.balances = balances;
         this.refunds = refunds;
     }
 
@@ -110,7 +119,7 @@ class PaymentController {
         return new ModelAndView("payment")
                 .addObject("details", details)
                 .addObject("stored", details.stored())
-                .addObject("parts", parts(details))
+                .addObject("parts", parts(details.stored()))
                 .addObject(
                         "disputedMinor",
                         disputedMinor(standing, details.stored().payment().captured()))
@@ -164,9 +173,14 @@ class PaymentController {
         return DeskProblem.DESK_NOT_FOUND.because("payment.not_found");
     }
 
-    private static List<Part> parts(PaymentQueries.Details details) {
-        StoredPayment stored = details.stored();
-        Map<String, Long> outside = details.outsideMinor();
+    private List<Part> parts(StoredPayment stored) {
+        Map<String, Long> outside =
+                balances
+                        .outsideMoney(stored.payment().scope(), stored.payment().paymentId(), Integer.MAX_VALUE)
+                        .stream()
+                        .filter(entry -> entry.outflow().counts())
+                        .collect(Collectors.toMap(
+                                entry -> entry.outflow().kind().word(), Entry::countedMinor, Long::sum));
         double percent = (stored.payment().captured().minor() + stored.excessMinor()) / 100.0;
         List<Part> parts = new ArrayList<>();
         add(parts, say("common.given_back"), "ours", stored.refundedMinor(), percent);

@@ -2,8 +2,6 @@ package dev.refundfence.app.desk;
 
 import dev.refundfence.store.database.PageCursor;
 import java.time.DateTimeException;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,18 +57,11 @@ record Query(Map<String, String> values) {
     /** Where the page begins; null for the first. */
     @Nullable
     PageCursor after() {
-        return read(
-                "after",
-                text -> text.matches("\\d{1,17}-\\d{1,18}")
-                        ? new PageCursor(
-                                Instant.EPOCH.plus(Long.parseLong(text.replaceFirst("-.*", "")), ChronoUnit.MICROS),
-                                Long.parseLong(text.replaceFirst(".*-", "")))
-                        : null,
-                "filter.after");
+        return read("after", PageCursor::parse, "filter.after");
     }
 
     Query after(PageCursor last) {
-        return with("after", ChronoUnit.MICROS.between(Instant.EPOCH, last.since()) + "-" + last.id());
+        return with("after", last.text());
     }
 
     /** An empty value removes the filter. */

@@ -1,17 +1,24 @@
 package dev.refundfence.app.dispatch;
 
+import dev.refundfence.core.Money;
 import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.RefundState;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
+import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.OrphanMatcher;
 import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.LowBalances;
+import dev.refundfence.store.query.RefundDetails;
+import dev.refundfence.store.query.RefundFilter;
 import dev.refundfence.store.query.RefundQueries;
+import dev.refundfence.store.query.RefundSearch;
 import dev.refundfence.workflow.contract.RefundStarts;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowServiceException;
-import java.util.SortedMap;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -23,20 +30,22 @@ final class Sweep {
 
     private static final Logger LOG = LoggerFactory.getLogger(Sweep.class);
     private static final int PAGE = 100;
+    private static final RefundFilter IN_REVIEW = new RefundFilter(
+            null, Set.of(RefundState.MANUAL_REVIEW), null, null, null, false, null, null, RefundFilter.Ids.ANY);
 
     private final Holds holds;
     private final LowBalances lowBalances;
     private final OrphanMatcher orphans;
-    private final RefundQueries refunds;
+    private final RefundSearch refunds;
     private final WorkflowClient client;
 
-    private volatile long lastReview;
+    private volatile @Nullable PageCursor lastReview;
 
     Sweep(Transactions transactions, WorkflowClient client) {
         this.holds = new Holds(transactions);
         this.lowBalances = new LowBalances(transactions);
         this.orphans = new OrphanMatcher(transactions);
-        this.refunds = new RefundQueries(transactions);
+        this.refunds = new RefundSearch(transactions);
 
         this.client = client;
     }
@@ -67,9 +76,12 @@ final class Sweep {
             initialDelayString = "${refunds.admission-timeout:15s}")
     void restoreRunsOfReviews() {
         try {
-            SortedMap<Long, RefundRequest> page = refunds.inReview(lastReview, PAGE);
-            lastReview = page.size() < PAGE ? 0 : page.lastKey();
-            for (RefundRequest review : page.values()) {
+            RefundSearch.Page page = refunds.page(IN_REVIEW, lastReview, PAGE);
+            lastReview = page.next();
+            for (RefundQueries.Ordered found : page.items()) {
+                RefundDetails.Refund refund = found.refund();
+                Money amount = new Money(refund.amountMinor(), refund.currency());
+                var review = new RefundRequest(refund.key(), refund.paymentId(), amount, RefundRequest.Extras.NONE);
                 if (RefundStarts.startIfMissing(client, review)) {
                     LOG.info("refund {} is in review and had no run; it has one again", review.key());
                 }

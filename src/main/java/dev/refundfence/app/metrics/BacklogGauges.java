@@ -2,6 +2,7 @@ package dev.refundfence.app.metrics;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.rules.CaseReason;
 import dev.refundfence.sql.DatabaseFailedException;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.LowBalances.LowBalance;
@@ -118,8 +119,9 @@ class BacklogGauges {
 
     // Reports zero for unused reasons, so that alerts and dashboards see a value instead of a gap.
     private static Map<String, Long> withEveryReason(Map<String, Long> reviews) {
-        Map<String, Long> every =
-                Arrays.stream(ReviewReason.values()).collect(Collectors.toMap(ReviewReason::word, reason -> 0L));
+        Map<String, Long> every = new HashMap<>();
+        Arrays.stream(ReviewReason.values()).forEach(reason -> every.put(reason.word(), 0L));
+        Arrays.stream(CaseReason.values()).forEach(reason -> every.put(reason.word(), 0L));
         every.putAll(reviews);
         return every;
     }

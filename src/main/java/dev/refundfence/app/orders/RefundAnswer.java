@@ -1,8 +1,6 @@
 package dev.refundfence.app.orders;
 
-import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Scope;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundState;
@@ -42,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * @param firstSentAt When its first send began.
  * @param nextRunAt When an open refund is due next.
  * @param queuePosition Its place among your single or your bulk refunds that wait for a send to this provider; 1 is next. Counting stops at 10,000. Only the GET of one refund has it.
- * @param expectedSendAt An estimate of when a queued refund is sent, from its place and its queue's recent pace. It is missing while that queue sends nothing.
+ * @param expectedSendAt An estimate of when a queued refund is sent, from its place and the provider's rate limit. Other queues or a slow provider make the send later. It is missing while sends are paused.
  * @param createdAt When it was accepted.
  * @param updatedAt When it last changed.
  * @param closedAt When it ended.
@@ -118,7 +116,7 @@ record RefundAnswer(
                 refund.updatedAt(),
                 refund.closedAt(),
                 replayed,
-                WorkflowIds.of(new RefundKey(new Scope(refund.scope()), new OperationKey(refund.operationKey()))));
+                WorkflowIds.of(refund.key()));
     }
 
     /** Builds the response from the values that were just stored, without reading the row. */

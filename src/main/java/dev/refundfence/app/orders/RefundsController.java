@@ -29,7 +29,6 @@ import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -185,7 +184,7 @@ class RefundsController {
                 found.items().stream()
                         .map(refund -> RefundAnswer.of(refund, false))
                         .toList(),
-                found.next() == null ? null : Long.toString(found.next().id()));
+                found.next() == null ? null : found.next().text());
     }
 
     /**
@@ -289,13 +288,10 @@ class RefundsController {
                     null, only == null ? Set.of() : Set.of(only), at, scope, null, false, null, null, ids);
         }
 
-        /** Null for the first page. This list is in the order of the ids, so its cursor needs no time. */
+        /** Null for the first page. */
         @Nullable
         PageCursor after() {
-            return read(
-                    cursor,
-                    id -> new PageCursor(Instant.EPOCH, Long.parseLong(id)),
-                    "cursor must be the next_cursor of the page before, or be left out");
+            return read(cursor, PageCursor::parse, "cursor must be the next_cursor of the page before, or be left out");
         }
 
         int size() {

@@ -56,7 +56,8 @@ class EventsController {
             case "waiting" -> events.waiting(OperatorPage.mark(cursor), pageSize);
             default -> throw OperatorPage.invalid("state must be dead or waiting");
         };
-        return OperatorJson.write(OperatorPage.of(items, pageSize, last -> OperatorPage.cursor(place(last))));
+        return OperatorJson.write(
+                OperatorPage.of(items, pageSize, last -> place(last).text()));
     }
 
     /**

@@ -4,8 +4,6 @@ import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.review.Reviews;
-import java.time.DateTimeException;
-import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -34,19 +32,11 @@ record OperatorPage<T>(List<T> items, @Nullable String nextCursor) {
         }
     }
 
-    static String cursor(PageCursor place) {
-        return place.since() + "_" + place.id();
-    }
-
-    /** Parses the result of {@link #cursor(PageCursor)}; null for the first page. */
+    /** Null for the first page. */
     static @Nullable PageCursor mark(@Nullable String cursor) {
-        if (cursor == null) {
-            return null;
-        }
-        String[] parts = cursor.split("_", 2);
         try {
-            return new PageCursor(Instant.parse(parts[0]), number("cursor", parts.length < 2 ? "" : parts[1]));
-        } catch (DateTimeException unreadable) {
+            return cursor == null ? null : PageCursor.parse(cursor);
+        } catch (IllegalArgumentException unreadable) {
             throw invalid("cursor must be the next_cursor of the page before");
         }
     }

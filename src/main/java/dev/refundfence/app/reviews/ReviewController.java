@@ -75,8 +75,8 @@ class ReviewController {
         // The list is read again after the versions, so that a version is not newer than what is shown with it.
         Map<Subject, String> versions = new HashMap<>();
         reviews.open(wanted).forEach(review -> versions.computeIfAbsent(review.subject(), this::version));
-        OperatorPage<OpenReview> page = OperatorPage.of(
-                reviews.open(wanted), pageSize, last -> OperatorPage.cursor(new PageCursor(last.since(), last.id())));
+        OperatorPage<OpenReview> page =
+                OperatorPage.of(reviews.open(wanted), pageSize, last -> new PageCursor(last.since(), last.id()).text());
         List<ObjectNode> items = new ArrayList<>();
         for (OpenReview review : page.items()) {
             String version = versions.computeIfAbsent(review.subject(), this::version);

@@ -66,7 +66,6 @@ import org.springframework.context.annotation.Import;
 @Import({
     RefundQueries.class,
     RefundSearch.class,
-    QueuePlaces.class,
     PaymentQueries.class,
     AuditLog.class,
     OperatorActions.class,
@@ -188,6 +187,11 @@ class StoreConfiguration {
     @Bean
     DeskSessions deskSessions(RequestPools pools) {
         return new DeskSessions(new Transactions(pools.reads()), new Transactions(pools.writes()));
+    }
+
+    @Bean
+    QueuePlaces queuePlaces(Transactions transactions, Providers providers) {
+        return new QueuePlaces(transactions, contracts(providers));
     }
 
     @Bean

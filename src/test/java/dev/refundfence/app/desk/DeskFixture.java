@@ -99,6 +99,7 @@ final class DeskFixture {
         beans.registerBean(Resolutions.class, () -> store.resolutions);
         beans.registerBean(RefundIntake.class, () -> store.acceptances);
         beans.registerBean(Payments.class, () -> store.payments);
+        beans.registerBean(QueuePlaces.class, () -> new QueuePlaces(transactions, StoreFixture::contract));
         beans.registerBean(WaitingSends.class, () -> new WaitingSends(transactions));
         beans.registerBean(
                 "standstillMonitor",
@@ -112,7 +113,6 @@ final class DeskFixture {
                         AuditLog.class,
                         PaymentQueries.class,
                         RefundSearch.class,
-                        QueuePlaces.class,
                         LowBalances.class,
                         DeskSessions.class,
                         UndeliveredEvents.class,

@@ -102,7 +102,7 @@ final class IntakeFixture implements AutoCloseable {
         Payments payments = new Payments(transactions);
         put(beans, RefundQueries.class, () -> refunds);
         put(beans, RefundSearch.class, () -> new RefundSearch(transactions));
-        put(beans, QueuePlaces.class, () -> new QueuePlaces(transactions));
+        put(beans, QueuePlaces.class, () -> new QueuePlaces(transactions, StoreFixture::contract));
         put(beans, Payments.class, () -> payments);
         put(beans, Registrations.class, () -> new Registrations(payments, new Providers(Map.of("ledger", ledger()))));
         put(beans, RefundIntake.class, () -> StoreFixture.intake(transactions, name -> LedgerContract.USUAL));

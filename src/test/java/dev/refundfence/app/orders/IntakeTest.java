@@ -60,6 +60,7 @@ class IntakeTest {
         assertThat(created.status()).isEqualTo(201);
         ObjectNode shown = (ObjectNode) shop.get("/v1/refunds/" + name).body();
         assertThat(shown.remove("queue_position").asLong()).isPositive();
+        assertThat(shown.remove("expected_send_at")).isNotNull();
         assertThat(created.body()).isEqualTo(shown);
     }
 

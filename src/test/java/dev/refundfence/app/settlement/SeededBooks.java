@@ -100,8 +100,8 @@ public final class SeededBooks implements AutoCloseable {
         jobs.executeBatch();
         waiting = 0;
         try (Statement sql = connection.createStatement()) {
-            String added = " FROM refund_jobs FORCE INDEX (ix_refund_jobs_scope) WHERE scope = '" + scope
-                    + "' AND id > " + bookedUpTo;
+            String added =
+                    " FROM refund_jobs FORCE INDEX (PRIMARY) WHERE scope = '" + scope + "' AND id > " + bookedUpTo;
             sql.execute("INSERT INTO outflows (provider, provider_account, kind, reference, scope, payment_id, job_id,"
                     + " amount_minor, currency, source, state, proven, counted_at, confirmed_at, booked_at, reversed_at)"
                     + " SELECT provider, provider_account, 'refund', provider_refund_id, scope, payment_id, id,"

@@ -1,5 +1,7 @@
 package dev.refundfence.store.database;
 
+import static java.time.temporal.ChronoUnit.MICROS;
+
 import java.time.Instant;
 import org.jooq.Condition;
 import org.jooq.Field;
@@ -8,6 +10,20 @@ import org.jspecify.annotations.Nullable;
 
 /** The last row of a page, in a list that is ordered by a time and then by id. */
 public record PageCursor(Instant since, long id) {
+
+    /** Reads a {@link #text}. Throws {@link IllegalArgumentException} for anything else. */
+    public static PageCursor parse(String text) {
+        if (!text.matches("\\d{1,17}-\\d{1,18}")) {
+            throw new IllegalArgumentException("not a cursor");
+        }
+        String[] parts = text.split("-", 2);
+        return new PageCursor(Instant.EPOCH.plus(Long.parseLong(parts[0]), MICROS), Long.parseLong(parts[1]));
+    }
+
+    /** For a URL: the microseconds since 1970, a hyphen, and the id. */
+    public String text() {
+        return MICROS.between(Instant.EPOCH, since) + "-" + id;
+    }
 
     /**
      * Selects the rows that follow {@code last} in ascending order of the two columns, in a form that MySQL reads as an index range. Selects

@@ -6,7 +6,6 @@ import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.rules.CaseReason;
 import dev.refundfence.rules.Hold;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.SkipScan;
@@ -224,15 +223,10 @@ public final class BacklogCounts {
     }
 
     private static Map<String, Long> reviews(DSLContext sql) {
-        Map<String, Long> reviews = new HashMap<>();
-        Stream.of(CaseReason.values()).forEach(reason -> reviews.put(reason.word(), 0L));
         Table<?> open = Reviews.oldest(sql, Set.of());
         Field<String> reason = Objects.requireNonNull(open.field("reason", String.class));
-        sql.select(reason, DSL.count())
-                .from(open)
-                .groupBy(reason)
-                .forEach(row -> reviews.put(row.value1(), row.value2().longValue()));
-        return reviews;
+        Field<Long> count = DSL.count().coerce(Long.class);
+        return sql.select(reason, count).from(open).groupBy(reason).fetchMap(reason, count);
     }
 
     /** The aggregate over the {@code limit} oldest refunds of each hold and provider. */

@@ -11,17 +11,16 @@ import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.payment.Cases;
-import dev.refundfence.store.payment.LockedPayment;
 import dev.refundfence.store.review.WebhookGaps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jooq.DSLContext;
 import org.jooq.Field;
+import org.jooq.Result;
 import org.jooq.impl.DSL;
 
 /**
@@ -51,19 +50,12 @@ public final class BookAudit {
      */
     public record BookDifference(String what, String where, long recomputed, long stored) {}
 
-    /** Empty if all agree. Refunds may be written meanwhile: a payment that seems to differ is read again under its lock. */
+    /** Empty if all agree. Refunds may be written meanwhile: each page of payments is read in one snapshot, without locks. */
     public List<BookDifference> differences() {
         List<BookDifference> found = new ArrayList<>();
-        List<PaymentsRecord> page = page("", "");
+        List<PaymentsRecord> page = comparePage("", "", found);
         while (!page.isEmpty()) {
-            for (PaymentsRecord doubtful : doubtful(page)) {
-                found.addAll(transactions.read(sql -> {
-                    PaymentsRecord payment =
-                            LockedPayment.lockExisting(sql, doubtful.getScope(), doubtful.getPaymentId()).row;
-                    return compare(payment, Balances.books(sql, payment), Cases.of(sql, payment));
-                }));
-            }
-            page = page(page.getLast().getScope(), page.getLast().getPaymentId());
+            page = comparePage(page.getLast().getScope(), page.getLast().getPaymentId(), found);
         }
         found.addAll(transactions.read(BookAudit::outflowsWithoutRefund));
         found.addAll(transactions.read(BookAudit::refundsWithoutPayment));
@@ -82,34 +74,29 @@ public final class BookAudit {
                 .toList();
     }
 
-    private List<PaymentsRecord> page(String afterScope, String afterPaymentId) {
-        return transactions.read(sql -> sql.selectFrom(PAYMENTS)
-                .orderBy(PAYMENTS.SCOPE, PAYMENTS.PAYMENT_ID)
-                .seek(afterScope, afterPaymentId)
-                .limit(PAGE)
-                .fetch());
-    }
-
-    private List<PaymentsRecord> doubtful(List<PaymentsRecord> page) {
-        List<PaymentsRecord> doubtful = new ArrayList<>();
-        page.stream()
-                .collect(Collectors.groupingBy(PaymentsRecord::getScope, TreeMap::new, Collectors.toList()))
-                .forEach((scope, payments) -> doubtful.addAll(transactions.read(sql -> {
-                    Map<String, PaymentBooks> books = Balances.books(sql, scope, payments);
-                    List<CasesRecord> cases =
-                            sql.fetch(CASES, CASES.SCOPE.eq(scope), CASES.PAYMENT_ID.in(books.keySet()));
-                    return payments.stream()
-                            .filter(payment -> !compare(
-                                            payment,
-                                            Objects.requireNonNull(books.get(payment.getPaymentId())),
-                                            cases.stream()
-                                                    .filter(stored -> stored.getPaymentId()
-                                                            .equals(payment.getPaymentId()))
-                                                    .toList())
-                                    .isEmpty())
-                            .toList();
-                })));
-        return doubtful;
+    /** Adds the differences of the next payments to {@code found}, and returns those payments. */
+    private List<PaymentsRecord> comparePage(String afterScope, String afterPaymentId, List<BookDifference> found) {
+        return transactions.read(sql -> {
+            // For this transaction only, and only before its first read.
+            sql.execute("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ");
+            Result<PaymentsRecord> page = sql.selectFrom(PAYMENTS)
+                    .orderBy(PAYMENTS.SCOPE, PAYMENTS.PAYMENT_ID)
+                    .seek(afterScope, afterPaymentId)
+                    .limit(PAGE)
+                    .fetch();
+            page.intoGroups(PAYMENTS.SCOPE).forEach((scope, payments) -> {
+                Map<String, PaymentBooks> books = Balances.books(sql, scope, payments);
+                Map<String, List<CasesRecord>> cases = sql.fetch(
+                                CASES, CASES.SCOPE.eq(scope), CASES.PAYMENT_ID.in(books.keySet()))
+                        .intoGroups(CASES.PAYMENT_ID, row -> row);
+                for (PaymentsRecord payment : payments) {
+                    String id = payment.getPaymentId();
+                    found.addAll(
+                            compare(payment, Objects.requireNonNull(books.get(id)), cases.getOrDefault(id, List.of())));
+                }
+            });
+            return page;
+        });
     }
 
     private static List<BookDifference> compare(PaymentsRecord stored, PaymentBooks books, List<CasesRecord> cases) {

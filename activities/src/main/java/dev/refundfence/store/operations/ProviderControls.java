@@ -113,7 +113,7 @@ public final class ProviderControls {
     static @Nullable ProviderControl change(DSLContext sql, String provider, Change change, By by) {
         ProviderControlsRecord row = lock(sql, provider, by);
         boolean resumes = Boolean.FALSE.equals(change.sendsPaused());
-        if (resumes && toControl(row).hasUnseenPause(change.seen())) {
+        if (resumes && row.into(ProviderControl.class).hasUnseenPause(change.seen())) {
             return null;
         }
         if (Boolean.TRUE.equals(change.sendsPaused())) {
@@ -222,17 +222,6 @@ public final class ProviderControls {
 
     private static ProviderControl read(DSLContext sql, String provider) {
         ProviderControlsRecord row = sql.fetchOne(PROVIDER_CONTROLS, PROVIDER_CONTROLS.PROVIDER.eq(provider));
-        return row == null ? ProviderControl.untouched(provider) : toControl(row);
-    }
-
-    private static ProviderControl toControl(ProviderControlsRecord row) {
-        @Nullable BigDecimal rate = row.getCallsPerSecond();
-        return new ProviderControl(
-                row.getProvider(),
-                row.getSendsPaused(),
-                row.getPauseReason(),
-                rate == null ? null : rate.doubleValue(),
-                row.getChangedBy(),
-                row.getChangedAt());
+        return row == null ? ProviderControl.untouched(provider) : row.into(ProviderControl.class);
     }
 }

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Records;
@@ -52,11 +53,11 @@ public final class Outbox {
      * none can be delivered now.
      */
     public List<OutgoingEvent> take(Scope scope, int atMost, Duration hold) {
-        Page page;
+        Optional<List<OutgoingEvent>> page;
         do {
             page = transactions.writeBookkeeping(sql -> takePage(sql, scope, atMost, hold));
-        } while (page.taken().isEmpty() && !page.isLast());
-        return page.taken();
+        } while (page.isPresent() && page.get().isEmpty());
+        return page.orElse(List.of());
     }
 
     /** Marks the event as delivered, even if another sender has taken it since. The refund's next event becomes due. */
@@ -133,15 +134,8 @@ public final class Outbox {
                 .and(OUTBOX_EVENTS.NEXT_TRY_AT.isNotNull());
     }
 
-    /**
-     * One page of due events, taken in the caller's transaction.
-     *
-     * @param taken the due events that are first in line for their refund
-     * @param isLast whether nothing else is due
-     */
-    private record Page(List<OutgoingEvent> taken, boolean isLast) {}
-
-    private static Page takePage(DSLContext sql, Scope scope, int atMost, Duration hold) {
+    /** Of one page of due events, takes those that are first in line for their refund, and postpones the rest. Absent if none is due. */
+    private static Optional<List<OutgoingEvent>> takePage(DSLContext sql, Scope scope, int atMost, Duration hold) {
         List<OutboxEventsRecord> due = sql.selectFrom(OUTBOX_EVENTS.forceIndex("ix_outbox_events_callers_due"))
                 .where(OUTBOX_EVENTS.SCOPE.eq(scope.value()), OUTBOX_EVENTS.NEXT_TRY_AT.le(DatabaseClock.NOW))
                 .orderBy(OUTBOX_EVENTS.NEXT_TRY_AT, OUTBOX_EVENTS.ID)
@@ -150,7 +144,7 @@ public final class Outbox {
                 .skipLocked()
                 .fetch();
         if (due.isEmpty()) {
-            return new Page(List.of(), true);
+            return Optional.empty();
         }
         Instant now = DatabaseClock.read(sql);
         Instant held = now.plus(hold);
@@ -169,7 +163,7 @@ public final class Outbox {
                 .set(OUTBOX_EVENTS.NEXT_TRY_AT, held)
                 .where(OUTBOX_EVENTS.ID.in(ids(taken)))
                 .execute();
-        return new Page(taken.stream().map(event -> outgoing(event, now)).toList(), due.size() < atMost);
+        return Optional.of(taken.stream().map(event -> outgoing(event, now)).toList());
     }
 
     /**

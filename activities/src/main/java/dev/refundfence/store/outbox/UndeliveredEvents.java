@@ -16,7 +16,6 @@ import java.time.Instant;
 import java.util.List;
 import org.jooq.Condition;
 import org.jooq.Field;
-import org.jooq.Records;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
@@ -99,17 +98,10 @@ public final class UndeliveredEvents {
     /** Lists the events whose column {@code since} is set, ordered by it. */
     private List<UndeliveredEvent> page(Field<Instant> since, @Nullable PageCursor after, int limit) {
         Condition behind = PageCursor.newerThan(after, since, OUTBOX_EVENTS.ID);
-        return transactions.read(sql -> sql.select(
-                        OUTBOX_EVENTS.ID,
-                        OUTBOX_EVENTS.EVENT_ID,
-                        OUTBOX_EVENTS.TYPE,
-                        OUTBOX_EVENTS.SCOPE,
-                        DSL.coalesce(REFUND_JOBS.OPERATION_KEY, OUTFLOWS.REFERENCE),
-                        OUTBOX_EVENTS.CREATED_AT,
-                        OUTBOX_EVENTS.TRIES,
-                        OUTBOX_EVENTS.LAST_ERROR,
-                        OUTBOX_EVENTS.NEXT_TRY_AT,
-                        OUTBOX_EVENTS.DEAD_AT)
+        return transactions.read(sql -> sql.select(OUTBOX_EVENTS.fields())
+                .select(OUTBOX_EVENTS.CREATED_AT.as("happened_at"))
+                .select(DSL.coalesce(REFUND_JOBS.OPERATION_KEY, OUTFLOWS.REFERENCE)
+                        .as("operation_key"))
                 .from(OUTBOX_EVENTS)
                 .leftJoin(OUTFLOWS)
                 .on(OUTFLOWS.ID.eq(OUTBOX_EVENTS.JOB_ID.neg()))
@@ -119,6 +111,6 @@ public final class UndeliveredEvents {
                 .and(behind)
                 .orderBy(since, OUTBOX_EVENTS.ID)
                 .limit(limit)
-                .fetch(Records.mapping(UndeliveredEvent::new)));
+                .fetchInto(UndeliveredEvent.class));
     }
 }

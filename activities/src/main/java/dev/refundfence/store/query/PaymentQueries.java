@@ -6,7 +6,6 @@ import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.AccountTerms;
-import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
@@ -17,9 +16,7 @@ import dev.refundfence.store.payment.Payments.StoredPayment;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Records;
@@ -38,16 +35,10 @@ public final class PaymentQueries {
         this.transactions = transactions;
     }
 
-    /**
-     * A payment, its disputes (the newest first) and the resolutions about it (the oldest first).
-     *
-     * @param outsideMinor what each kind of outflow that no refund accounts for takes from the balance, in minor units; a kind without
-     *     any is missing
-     */
+    /** A payment, its disputes (the newest first) and the resolutions about it (the oldest first). */
     public record Details(
             StoredPayment stored,
             Instant registeredAt,
-            Map<String, Long> outsideMinor,
             List<RefundDetails.Resolved> resolutions,
             List<DisputeReport> disputes) {}
 
@@ -64,7 +55,6 @@ public final class PaymentQueries {
                     : new Details(
                             StoredPayment.of(payment),
                             payment.getCreatedAt(),
-                            outside(Balances.books(sql, payment)),
                             RefundQueries.resolutions(
                                     sql,
                                     REVIEW_RESOLUTIONS
@@ -109,12 +99,6 @@ public final class PaymentQueries {
                                 : null))
                 .map(refund -> new Noted(refund.getScope(), refund.getPaymentId(), refund.getConfirmedAt()))
                 .orElse(null);
-    }
-
-    private static Map<String, Long> outside(PaymentBooks books) {
-        return books.outflows().stream()
-                .filter(outflow -> outflow.counts() && !books.isAccountedFor(outflow))
-                .collect(Collectors.toMap(outflow -> outflow.kind().word(), books::counted, Long::sum));
     }
 
     private static List<DisputeReport> disputes(DSLContext sql, PaymentsRecord payment) {

@@ -1,5 +1,8 @@
 package dev.refundfence.store.query;
 
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Scope;
 import dev.refundfence.rules.Hold;
 import dev.refundfence.store.review.Reviews;
 import java.time.Instant;
@@ -61,7 +64,12 @@ public record RefundDetails(
             @Nullable Instant nextRunAt,
             Instant createdAt,
             Instant updatedAt,
-            @Nullable Instant closedAt) {}
+            @Nullable Instant closedAt) {
+
+        public RefundKey key() {
+            return new RefundKey(new Scope(scope), new OperationKey(operationKey));
+        }
+    }
 
     /** A row of {@code refund_attempts}. At a provider without keys, {@code refundedMinor} is the total that it has read, and {@code paymentRead} that reply; else both are null. */
     public record Claim(

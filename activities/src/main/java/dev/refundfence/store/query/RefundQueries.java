@@ -10,7 +10,6 @@ import static dev.refundfence.schema.Tables.UNREAD_EVIDENCE;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Scope;
 import dev.refundfence.refund.RefundRequest;
-import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Hold;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.Transactions;
@@ -24,8 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
@@ -90,17 +87,6 @@ public final class RefundQueries {
             RefundJobsRecord job = Objects.requireNonNull(Jobs.find(sql, key));
             return RefundHistory.read(sql, job).facts().trust().mayHaveLostSend();
         });
-    }
-
-    /** At most {@code limit} refunds in review whose id is above {@code afterId}, by id. */
-    public SortedMap<Long, RefundRequest> inReview(long afterId, int limit) {
-        Map<Long, RefundRequest> page =
-                transactions.read(sql -> sql.selectFrom(REFUND_JOBS.forceIndex("ix_refund_jobs_state"))
-                        .where(REFUND_JOBS.STATE.eq(RefundState.MANUAL_REVIEW.word()), REFUND_JOBS.ID.gt(afterId))
-                        .orderBy(REFUND_JOBS.ID)
-                        .limit(limit)
-                        .fetchMap(REFUND_JOBS.ID, Jobs::request));
-        return new TreeMap<>(page);
     }
 
     /** The payment's refunds that are paid or may be: those of {@code firstMinor}, then closed ones, then the largest. */

@@ -19,7 +19,8 @@ import java.util.function.Consumer;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
-import org.jooq.Records;
+import org.jooq.Record;
+import org.jooq.Result;
 import org.jooq.Table;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
@@ -109,15 +110,6 @@ public final class RefundSearch {
         return transactions.read(SearchText::scopes);
     }
 
-    private static List<Ordered> load(DSLContext sql, List<PageCursor> matches) {
-        List<Long> ids = matches.stream().map(PageCursor::id).toList();
-        Map<Long, Ordered> found = RefundQueries.selectRefund(sql)
-                .from(REFUND_JOBS)
-                .where(REFUND_JOBS.ID.in(ids))
-                .fetchMap(REFUND_JOBS.ID, RefundQueries::ordered);
-        return ids.stream().map(found::get).toList();
-    }
-
     /** {@code wanted} is the whole filter, so the choice of candidates changes only the speed. */
     private record Plan(Candidates candidates, Condition wanted) {
 
@@ -142,22 +134,29 @@ public final class RefundSearch {
                             filter.givenBack() ? REFUND_JOBS.CLOSED_AT : REFUND_JOBS.CREATED_AT,
                             filter.from(),
                             filter.until()));
-            return new Plan(Candidates.of(sql, filter, text, wanted), wanted);
+            return new Plan(Candidates.of(filter, text, wanted), wanted);
         }
 
         Page page(DSLContext sql, @Nullable PageCursor after, int limit) {
             Window window = candidates.window(sql, after);
             // One extra row shows whether another page follows.
-            List<PageCursor> matches = sql.select(window.time(), REFUND_JOBS.ID)
-                    .hint("STRAIGHT_JOIN")
-                    .from(rows(window))
+            Table<?> matches = DSL.select(Candidates.AT, Candidates.ID)
+                    .from(rows(window.table()))
                     .where(wanted)
-                    .orderBy(window.order())
+                    .orderBy(Candidates.AT.desc(), Candidates.ID.desc())
                     .limit(limit + 1)
-                    .fetch(Records.mapping(PageCursor::new));
-            return matches.size() > limit
-                    ? new Page(load(sql, matches.subList(0, limit)), matches.get(limit - 1))
-                    : new Page(load(sql, matches), window.last());
+                    .asTable("candidates");
+            Result<Record> found = RefundQueries.selectRefund(sql)
+                    .select(Candidates.AT)
+                    .from(rows(matches))
+                    .orderBy(Candidates.AT.desc(), Candidates.ID.desc())
+                    .fetch();
+            return new Page(
+                    found.stream().limit(limit).map(RefundQueries::ordered).toList(),
+                    found.size() > limit
+                            ? new PageCursor(
+                                    found.getValue(limit - 1, Candidates.AT), found.getValue(limit - 1, REFUND_JOBS.ID))
+                            : window.last());
         }
 
         List<Sum> sums(DSLContext sql, Window window) {
@@ -168,8 +167,7 @@ public final class RefundSearch {
                             REFUND_JOBS.STATE,
                             DSL.count(),
                             DSL.sum(DSL.coalesce(REFUND_JOBS.MOVED_MINOR, REFUND_JOBS.AMOUNT_MINOR)))
-                    .hint("STRAIGHT_JOIN")
-                    .from(rows(window))
+                    .from(rows(window.table()))
                     .where(wanted)
                     .groupBy(currency, REFUND_JOBS.STATE)
                     .orderBy(currency)
@@ -180,8 +178,8 @@ public final class RefundSearch {
                             row.value4().toBigIntegerExact()));
         }
 
-        private static Table<?> rows(Window window) {
-            return window.table().join(REFUND_JOBS.forceIndex("PRIMARY")).on(REFUND_JOBS.ID.eq(Candidates.ID));
+        private static Table<?> rows(Table<?> candidates) {
+            return candidates.straightJoin(REFUND_JOBS.forceIndex("PRIMARY")).on(REFUND_JOBS.ID.eq(Candidates.ID));
         }
     }
 }

@@ -24,7 +24,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
-import org.jooq.Field;
 import org.jooq.Record1;
 import org.jooq.Select;
 import org.jooq.impl.DSL;
@@ -111,37 +110,22 @@ record SearchText(List<Range> ranges, Condition matches) {
     static List<PaymentsRecord> payments(DSLContext sql, Set<String> ids) {
         return sql.selectFrom(PAYMENTS)
                 .where(PAYMENTS.SCOPE.in(scopes(sql)), PAYMENTS.PAYMENT_ID.in(ids))
-                .union(DSL.selectFrom(PAYMENTS)
-                        .where(DSL.or(accounts(sql, PAYMENTS.PROVIDER, PAYMENTS.PROVIDER_ACCOUNT)))
-                        .and(PAYMENTS.PROVIDER_PAYMENT_ID.in(ids)))
+                .union(DSL.selectFrom(PAYMENTS).where(PAYMENTS.PROVIDER_PAYMENT_ID.in(ids)))
                 .fetch();
     }
 
-    // The unique keys begin with the scope, or with provider and account. There are few of those, so no further
-    // index is needed.
+    // The unique keys of payments and refunds begin with the scope. There are few scopes, so no further index is
+    // needed.
     static List<String> scopes(DSLContext sql) {
         return SkipScan.distinct(sql, PAYMENTS.forceIndex("PRIMARY"), PAYMENTS.SCOPE);
-    }
-
-    /** One condition for each provider account that has a payment. */
-    private static List<Condition> accounts(DSLContext sql, Field<String> provider, Field<String> account) {
-        return SkipScan.distinct(
-                        sql,
-                        PAYMENTS.forceIndex("uk_payments_one_owner"),
-                        List.of(PAYMENTS.PROVIDER, PAYMENTS.PROVIDER_ACCOUNT))
-                .stream()
-                .map(row -> provider.eq(row.get(PAYMENTS.PROVIDER)).and(account.eq(row.get(PAYMENTS.PROVIDER_ACCOUNT))))
-                .toList();
     }
 
     private static List<Long> named(DSLContext sql, String text, Set<String> keys) {
         Select<Record1<Long>> named = jobs(REFUND_JOBS.SCOPE.in(scopes(sql)).and(REFUND_JOBS.OPERATION_KEY.in(keys)))
                 .union(jobs(REFUND_JOBS.PROVIDER_REFUND_ID.eq(text)))
+                .union(jobs(REFUND_JOBS.PROVIDER_KEY.eq(text)))
                 // Banks print the reference in groups.
                 .union(withBankReference(text, withoutBlanks(text)));
-        for (Condition account : accounts(sql, REFUND_JOBS.PROVIDER, REFUND_JOBS.PROVIDER_ACCOUNT)) {
-            named = named.union(jobs(account.and(REFUND_JOBS.PROVIDER_KEY.eq(text))));
-        }
         return sql.fetch(named).map(Record1::value1);
     }
 

@@ -19,8 +19,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jooq.DSLContext;
 import org.jooq.Record;
+import org.jooq.Result;
 
 /** Puts each refund and dispute of a stored file next to its lines in the account's other files, and next to our records. */
 record Comparison(Transactions transactions, SettlementFile file) {
@@ -39,28 +41,6 @@ record Comparison(Transactions transactions, SettlementFile file) {
                     disputes.stream()
                             .filter(dispute -> within.test(dispute.here()))
                             .toList());
-        }
-    }
-
-    /** The lines of refunds, or of disputes, by their id. */
-    private record Lines(Map<String, List<SettlementLine>> here, Map<String, List<SettlementLine>> everywhere) {
-
-        Lines() {
-            this(new LinkedHashMap<>(), new LinkedHashMap<>());
-        }
-
-        void add(SettlementLine line, boolean isHere) {
-            everywhere
-                    .computeIfAbsent(line.providerRefundId(), id -> new ArrayList<>())
-                    .add(line);
-            if (isHere) {
-                here.computeIfAbsent(line.providerRefundId(), id -> new ArrayList<>())
-                        .add(line);
-            }
-        }
-
-        List<SettlementLine> of(String id) {
-            return everywhere.getOrDefault(id, List.of());
         }
     }
 
@@ -91,48 +71,56 @@ record Comparison(Transactions transactions, SettlementFile file) {
 
     /** The refunds and disputes with these ids that the file has. */
     Compared of(DSLContext sql, Collection<String> providerRefundIds) {
-        Lines refunds = new Lines();
-        Lines disputes = new Lines();
-        sql.select(SETTLEMENT_LINES.fields())
+        Result<Record> rows = sql.select(SETTLEMENT_LINES.fields())
                 .from(SETTLEMENT_LINES.forceIndex("ix_settlement_lines_refund"))
                 .straightJoin(SETTLEMENT_FILES)
                 .on(SETTLEMENT_FILES.ID.eq(SETTLEMENT_LINES.FILE_ID))
                 .where(SETTLEMENT_LINES.PROVIDER_REFUND_ID.in(providerRefundIds))
                 .and(SettlementFiles.counts(file.content()))
                 .orderBy(SETTLEMENT_LINES.LINE)
-                .forEach(row -> {
-                    SettlementLine line = line(row);
-                    (line.status().isOfDispute() ? disputes : refunds)
-                            .add(line, row.get(SETTLEMENT_LINES.FILE_ID) == file.id());
-                });
+                .fetch();
+        List<SettlementLine> all = rows.map(Comparison::line);
+        List<SettlementLine> here = rows.stream()
+                .filter(row -> row.get(SETTLEMENT_LINES.FILE_ID) == file.id())
+                .map(Comparison::line)
+                .toList();
         Books books = new Books(sql, file.content().provider(), file.content().account());
-        return new Compared(refunds(books, refunds), disputes(books, disputes));
+        return new Compared(
+                refunds(books, byId(here, false), byId(all, false)),
+                disputes(books, byId(here, true), byId(all, true)));
     }
 
-    private static List<ComparedRefund> refunds(Books books, Lines lines) {
-        Map<String, Books.Refund> found = books.of(
-                lines.everywhere().values().stream().flatMap(List::stream).toList());
-        Map<String, OutflowsRecord> outflows =
-                books.outflows(Outflow.Kind.REFUND, lines.here().keySet());
+    private static Map<String, List<SettlementLine>> byId(List<SettlementLine> lines, boolean ofDisputes) {
+        return lines.stream()
+                .filter(line -> line.status().isOfDispute() == ofDisputes)
+                .collect(Collectors.groupingBy(
+                        SettlementLine::providerRefundId, LinkedHashMap::new, Collectors.toList()));
+    }
+
+    private static List<ComparedRefund> refunds(
+            Books books, Map<String, List<SettlementLine>> inFile, Map<String, List<SettlementLine>> everywhere) {
+        Map<String, Books.Refund> found =
+                books.of(everywhere.values().stream().flatMap(List::stream).toList());
+        Map<String, OutflowsRecord> outflows = books.outflows(Outflow.Kind.REFUND, inFile.keySet());
         List<ComparedRefund> compared = new ArrayList<>();
-        lines.here().forEach((id, here) -> {
+        inFile.forEach((id, here) -> {
             OutflowsRecord row = outflows.get(id);
             Outflow counting =
                     row != null && row.getScope() != null && Outflows.of(row).counts() ? Outflows.of(row) : null;
-            compared.add(new ComparedRefund(here, lines.of(id), found.get(id), counting));
+            compared.add(new ComparedRefund(here, everywhere.getOrDefault(id, here), found.get(id), counting));
         });
         return compared;
     }
 
-    private static List<ComparedDispute> disputes(Books books, Lines lines) {
-        Map<String, OutflowsRecord> outflows =
-                books.outflows(Outflow.Kind.DISPUTE, lines.here().keySet());
+    private static List<ComparedDispute> disputes(
+            Books books, Map<String, List<SettlementLine>> inFile, Map<String, List<SettlementLine>> everywhere) {
+        Map<String, OutflowsRecord> outflows = books.outflows(Outflow.Kind.DISPUTE, inFile.keySet());
         List<ComparedDispute> compared = new ArrayList<>();
-        lines.here().forEach((id, here) -> {
+        inFile.forEach((id, here) -> {
             OutflowsRecord row = outflows.get(id);
             compared.add(new ComparedDispute(
                     here,
-                    lines.of(id),
+                    everywhere.getOrDefault(id, here),
                     row == null ? null : Outflows.of(row),
                     row == null ? List.of() : Outflows.paymentIds(row),
                     row == null || row.getScope() == null

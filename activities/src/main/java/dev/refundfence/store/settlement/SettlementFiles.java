@@ -219,27 +219,19 @@ public final class SettlementFiles {
 
     private static List<SettlementFile> select(DSLContext sql, Condition condition, int limit) {
         Instant stoppedBefore = DatabaseClock.read(sql).minus(STOPPED_AFTER);
-        return sql.selectFrom(SETTLEMENT_FILES)
+        return sql.select(SETTLEMENT_FILES.fields())
+                .select(SETTLEMENT_FILES.PROVIDER_ACCOUNT.as("account"))
+                .from(SETTLEMENT_FILES)
                 .where(condition)
                 .orderBy(SETTLEMENT_FILES.ID.desc())
                 .limit(limit)
                 .fetch(row -> new SettlementFile(
-                        row.getId(),
-                        new Content(
-                                row.getProvider(),
-                                row.getProviderAccount(),
-                                row.getSha256(),
-                                row.getFormat(),
-                                row.getName(),
-                                row.getRefundLines(),
-                                row.getPeriodFrom(),
-                                row.getPeriodUntil(),
-                                row.getOverruled(),
-                                row.getPassedOver()),
-                        row.getBroughtBy(),
-                        row.getBroughtAt(),
-                        state(row, stoppedBefore),
-                        row.getLinesDone()));
+                        row.get(SETTLEMENT_FILES.ID),
+                        row.into(Content.class),
+                        row.get(SETTLEMENT_FILES.BROUGHT_BY),
+                        row.get(SETTLEMENT_FILES.BROUGHT_AT),
+                        state(row.into(SETTLEMENT_FILES), stoppedBefore),
+                        row.get(SETTLEMENT_FILES.LINES_DONE)));
     }
 
     private static String state(SettlementFilesRecord row, Instant stoppedBefore) {

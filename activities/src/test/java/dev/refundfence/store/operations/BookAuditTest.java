@@ -11,6 +11,9 @@ import dev.refundfence.store.operations.BookAudit.BookDifference;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments.RegisterAnswer;
 import dev.refundfence.store.payment.Payments.StoredPayment;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -39,6 +42,22 @@ class BookAuditTest {
         Fence failed = store.refused();
         store.write(failed, new Decision.Fail("card_gone"));
         assertThat(books.differences()).isEmpty();
+    }
+
+    @Test
+    void refunds_that_are_written_meanwhile_cause_no_difference() {
+        CompletableFuture<Void> writing = CompletableFuture.runAsync(() -> {
+            for (int i = 0; i < 10; i++) {
+                completed();
+            }
+        });
+        List<BookDifference> found = new ArrayList<>();
+        do {
+            found.addAll(books.differences());
+        } while (!writing.isDone());
+        writing.join();
+
+        assertThat(found).isEmpty();
     }
 
     @Test

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.review.ReviewFixture;
-import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,7 +24,7 @@ class PaymentQueriesTest {
 
         PaymentQueries.Details details = queries.details("shop", payment);
 
-        assertThat(details.outsideMinor()).isEqualTo(Map.of("dispute", 750L));
+        assertThat(details.stored().outsideMinor()).isEqualTo(750L);
         assertThat(details.disputes())
                 .extracting(report -> report.amount().minor())
                 .containsExactly(1_500L);

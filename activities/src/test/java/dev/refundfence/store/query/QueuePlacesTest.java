@@ -4,23 +4,22 @@ import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.refund.Fence;
 import dev.refundfence.store.Rows;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.operations.ProviderControls;
+import dev.refundfence.store.operations.ProviderControls.ProviderControl;
 import dev.refundfence.store.query.QueuePlaces.Place;
-import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A queued refund knows its place, and its time follows from the pace of its own queue. */
+/** A queued refund knows its place, and its time follows from the provider's rate limit. */
 @Tag("service")
 class QueuePlacesTest {
 
@@ -41,38 +40,27 @@ class QueuePlacesTest {
         long first = store.accepted();
         long second = store.accepted();
 
-        assertThat(place(first)).isEqualTo(new Place(1, null));
-        assertThat(place(second)).isEqualTo(new Place(2, null));
-        assertThat(place(bulk)).isEqualTo(new Place(1, null));
+        assertThat(place(first).position()).isEqualTo(1);
+        assertThat(place(second).position()).isEqualTo(2);
+        assertThat(place(bulk).position()).isEqualTo(1);
         assertThat(place(claimed)).isNull();
         assertThat(place(later)).isNull();
     }
 
     @Test
-    void expected_time_is_the_place_times_the_recent_pace_of_the_same_queue() {
-        for (int i = 0; i < 2; i++) {
-            Fence sent = store.held();
-            store.conclude(sent, NextAction.SEND, StoreFixture.succeeded(sent));
-        }
-        long front = store.accepted();
-        store.queueCopiesOf(front, 8);
+    void expected_time_follows_from_the_place_and_the_rate_limit_unless_sends_are_paused() {
+        store.queueCopiesOf(store.accepted(), 8);
         long tenth = store.accepted();
-        long bulk = store.accepted();
-        store.asOwner("UPDATE refund_jobs SET bulk = TRUE, lane = 'bulk' WHERE id = " + bulk);
-        Instant firstSend = now().minusSeconds(10);
-        store.asOwner("UPDATE provider_observations SET received_at = '"
-                + firstSend.toString().replace("Z", "") + "'");
+        var controls = new ProviderControls(store.transactions);
+        var by = new ProviderControl.By("ann", "a test");
+        controls.change(StoreFixture.LEDGER, new ProviderControl.Change(null, 0.01, null), by);
+        long seconds = 1_000L * StoreFixture.CONTRACT.requestsPerSend();
 
-        // Two sends in ten seconds: the tenth refund is expected in fifty.
+        Instant before = now();
         Instant expected = place(tenth).expectedSendAt();
-        Instant after = now();
-        assertThat(expected)
-                .isBetween(
-                        firstSend.plusSeconds(59),
-                        after.plus(Duration.between(firstSend, after).multipliedBy(5)));
-        assertThat(place(bulk).expectedSendAt()).isNull();
+        assertThat(expected).isBetween(before.plusSeconds(seconds - 1), now().plusSeconds(seconds));
 
-        store.asOwner("UPDATE provider_observations SET received_at = received_at - INTERVAL 1 MINUTE");
+        controls.change(StoreFixture.LEDGER, ProviderControl.Change.PAUSE, by);
         assertThat(place(tenth)).isEqualTo(new Place(10, null));
     }
 
@@ -106,7 +94,7 @@ class QueuePlacesTest {
     }
 
     private static Place place(Transactions transactions, RefundKey key) {
-        return new QueuePlaces(transactions)
+        return new QueuePlaces(transactions, StoreFixture::contract)
                 .of(new RefundQueries(transactions).find(key).refund());
     }
 }

@@ -44,16 +44,6 @@ class ReviewsTest {
     private final RefundQueries refunds = new RefundQueries(store.transactions);
 
     @Test
-    void refunds_in_review_are_read_page_by_page() {
-        long first = store.inReview().jobId();
-        long second = store.inReview().jobId();
-        store.accepted();
-
-        assertThat(refunds.inReview(0, 1)).containsOnlyKeys(first);
-        assertThat(refunds.inReview(first, 10)).containsOnlyKeys(second);
-    }
-
-    @Test
     void review_is_listed_with_its_reason_and_its_age() {
         ExpectedVersion review = store.inReview();
         store.rows.execute(
