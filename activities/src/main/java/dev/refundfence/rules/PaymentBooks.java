@@ -256,7 +256,7 @@ public final class PaymentBooks {
         return Objects.requireNonNull(find(id), "the refund is not of this payment");
     }
 
-    Collection<Refund> refunds() {
+    public Collection<Refund> refunds() {
         return refunds.values();
     }
 

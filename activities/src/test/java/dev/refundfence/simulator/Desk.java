@@ -7,6 +7,7 @@ import dev.refundfence.core.Sha256;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.SettlementLine;
+import dev.refundfence.rules.Hold;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.simulator.Truth.Request;
@@ -14,7 +15,8 @@ import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl;
-import dev.refundfence.store.query.WaitingSends;
+import dev.refundfence.store.query.RefundDetails;
+import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.ProposalDetails;
@@ -363,10 +365,11 @@ final class Desk {
     /** Approves or rejects a refund that is held for that. Returns whether it was. */
     boolean answerRequest(Request request, boolean approve) {
         product.tick();
-        WaitingSends.Waiting waiting = new WaitingSends(transactions).find(Product.key(request));
-        if (waiting == null) {
+        RefundDetails details = new RefundQueries(transactions).details(Product.key(request));
+        if (details == null || !Hold.APPROVAL.word().equals(details.hold())) {
             return false;
         }
+        Standing waiting = resolutions.standing(new Subject.OfRefund(Product.key(request)));
         ResolutionAnswer answer = approve
                 ? resolutions.approve(waiting.proposal(), waiting.effect(), SECOND, Resolutions.Manner.SINGLY)
                 : resolutions.reject(waiting.proposal(), "not owed", FIRST);

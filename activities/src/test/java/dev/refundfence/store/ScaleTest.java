@@ -26,7 +26,6 @@ import dev.refundfence.store.query.RefundFilter;
 import dev.refundfence.store.query.RefundFilter.Ids;
 import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.store.query.RefundSearch;
-import dev.refundfence.store.query.WaitingSends;
 import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.review.Reviews;
 import java.time.Duration;
@@ -135,12 +134,12 @@ class ScaleTest {
 
     private static Map<String, Runnable> apiLists(Transactions transactions) {
         var reviews = new Reviews(transactions);
+        var work = new WorkList(transactions);
         var events = new UndeliveredEvents(transactions);
         Map<String, Runnable> lists = new LinkedHashMap<>();
-        lists.put("approvals", () -> new WaitingSends(transactions).page(0, PAGE));
-        lists.put("reviews", () -> reviews.open(new Reviews.Page(null, null, null, PAGE)));
-        lists.put(
-                "reviews of a rare reason", () -> reviews.open(new Reviews.Page("request_altered", null, null, PAGE)));
+        lists.put("approvals", () -> work.decidable(Reviews.HELD_APPROVAL, null, null, PAGE));
+        lists.put("reviews", () -> work.decidable(null, null, null, PAGE));
+        lists.put("reviews of a rare reason", () -> work.decidable("request_altered", null, null, PAGE));
         lists.put("recent orphans", () -> reviews.recentOrphans(PAGE));
         lists.put("waiting events", () -> events.waiting(null, PAGE));
         lists.put("dead events", () -> events.dead(null, PAGE));
@@ -222,23 +221,20 @@ class ScaleTest {
 
     @Test
     void pages_of_the_api_go_on_beyond_what_is_counted() {
-        var reviews = new Reviews(store.transactions);
-        int inReview = 0;
-        List<Reviews.OpenReview> page = reviews.open(new Reviews.Page("insufficient_balance", null, null, 500));
-        while (!page.isEmpty()) {
-            inReview += page.size();
-            var after = new PageCursor(page.getLast().since(), page.getLast().id());
-            page = reviews.open(new Reviews.Page("insufficient_balance", null, after, 500));
-        }
-        int held = 0;
-        List<WaitingSends.Waiting> waiting = new WaitingSends(store.transactions).page(0, 500);
-        while (!waiting.isEmpty()) {
-            held += waiting.size();
-            waiting =
-                    new WaitingSends(store.transactions).page(waiting.getLast().id(), 500);
-        }
+        assertThat(List.of(listed("insufficient_balance"), listed(Reviews.HELD_APPROVAL)))
+                .containsOnly(1_100 + MORE_OF_EACH_KIND);
+    }
 
-        assertThat(List.of(inReview, held)).containsOnly(1_100 + MORE_OF_EACH_KIND);
+    private static int listed(String reason) {
+        var work = new WorkList(store.transactions);
+        int listed = 0;
+        List<Reviews.OpenReview> page = work.decidable(reason, null, null, 500);
+        while (!page.isEmpty()) {
+            listed += page.size();
+            var after = new PageCursor(page.getLast().since(), page.getLast().id());
+            page = work.decidable(reason, null, after, 500);
+        }
+        return listed;
     }
 
     @Test

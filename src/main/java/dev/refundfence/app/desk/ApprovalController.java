@@ -6,15 +6,27 @@ import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.rules.Hold;
+import dev.refundfence.store.database.PageCursor;
+import dev.refundfence.store.payment.Payments;
+import dev.refundfence.store.payment.Payments.StoredPayment;
+import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.query.RefundQueries;
-import dev.refundfence.store.query.WaitingSends;
-import dev.refundfence.store.query.WaitingSends.Waiting;
-import dev.refundfence.store.review.OtherRefunds;
+import dev.refundfence.store.query.WorkList;
+import dev.refundfence.store.review.OtherMoney;
+import dev.refundfence.store.review.Resolutions;
+import dev.refundfence.store.review.Reviews;
+import dev.refundfence.store.review.Reviews.OpenReview;
+import dev.refundfence.store.review.Standing;
+import dev.refundfence.store.review.Subject;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -31,23 +43,37 @@ class ApprovalController {
     private static final int OTHER_REFUNDS = 10;
 
     private final ReviewService service;
-    private final WaitingSends sends;
-
+    private final WorkList work;
     private final RefundQueries refunds;
+    private final Payments payments;
+    private final Resolutions resolutions;
 
-    ApprovalController(ReviewService service, WaitingSends sends, RefundQueries refunds) {
+    ApprovalController(
+            ReviewService service, WorkList work, RefundQueries refunds, Payments payments, Resolutions resolutions) {
         this.service = service;
-        this.sends = sends;
-
+        this.work = work;
         this.refunds = refunds;
+        this.payments = payments;
+        this.resolutions = resolutions;
     }
+
+    /**
+     * A refund that awaits its approval, as it would be sent.
+     *
+     * @param reason the free text of whoever asked; null if none
+     * @param requestedBy the operator who asked; null if its caller did
+     * @param other the money that the effect in {@code seen} names
+     */
+    record Waiting(
+            RefundDetails.Refund refund,
+            @Nullable String reason,
+            @Nullable String requestedBy,
+            StoredPayment stored,
+            OtherMoney other,
+            Seen seen) {}
 
     /** What a page showed of a refund. */
     record Seen(String scope, String key, long proposal, String effect) {
-
-        static Seen of(Waiting send) {
-            return new Seen(send.refund().scope(), send.refund().operationKey(), send.proposal(), send.effect());
-        }
 
         /** A malformed value names the proposal 0, which does not exist. */
         static Seen read(String value) {
@@ -56,20 +82,23 @@ class ApprovalController {
         }
 
         /** As a form carries it. */
-        String value() {
+        public String value() {
             return scope + "/" + key + "/" + proposal + "/" + effect;
         }
     }
 
     @GetMapping(LIST)
-    String list(@RequestParam(defaultValue = "0") long after, Reader reader, Model model) {
-        List<Waiting> found = sends.page(after, PAGE + 1);
-        List<Waiting> waiting = found.stream().limit(PAGE).toList();
+    String list(@RequestParam Map<String, String> given, Reader reader, Model model) {
+        Query query = Query.of(given, List.of("after"));
+        List<OpenReview> found = work.decidable(Reviews.HELD_APPROVAL, null, query.after(), PAGE + 1);
+        List<Waiting> waiting = found.stream()
+                .limit(PAGE)
+                .flatMap(item -> Stream.ofNullable(waiting(Stories.key(item.scope(), Words.name(item)))))
+                .toList();
         List<Waiting> others =
                 waiting.stream().filter(refund -> !isOwn(refund, reader)).toList();
         List<Waiting> plain = others.stream()
-                .filter(refund -> refund.otherRefunds().equals(OtherRefunds.NONE)
-                        && refund.stored().outsideMinor() == 0)
+                .filter(refund -> refund.other().equals(OtherMoney.NONE))
                 .toList();
         model.addAttribute("waiting", waiting)
                 .addAttribute("others", others)
@@ -81,12 +110,13 @@ class ApprovalController {
                                         .map(Waiting::refund)
                                         .map(refund -> new Money(refund.amountMinor(), refund.currency()))
                                         .toList(),
-                                reader))
-                .addAttribute(
-                        "later",
-                        found.size() > PAGE
-                                ? LIST + "?after=" + waiting.getLast().id()
-                                : null);
+                                reader));
+        if (found.size() > PAGE) {
+            OpenReview last = found.get(PAGE - 1);
+            model.addAttribute(
+                    "later",
+                    query.after(new PageCursor(last.since(), last.id())).at(LIST));
+        }
         return "approvals";
     }
 
@@ -98,7 +128,7 @@ class ApprovalController {
             Model model,
             RedirectAttributes redirect) {
         RefundKey refund = Stories.key(scope, key);
-        Waiting waiting = sends.find(refund);
+        Waiting waiting = waiting(refund);
         if (waiting == null) {
             Notice.refused(redirect, say("approvals.not_waiting"));
             return "redirect:" + reader.link(scope, key);
@@ -117,6 +147,31 @@ class ApprovalController {
                                 .filter(other -> !other.operationKey().equals(key))
                                 .toList());
         return "approval";
+    }
+
+    /** Null unless that refund is held for an approval. */
+    private @Nullable Waiting waiting(RefundKey key) {
+        // First, so that an approval is never bound to newer facts than the page shows.
+        Standing standing = resolutions.standing(new Subject.OfRefund(key));
+        RefundDetails details = refunds.details(key);
+        if (standing == null
+                || standing.proposal() == null
+                || details == null
+                || !Hold.APPROVAL.word().equals(details.hold())) {
+            return null;
+        }
+        RefundDetails.Refund refund = details.refund();
+        return new Waiting(
+                refund,
+                Objects.requireNonNull(refunds.find(key)).extras().reason(),
+                details.requestedBy(),
+                payments.find(key.scope(), refund.paymentId()).orElseThrow(),
+                standing.otherMoney(),
+                new Seen(
+                        refund.scope(),
+                        refund.operationKey(),
+                        standing.proposal(),
+                        Objects.requireNonNull(standing.effect())));
     }
 
     @PostMapping(LIST + "/approve")

@@ -3,6 +3,7 @@ package dev.refundfence.app.desk;
 import static dev.refundfence.app.desk.Words.say;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Worded;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
@@ -10,6 +11,7 @@ import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.rules.CaseReason;
 import dev.refundfence.store.outbox.UndeliveredEvents;
 import dev.refundfence.store.query.WorkList;
+import dev.refundfence.store.review.OtherMoney;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.Reviews;
 import dev.refundfence.store.review.Reviews.OpenReview;
@@ -216,7 +218,6 @@ final class Batches {
         List<OpenReview> items = items(cause).stream()
                 .filter(item -> standings.containsKey(item.subject()))
                 .toList();
-        Set<OpenReview> toCheck = work.withOtherMoney(items);
         List<Row> rows = new ArrayList<>();
         Set<Resolution> offered = EnumSet.noneOf(Resolution.class);
         for (OpenReview item : items) {
@@ -226,9 +227,7 @@ final class Batches {
                     item.scope() + "/" + item.operationKey() + "/" + standing.version(),
                     item,
                     item.scope() + " · " + Words.provider(item.provider()),
-                    standing.disputed()
-                            ? say("many.disputed")
-                            : toCheck.contains(item) ? say("many.other_refunds") : "",
+                    standing.disputed() ? say("many.disputed") : otherMoneyWarning(standing),
                     reader));
         }
         List<Choice> choices = offered.stream()
@@ -241,7 +240,6 @@ final class Batches {
     private List<Row> proposals(Reader reader) {
         Map<Long, OpenReview> items = new HashMap<>();
         items(WorkList.PROPOSED).forEach(item -> items.put(item.awaitingApproval(), item));
-        Set<OpenReview> toCheck = work.withOtherMoney(items.values());
         List<Row> rows = new ArrayList<>();
         for (ProposalSummary proposal : reviews.proposals(List.copyOf(items.keySet()))) {
             boolean isAlone =
@@ -259,16 +257,23 @@ final class Batches {
                     proposal.proposedBy(),
                     proposal.reason(),
                     proposal.evidence());
-            rows.add(row(value, item, detail, isAlone ? say("many.open_to_approve") : warning(item, toCheck), reader));
+            rows.add(row(value, item, detail, isAlone ? say("many.open_to_approve") : warning(item), reader));
         }
         return rows;
     }
 
-    private static String warning(OpenReview item, Set<OpenReview> withOtherMoney) {
+    private String warning(OpenReview item) {
         if (SHOWN_BY_PROVIDER.contains(item.reason())) {
             return say("many.provider_shows");
         }
-        return withOtherMoney.contains(item) ? say("many.other_refunds") : "";
+        // A payment's own entry is always about other money.
+        return item.subject() instanceof Subject.OfRefund(RefundKey key)
+                ? otherMoneyWarning(stories.standing(key))
+                : say("many.other_refunds");
+    }
+
+    private static String otherMoneyWarning(Standing standing) {
+        return standing.otherMoney().equals(OtherMoney.NONE) ? "" : say("many.other_refunds");
     }
 
     private List<Row> orphans() {

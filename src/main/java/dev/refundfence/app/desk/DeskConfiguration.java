@@ -6,7 +6,6 @@ import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.store.operations.BacklogCounts;
 import dev.refundfence.store.operations.DeskSessions;
-import dev.refundfence.store.query.WorkList;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -40,7 +39,7 @@ import org.thymeleaf.spring6.view.ThymeleafViewResolver;
 
 /** Wires the desk's pages. Nothing here changes the answer to a request outside {@code /desk}. */
 @Configuration(proxyBeanMethods = false)
-@Import({WorkList.class, BacklogCounts.class})
+@Import(BacklogCounts.class)
 class DeskConfiguration implements WebMvcConfigurer {
 
     private static final String HTMX = "classpath:/META-INF/resources/webjars/htmx.org/2.0.10/dist/";

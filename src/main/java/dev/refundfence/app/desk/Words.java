@@ -9,7 +9,6 @@ import dev.refundfence.store.job.LowBalances.LowBalance;
 import dev.refundfence.store.job.WaitingRefunds;
 import dev.refundfence.store.operations.Standstills.Standstill;
 import dev.refundfence.store.query.RefundDetails.Refund;
-import dev.refundfence.store.query.WaitingSends.Waiting;
 import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.Reviews.OpenReview;
@@ -201,11 +200,6 @@ final class Words {
 
     private static String list(Stream<String> items) {
         return items.reduce((some, next) -> say("format.list", some, next)).orElse("");
-    }
-
-    /** The value by which a form names a refund that waits for approval. */
-    public String seen(Waiting refund) {
-        return ApprovalController.Seen.of(refund).value();
     }
 
     /** Whether the next step for this cause is an approval. */

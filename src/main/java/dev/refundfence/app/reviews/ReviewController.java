@@ -12,6 +12,7 @@ import dev.refundfence.http.StrictJson;
 import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.query.RefundQueries;
+import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.review.Orphans;
 import dev.refundfence.store.review.Orphans.Orphan;
 import dev.refundfence.store.review.Reviews;
@@ -46,11 +47,13 @@ class ReviewController {
     private static final Logger LOG = LoggerFactory.getLogger(ReviewController.class);
 
     private final Reviews reviews;
+    private final WorkList work;
     private final RefundQueries refunds;
     private final ReviewService service;
 
-    ReviewController(Reviews reviews, RefundQueries refunds, ReviewService service) {
+    ReviewController(Reviews reviews, WorkList work, RefundQueries refunds, ReviewService service) {
         this.reviews = reviews;
+        this.work = work;
         this.refunds = refunds;
         this.service = service;
     }
@@ -71,12 +74,15 @@ class ReviewController {
             @RequestParam(defaultValue = "50") String limit,
             @RequestParam @Nullable String cursor) {
         int pageSize = OperatorPage.limit(limit);
-        Reviews.Page wanted = new Reviews.Page(reason, provider, OperatorPage.mark(cursor), pageSize);
+        PageCursor after = OperatorPage.mark(cursor);
         // The list is read again after the versions, so that a version is not newer than what is shown with it.
         Map<Subject, String> versions = new HashMap<>();
-        reviews.open(wanted).forEach(review -> versions.computeIfAbsent(review.subject(), this::version));
-        OperatorPage<OpenReview> page =
-                OperatorPage.of(reviews.open(wanted), pageSize, last -> new PageCursor(last.since(), last.id()).text());
+        work.decidable(reason, provider, after, pageSize)
+                .forEach(review -> versions.computeIfAbsent(review.subject(), this::version));
+        OperatorPage<OpenReview> page = OperatorPage.of(
+                work.decidable(reason, provider, after, pageSize),
+                pageSize,
+                last -> new PageCursor(last.since(), last.id()).text());
         List<ObjectNode> items = new ArrayList<>();
         for (OpenReview review : page.items()) {
             String version = versions.computeIfAbsent(review.subject(), this::version);

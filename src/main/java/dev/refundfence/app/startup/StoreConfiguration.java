@@ -38,7 +38,7 @@ import dev.refundfence.store.query.PaymentQueries;
 import dev.refundfence.store.query.QueuePlaces;
 import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.store.query.RefundSearch;
-import dev.refundfence.store.query.WaitingSends;
+import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.review.Resolutions;
 import dev.refundfence.store.review.Reviews;
 import dev.refundfence.store.review.Staff;
@@ -76,7 +76,7 @@ import org.springframework.context.annotation.Import;
     LowBalances.class,
     EvidenceInbox.class,
     Reviews.class,
-    WaitingSends.class,
+    WorkList.class,
     WebhookGaps.class,
     Outbox.class,
     UndeliveredEvents.class,

@@ -26,7 +26,7 @@ import dev.refundfence.store.query.PaymentQueries;
 import dev.refundfence.store.query.QueuePlaces;
 import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.store.query.RefundSearch;
-import dev.refundfence.store.query.WaitingSends;
+import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.review.Resolutions;
 import dev.refundfence.store.review.Reviews;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -100,7 +100,6 @@ final class DeskFixture {
         beans.registerBean(RefundIntake.class, () -> store.acceptances);
         beans.registerBean(Payments.class, () -> store.payments);
         beans.registerBean(QueuePlaces.class, () -> new QueuePlaces(transactions, StoreFixture::contract));
-        beans.registerBean(WaitingSends.class, () -> new WaitingSends(transactions));
         beans.registerBean(
                 "standstillMonitor",
                 StandstillMonitor.class,
@@ -110,6 +109,7 @@ final class DeskFixture {
         beans.registerBean(DatabaseWatch.class, () -> store.watch());
         List.of(
                         Reviews.class,
+                        WorkList.class,
                         AuditLog.class,
                         PaymentQueries.class,
                         RefundSearch.class,

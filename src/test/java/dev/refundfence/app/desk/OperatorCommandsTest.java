@@ -7,7 +7,7 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.store.StoreFixture;
-import dev.refundfence.store.query.WaitingSends;
+import dev.refundfence.store.query.WorkList;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -145,7 +145,7 @@ class OperatorCommandsTest {
                 "EUR");
         call("ann", "/refunds", Map.of("dry_run", false, "refunds", List.of(refund)));
         assertThat(desk.as("bob").open("/desk/approvals").text()).contains("€15.00", "Ledger · default");
-        return new WaitingSends(store.transactions)
+        return new WorkList(store.transactions)
                 .find(Stories.key("shop", payment))
                 .id();
     }

@@ -11,6 +11,7 @@ import dev.refundfence.rules.PaymentBooks.Entry;
 import dev.refundfence.store.query.QueuePlaces.Place;
 import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.query.RefundDetails.Observation;
+import dev.refundfence.store.review.OtherMoney;
 import dev.refundfence.store.review.Standing;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -207,7 +208,18 @@ class SummaryTest {
     private static Story story(RefundDetails details, boolean mayHaveLostSend, List<Entry> suspects) {
         return new Story(
                 details,
-                new Standing("v", List.of(), List.of(), suspects, List.of(), false, List.of(), List.of(), null, null),
+                new Standing(
+                        "v",
+                        List.of(),
+                        List.of(),
+                        suspects,
+                        List.of(),
+                        OtherMoney.NONE,
+                        false,
+                        List.of(),
+                        List.of(),
+                        null,
+                        null),
                 new Background(null, null, null),
                 null,
                 false,

@@ -12,7 +12,7 @@ import dev.refundfence.refund.Fence;
 import dev.refundfence.store.Reports;
 import dev.refundfence.store.evidence.Origin;
 import dev.refundfence.store.inbox.EvidenceInbox;
-import dev.refundfence.store.review.Reviews;
+import dev.refundfence.store.query.WorkList;
 import io.micrometer.core.instrument.Gauge;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -112,8 +112,8 @@ class BacklogGaugesTest {
                         .mapToDouble(gauge -> gauge.value())
                         .sum())
                 .as("as many as the desk lists")
-                .isEqualTo(new Reviews(scene.transactions)
-                        .open(new Reviews.Page(null, null, null, 100))
+                .isEqualTo(new WorkList(scene.transactions)
+                        .decidable(null, null, null, 100)
                         .size());
     }
 

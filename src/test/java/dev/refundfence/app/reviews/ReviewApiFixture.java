@@ -54,6 +54,7 @@ import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.query.PaymentQueries;
 import dev.refundfence.store.query.RefundQueries;
+import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.review.Resolutions;
 import dev.refundfence.store.review.Reviews;
 import dev.refundfence.store.review.Staff;
@@ -145,6 +146,7 @@ final class ReviewApiFixture implements AutoCloseable {
                     beans.registerBean(Bulkhead.class, () -> new Bulkhead(Duration.ofSeconds(2)));
                     beans.registerBean(SsoAccounts.class, () -> new SsoAccounts(transactions, transactions, ""));
                     beans.registerBean(Reviews.class, () -> new Reviews(transactions));
+                    beans.registerBean(WorkList.class, () -> new WorkList(transactions));
                     beans.registerBean(WebhookGaps.class, () -> new WebhookGaps(transactions, STAFF));
                     beans.registerBean(LowBalances.class, () -> new LowBalances(transactions));
 

@@ -65,12 +65,12 @@ class DeskAskIT {
                 .text();
     }
 
-    /** Other tests may have left refunds that wait. */
-    private static long newestRefund() {
+    /** The cursor behind every refund that exists now. Other tests may have left refunds that wait. */
+    private static String cursorOfNow() {
         SchemaAccess access = stack.applicationSchema();
         return JdbcClient.create(new DriverManagerDataSource(access.url(), access.user(), access.password()))
-                .sql("SELECT COALESCE(MAX(id), 0) FROM refund_jobs")
-                .query(Long.class)
+                .sql("SELECT CONCAT(TIMESTAMPDIFF(MICROSECOND, '1970-01-01', UTC_TIMESTAMP(6)), '-0')")
+                .query(String.class)
                 .single();
     }
 
@@ -135,7 +135,7 @@ class DeskAskIT {
     @Test
     void approver_is_told_of_a_refund_of_the_same_amount_however_late_or_buried_it_is() {
         shop.capture("order-8002", 10_000, "EUR");
-        String waiting = "/desk/approvals?after=" + newestRefund();
+        String waiting = "/desk/approvals?after=" + cursorOfNow();
         String approval = "/desk/approval?scope=gallery&key=" + ask("order-8002", "40", "0001 \u202E");
         assertThat(bob.open(approval).text()).contains("0001 \uFFFD").doesNotContain("same amount");
 
@@ -174,7 +174,7 @@ class DeskAskIT {
     void file_is_previewed_and_only_its_accepted_lines_are_asked_for_once() {
         List.of("order-8101", "order-8102").forEach(payment -> shop.capture(payment, 5_000, "EUR"));
         shop.capture("order-8103", 9_000, "JPY");
-        String waiting = "/desk/approvals?after=" + newestRefund();
+        String waiting = "/desk/approvals?after=" + cursorOfNow();
         String file = """
                 \uFEFFoperation_key;payment_id;amount;currency;reason
                 ticket-1;order-8101;30,00;EUR;missing part

@@ -3,7 +3,6 @@ package dev.refundfence.store.job;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.store.database.RollingScan;
-import dev.refundfence.store.database.SkipScan;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -13,6 +12,7 @@ import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Record1;
+import org.jooq.Records;
 import org.jooq.Select;
 import org.jooq.Table;
 import org.jooq.impl.DSL;
@@ -84,9 +84,15 @@ public final class WaitingRefunds {
         return listed.straightJoin(REFUND_JOBS).on(REFUND_JOBS.ID.eq(id));
     }
 
+    // Each group costs one step in the index (a loose index scan).
     private static List<Group> groups(DSLContext sql, Predicate<Group> chosen) {
-        return SkipScan.distinct(sql, INDEX, List.of(REFUND_JOBS.WAITS_FOR, REFUND_JOBS.PROVIDER)).stream()
-                .map(row -> new Group(row.get(REFUND_JOBS.WAITS_FOR), row.get(REFUND_JOBS.PROVIDER)))
+        return sql
+                .select(REFUND_JOBS.WAITS_FOR, REFUND_JOBS.PROVIDER)
+                .from(INDEX)
+                .where(REFUND_JOBS.WAITS_FOR.isNotNull())
+                .groupBy(REFUND_JOBS.WAITS_FOR, REFUND_JOBS.PROVIDER)
+                .fetch(Records.mapping(Group::new))
+                .stream()
                 .filter(chosen)
                 .toList();
     }

@@ -8,7 +8,6 @@ import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Hold;
 import dev.refundfence.store.database.DatabaseClock;
-import dev.refundfence.store.database.SkipScan;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.LowBalances;
 import dev.refundfence.store.job.LowBalances.LowBalance;
@@ -131,7 +130,10 @@ public final class BacklogCounts {
      * an index range.
      */
     static List<String> providers(DSLContext sql) {
-        return SkipScan.distinct(sql, REFUND_JOBS.forceIndex("ix_refund_jobs_provider_state"), REFUND_JOBS.PROVIDER);
+        return sql.select(REFUND_JOBS.PROVIDER)
+                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_provider_state"))
+                .groupBy(REFUND_JOBS.PROVIDER)
+                .fetch(REFUND_JOBS.PROVIDER);
     }
 
     /**

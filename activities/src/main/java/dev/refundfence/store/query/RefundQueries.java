@@ -11,13 +11,16 @@ import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Scope;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.rules.Hold;
+import dev.refundfence.rules.PaymentBooks;
+import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.evidence.ObservationLog;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.RefundHistory;
 import dev.refundfence.store.job.Waits;
-import dev.refundfence.store.review.OtherRefunds;
+import dev.refundfence.store.payment.Balances;
+import dev.refundfence.store.review.OtherMoney;
 import dev.refundfence.store.review.Reviews;
 import java.util.List;
 import java.util.Map;
@@ -91,17 +94,25 @@ public final class RefundQueries {
 
     /** The payment's refunds that are paid or may be: those of {@code firstMinor}, then closed ones, then the largest. */
     public List<RefundDetails.Refund> paidOrOpen(Scope scope, String paymentId, long firstMinor, int limit) {
-        return transactions.read(sql -> selectRefund(sql)
-                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
-                .where(REFUND_JOBS.SCOPE.eq(scope.value()), REFUND_JOBS.PAYMENT_ID.eq(paymentId))
-                .and(OtherRefunds.MAY_BE_PAID)
-                .orderBy(
-                        DSL.field(REFUND_JOBS.AMOUNT_MINOR.ne(firstMinor)),
-                        DSL.field(REFUND_JOBS.CLOSED_AT.isNull()),
-                        REFUND_JOBS.AMOUNT_MINOR.desc(),
-                        REFUND_JOBS.ID.desc())
-                .limit(limit)
-                .fetchInto(RefundDetails.Refund.class));
+        return transactions.read(sql -> {
+            PaymentsRecord payment = Balances.find(sql, scope.value(), paymentId);
+            if (payment == null) {
+                return List.of();
+            }
+            List<Long> ids = OtherMoney.paidOrOpen(Balances.books(sql, payment)).stream()
+                    .map(PaymentBooks.Refund::id)
+                    .toList();
+            return selectRefund(sql)
+                    .from(REFUND_JOBS.forceIndex("PRIMARY"))
+                    .where(REFUND_JOBS.ID.in(ids))
+                    .orderBy(
+                            DSL.field(REFUND_JOBS.AMOUNT_MINOR.ne(firstMinor)),
+                            DSL.field(REFUND_JOBS.CLOSED_AT.isNull()),
+                            REFUND_JOBS.AMOUNT_MINOR.desc(),
+                            REFUND_JOBS.ID.desc())
+                    .limit(limit)
+                    .fetchInto(RefundDetails.Refund.class);
+        });
     }
 
     private static RefundDetails details(DSLContext sql, RefundJobsRecord row) {

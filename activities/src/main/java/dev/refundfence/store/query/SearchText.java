@@ -6,7 +6,6 @@ import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
-import dev.refundfence.store.database.SkipScan;
 import dev.refundfence.store.query.Candidates.Range;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -117,7 +116,10 @@ record SearchText(List<Range> ranges, Condition matches) {
     // The unique keys of payments and refunds begin with the scope. There are few scopes, so no further index is
     // needed.
     static List<String> scopes(DSLContext sql) {
-        return SkipScan.distinct(sql, PAYMENTS.forceIndex("PRIMARY"), PAYMENTS.SCOPE);
+        return sql.select(PAYMENTS.SCOPE)
+                .from(PAYMENTS.forceIndex("PRIMARY"))
+                .groupBy(PAYMENTS.SCOPE)
+                .fetch(PAYMENTS.SCOPE);
     }
 
     private static List<Long> named(DSLContext sql, String text, Set<String> keys) {

@@ -1,6 +1,5 @@
 package dev.refundfence.store.query;
 
-import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 import static dev.refundfence.store.database.Filters.equalIfGiven;
@@ -13,14 +12,14 @@ import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.database.OperatorActions.About;
 import dev.refundfence.store.database.OperatorActions.Action;
 import dev.refundfence.store.database.OperatorActions.Kind;
+import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.WaitingRefunds;
-import dev.refundfence.store.review.OtherRefunds;
 import dev.refundfence.store.review.Reviews;
 import dev.refundfence.store.review.Reviews.OpenReview;
 import java.math.BigDecimal;
-import java.util.Collection;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -56,7 +55,8 @@ public final class WorkList {
     private static final Field<Long> ID = DSL.field(DSL.name("id"), Long.class);
     private static final Field<Long> AMOUNT = DSL.field(DSL.name("amount_minor"), Long.class);
     private static final Field<String> CURRENCY = DSL.field(DSL.name("currency"), String.class);
-    private static final Field<Object> SINCE = DSL.field(DSL.name("since"));
+    private static final Field<Instant> SINCE = DSL.field(DSL.name("since"), REFUND_JOBS.WAITING_SINCE.getDataType());
+    private static final Field<String> PROVIDER = DSL.field(DSL.name("provider"), String.class);
     private static final Field<String> REASON = DSL.field(DSL.name("reason"), String.class);
     // The same as OpenReview.cause().
     private static final Field<String> CAUSE = DSL.when(
@@ -97,6 +97,21 @@ public final class WorkList {
                 .fetchInto(OpenReview.class));
     }
 
+    /**
+     * A page of the entries that a resolution decides, the oldest first. The list moves up to {@code after}, so the pages reach any
+     * number of entries. Each filter is null for all.
+     */
+    public List<OpenReview> decidable(
+            @Nullable String reason, @Nullable String provider, @Nullable PageCursor after, int limit) {
+        return transactions.read(
+                sql -> sql.selectFrom(Reviews.oldest(sql, Set.of(Reviews.HELD_APPROVAL), provider, after))
+                        .where(equalIfGiven(REASON, reason), equalIfGiven(PROVIDER, provider))
+                        .and(PageCursor.newerThan(after, SINCE, ID))
+                        .orderBy(SINCE, ID)
+                        .limit(limit)
+                        .fetchInto(OpenReview.class));
+    }
+
     /** The refund's entry; null if it waits for nobody. */
     public @Nullable OpenReview find(RefundKey key) {
         return transactions
@@ -117,26 +132,6 @@ public final class WorkList {
                 .fetchSet(REVIEW_RESOLUTIONS.ID));
         return items.stream()
                 .filter(item -> own.contains(item.awaitingApproval()))
-                .collect(Collectors.toSet());
-    }
-
-    /**
-     * Those items whose payment has {@link OtherRefunds}, or has lost money in another way. A payment's own entry is
-     * always among them, because it is about such money.
-     */
-    public Set<OpenReview> withOtherMoney(Collection<OpenReview> items) {
-        List<Long> ids = items.stream().map(OpenReview::id).toList();
-        Set<Long> refunds = transactions.read(sql -> sql.select(REFUND_JOBS.ID)
-                .from(REFUND_JOBS)
-                .straightJoin(PAYMENTS)
-                .on(PAYMENTS.SCOPE.eq(REFUND_JOBS.SCOPE), PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))
-                .where(REFUND_JOBS.ID.in(ids))
-                .and(PAYMENTS.OUTSIDE_MINOR
-                        .gt(0L)
-                        .or(REFUND_JOBS.ID.in(OtherRefunds.of(sql, ids).keySet())))
-                .fetchSet(REFUND_JOBS.ID));
-        return items.stream()
-                .filter(item -> item.operationKey() == null || refunds.contains(item.id()))
                 .collect(Collectors.toSet());
     }
 

@@ -190,7 +190,8 @@ public final class Resolutions {
                         "look again: the effect of proposal " + id + " is '" + now + "', not the one you approved"));
             }
             DecisionStep refused = stored.resolution() == Resolution.SEND
-                    ? SendProposal.approve(Objects.requireNonNull(locked.refund()), stored, approver, limits)
+                    ? SendProposal.approve(
+                            Objects.requireNonNull(locked.refund()), stored, situation.otherMoney(), approver, limits)
                     : apply(locked, stored, approver, manner);
             if (refused != null) {
                 return refuse(refused);

@@ -56,40 +56,14 @@ public final class Reviews {
     public static final String HELD_APPROVAL = Waits.cause(Hold.APPROVAL);
 
     /** The id of a held refund's proposal. */
-    public static final Field<Long> SEND_PROPOSAL = DSL.field(DSL.select(DSL.max(REVIEW_RESOLUTIONS.ID))
+    private static final Field<Long> SEND_PROPOSAL = DSL.field(DSL.select(DSL.max(REVIEW_RESOLUTIONS.ID))
             .from(REVIEW_RESOLUTIONS.forceIndex("ix_review_resolutions_job"))
             .where(REVIEW_RESOLUTIONS.JOB_ID.eq(REFUND_JOBS.ID), REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.REQUESTED)));
-
-    private static final String OPEN_CASES = "ix_cases_open";
 
     private final Transactions transactions;
 
     public Reviews(Transactions transactions) {
         this.transactions = transactions;
-    }
-
-    /**
-     * Selects a page of reviews.
-     *
-     * @param reason filter; null for all
-     * @param provider filter; null for all
-     * @param after the end of the previous page; null for the first page
-     * @param limit the page size, 1 to {@link #LONGEST_PAGE}
-     */
-    public record Page(
-            @Nullable String reason,
-            @Nullable String provider,
-            @Nullable PageCursor after,
-            int limit) {
-
-        private boolean includes(WaitingRefunds.Group group) {
-            boolean wanted = reason == null
-                    || group.waitsFor().equals(reason)
-                    || group.waitsFor().equals(WaitingRefunds.REVIEW + reason);
-            return isListed(group, Set.of(HELD_APPROVAL))
-                    && wanted
-                    && (provider == null || provider.equals(group.provider()));
-        }
     }
 
     /**
@@ -140,21 +114,24 @@ public final class Reviews {
      * @param besides the {@code waits_for} of further refunds to list, such as {@code returned}
      */
     public static Table<?> oldest(DSLContext sql, Set<String> besides) {
-        Select<Record1<Long>> refunds = WaitingRefunds.oldest(sql, group -> isListed(group, besides))
+        return oldest(sql, besides, null, null);
+    }
+
+    /** The same for a page: it has the oldest entries of {@code provider} that follow {@code after}, among others. Each is null for all. */
+    public static Table<?> oldest(
+            DSLContext sql, Set<String> besides, @Nullable String provider, @Nullable PageCursor after) {
+        Select<Record1<Long>> refunds = WaitingRefunds.oldest(
+                        sql,
+                        group -> group.waitsFor().startsWith(WaitingRefunds.REVIEW)
+                                || besides.contains(group.waitsFor()),
+                        PageCursor.newerThan(after, REFUND_JOBS.WAITING_SINCE, REFUND_JOBS.ID),
+                        WaitingRefunds.MOST)
                 .union(DSL.select(REFUND_JOBS.ID)
                         .from(WaitingRefunds.rows(newestProposals(REVIEW_RESOLUTIONS.JOB_ID)))
                         .where(REFUND_JOBS.STATE.eq(RefundState.MANUAL_REVIEW.word())));
-        return table(
-                refunds,
-                besides,
-                OPEN_CASES,
-                DSL.noCondition(),
-                WaitingRefunds.MOST,
-                newestProposals(REVIEW_RESOLUTIONS.ID));
-    }
-
-    private static boolean isListed(WaitingRefunds.Group group, Set<String> besides) {
-        return group.waitsFor().startsWith(WaitingRefunds.REVIEW) || besides.contains(group.waitsFor());
+        Condition cases = PageCursor.newerThan(after, CASES.OPENED_AT, DSL.coalesce(CASES.JOB_ID, DSL.inline(0L)))
+                .and(equalIfGiven(PAYMENTS.PROVIDER, provider));
+        return table(refunds, besides, "ix_cases_open", cases, newestProposals(REVIEW_RESOLUTIONS.ID));
     }
 
     private static Select<Record1<Long>> newestProposals(Field<Long> column) {
@@ -175,7 +152,6 @@ public final class Reviews {
                         CASES.SCOPE.eq(refund.getScope()),
                         CASES.PAYMENT_ID.eq(refund.getPaymentId()),
                         CASES.JOB_ID.eq(refund.getId())),
-                WaitingRefunds.MOST,
                 DSL.select(REVIEW_RESOLUTIONS.ID)
                         .from(REVIEW_RESOLUTIONS)
                         .where(REVIEW_RESOLUTIONS.JOB_ID.eq(refund.getId())));
@@ -186,7 +162,6 @@ public final class Reviews {
             Set<String> besides,
             String casesIndex,
             Condition whichCases,
-            int casesOfEachReason,
             Select<Record1<Long>> proposalIds) {
         Condition inReview = REFUND_JOBS.STATE.isNotDistinctFrom(RefundState.MANUAL_REVIEW.word());
         Table<?> chosen = proposalIds.asTable("chosen");
@@ -217,7 +192,7 @@ public final class Reviews {
                             .on(REFUND_JOBS.ID.eq(CASES.JOB_ID)))
                     .where(CASES.ACCEPTED.isFalse(), CASES.REASON.eq(reason.word()), inReview.not(), whichCases)
                     .orderBy(CASES.OPENED_AT, CASES.JOB_ID)
-                    .limit(casesOfEachReason));
+                    .limit(WaitingRefunds.MOST));
         }
         Field<String> reason = DSL.when(inReview, REFUND_JOBS.REVIEW_REASON)
                 .when(
@@ -232,40 +207,6 @@ public final class Reviews {
                                 .on(isPayment(REFUND_JOBS.SCOPE, REFUND_JOBS.PAYMENT_ID)))
                         .where(inReview.or(REFUND_JOBS.WAITS_FOR.in(besides))))
                 .asTable("reviews");
-    }
-
-    /** A page of what needs an operator's attention, the oldest first. {@link OpenReview#PROPOSED} covers the {@link WaitingRefunds#MOST} newest proposals. */
-    public List<OpenReview> open(Page page) {
-        return transactions.read(sql -> {
-            PageCursor after = page.after();
-            Select<Record1<Long>> refunds = WaitingRefunds.oldest(
-                    sql,
-                    page::includes,
-                    PageCursor.newerThan(after, REFUND_JOBS.WAITING_SINCE, REFUND_JOBS.ID),
-                    page.limit());
-            Condition cases = DSL.and(
-                    PageCursor.newerThan(after, CASES.OPENED_AT, DSL.coalesce(CASES.JOB_ID, DSL.inline(0L))),
-                    equalIfGiven(CASES.REASON, page.reason()),
-                    equalIfGiven(PAYMENTS.PROVIDER, page.provider()));
-            Table<?> reviews = table(
-                    refunds,
-                    Set.of(HELD_APPROVAL),
-                    OPEN_CASES,
-                    cases,
-                    page.limit(),
-                    newestProposals(REVIEW_RESOLUTIONS.ID));
-            Field<Instant> since = reviews.field("since", REFUND_JOBS.UPDATED_AT.getDataType());
-            Field<Long> id = reviews.field("id", REFUND_JOBS.ID.getDataType());
-            Condition wanted = DSL.and(
-                    equalIfGiven(reviews.field("reason", String.class), page.reason()),
-                    equalIfGiven(reviews.field("provider", String.class), page.provider()));
-            return sql.selectFrom(reviews)
-                    .where(wanted)
-                    .and(PageCursor.newerThan(after, since, id))
-                    .orderBy(since, id)
-                    .limit(page.limit())
-                    .fetchInto(OpenReview.class);
-        });
     }
 
     /** A proposal as its approver sees it; it never changes. {@code operationKey} is null if it is about a payment. {@code effect} is text such as {@code send 15.00 EUR}. */

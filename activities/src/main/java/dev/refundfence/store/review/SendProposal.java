@@ -14,7 +14,7 @@ import dev.refundfence.store.review.ResolutionAnswer.Refused;
 import org.jspecify.annotations.Nullable;
 
 /** What is particular to {@link Resolution#SEND}: its effect names the payment's other money, and its rejection cancels the refund. */
-public final class SendProposal {
+final class SendProposal {
 
     private SendProposal() {}
 
@@ -22,24 +22,25 @@ public final class SendProposal {
      * The text that an approval repeats. For example, a refund of 15.00 EUR waits as {@code send 15.00 EUR}. Once support gives 5.00 back in
      * the dashboard, which may be for the same debt, it waits as {@code send 15.00 EUR beside 5.00 EUR given back elsewhere}.
      */
-    public static String effect(RefundJobsRecord refund, long outsideMinor, OtherRefunds others) {
+    static String effect(RefundJobsRecord refund, OtherMoney other) {
         String effect = "send " + Jobs.amount(refund);
-        if (outsideMinor > 0) {
-            effect += " beside " + new Money(outsideMinor, refund.getCurrency()) + " given back elsewhere";
+        if (other.outsideMinor() > 0) {
+            effect += " beside " + new Money(other.outsideMinor(), refund.getCurrency()) + " given back elsewhere";
         }
-        if (others.minor() > 0) {
-            effect += (outsideMinor > 0 ? " and " : " beside ") + new Money(others.minor(), refund.getCurrency())
-                    + " in other refunds up to id " + others.newestId()
-                    + (others.hasSameAmount() ? " including the same amount" : "");
+        if (other.refundsMinor() > 0) {
+            effect += (other.outsideMinor() > 0 ? " and " : " beside ")
+                    + new Money(other.refundsMinor(), refund.getCurrency())
+                    + " in other refunds up to id " + other.newestRefundId()
+                    + (other.hasSameAmount() ? " including the same amount" : "");
         }
         return effect;
     }
 
     /** Marks the proposal as applied and lifts the refund's hold. The transaction must roll back unless this returns null. */
     static @Nullable Refused approve(
-            LockedRefund refund, ProposedResolution proposed, String approver, DailyLimits limits) {
+            LockedRefund refund, ProposedResolution proposed, OtherMoney shown, String approver, DailyLimits limits) {
         RefundJobsRecord row = refund.row;
-        proposed.row().setNewestShown(OtherRefunds.of(refund.sql, row).newestId());
+        proposed.row().setNewestShown(shown.newestRefundId());
         proposed.markApplied(approver, refund.now());
         Holds.update(refund);
         // A caller's own request was counted when it was accepted.

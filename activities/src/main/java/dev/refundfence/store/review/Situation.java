@@ -297,10 +297,14 @@ record Situation(
         };
     }
 
+    OtherMoney otherMoney() {
+        return job == null ? OtherMoney.NONE : OtherMoney.of(books, refund(), payment.getOutsideMinor());
+    }
+
     /** What the approval of this waiting proposal must repeat. */
     String effect(ReviewResolutionsRecord proposal) {
         return proposal.getStatus().equals(Resolutions.REQUESTED)
-                ? SendProposal.effect(row(), payment.getOutsideMinor(), OtherRefunds.of(sql, row()))
+                ? SendProposal.effect(row(), otherMoney())
                 : proposal.getEffect();
     }
 
@@ -324,6 +328,7 @@ record Situation(
                 outflows().stream().map(books::entry).toList(),
                 shownSuspects().stream().map(books::entry).toList(),
                 laterRefunds(),
+                otherMoney(),
                 disputed(),
                 openDisputes(),
                 ownCases().stream().map(this::shown).toList(),

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param outflows those that pay the refund, or all of the payment; the oldest first
  * @param suspects the other outflows that may have paid the refund's debt; {@code already_paid} names a confirmed one
  * @param laterRefunds the operation keys of other refunds that may be for the same debt
+ * @param otherMoney what else has left the refund's payment; {@link OtherMoney#NONE} if this is about a payment
  * @param openDisputes the payment's disputes that its provider reports as open
  * @param cases those of the refund, or all of the payment
  * @param proposal the id of the proposal that can be approved now; null if there is none
@@ -26,6 +27,7 @@ public record Standing(
         List<PaymentBooks.Entry> outflows,
         List<PaymentBooks.Entry> suspects,
         List<String> laterRefunds,
+        OtherMoney otherMoney,
         boolean disputed,
         List<OpenDispute> openDisputes,
         List<StoredCase> cases,

@@ -12,7 +12,6 @@ import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.database.OperatorActions.Action;
 import dev.refundfence.store.database.OperatorActions.Kind;
-import dev.refundfence.store.database.SkipScan;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.LostCommits;
 import dev.refundfence.store.review.ResolutionAnswer.AwaitingApproval;
@@ -77,7 +76,13 @@ public final class WebhookGaps {
         if (loss == null) {
             return List.of();
         }
-        return SkipScan.distinct(sql, PAYMENTS.forceIndex("uk_payments_one_owner"), PAYMENTS.PROVIDER).stream()
+        return sql
+                .select(PAYMENTS.PROVIDER)
+                .from(PAYMENTS.forceIndex("uk_payments_one_owner"))
+                .groupBy(PAYMENTS.PROVIDER)
+                .orderBy(PAYMENTS.PROVIDER)
+                .fetch(PAYMENTS.PROVIDER)
+                .stream()
                 .filter(provider -> sql.fetchValue(LostCommits.hasWebhookGap(DSL.val(provider))))
                 .map(provider -> gap(sql, provider, loss))
                 .toList();

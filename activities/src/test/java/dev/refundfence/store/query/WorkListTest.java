@@ -9,6 +9,7 @@ import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.store.ExpectedVersion;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.operations.BacklogCounts;
+import dev.refundfence.store.review.OtherMoney;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.ProposalDetails;
 import dev.refundfence.store.review.ReviewFixture;
@@ -102,7 +103,11 @@ class WorkListTest {
         assertThat(work.find(store.rows.key(proposed.jobId())).cause()).isEqualTo(WorkList.PROPOSED);
         assertThat(work.begunBy("ann", items)).extracting(OpenReview::id).containsExactly(proposed.jobId());
         assertThat(work.begunBy("bob", items)).isEmpty();
-        assertThat(work.withOtherMoney(items)).extracting(OpenReview::id).containsExactly(withSibling);
+        assertThat(items)
+                .filteredOn(item ->
+                        !store.resolutions.standing(item.subject()).otherMoney().equals(OtherMoney.NONE))
+                .extracting(OpenReview::id)
+                .containsExactly(withSibling);
     }
 
     @Test
@@ -117,7 +122,6 @@ class WorkListTest {
         assertThat(work.begunBy("cleo", items))
                 .extracting(OpenReview::paymentId)
                 .containsExactly(ofCleo);
-        assertThat(work.withOtherMoney(items)).containsExactlyInAnyOrderElementsOf(items);
     }
 
     private String withProposal(String operator) {

@@ -10,7 +10,6 @@ import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.PausePoint;
 import dev.refundfence.store.database.Paused;
 import dev.refundfence.store.intake.DailyLimits;
-import dev.refundfence.store.query.WaitingSends.Waiting;
 import dev.refundfence.store.review.Proposal.Details;
 import java.util.Map;
 import java.util.Set;
@@ -31,7 +30,7 @@ class ApprovalDecisionsTest {
     private final Approver approvals = new Approver(store.transactions);
     private final String payment = store.payment();
     private final RefundKey key = asked();
-    private final Waiting shown = approvals.look(key);
+    private final Standing shown = approvals.look(key);
 
     private Approver withStaff(Map<String, Set<Staff.Role>> roles) {
         return new Approver(store.transactions, new DailyLimits(Map.of()), StoreFixture.staff(roles, Map.of()));
@@ -78,7 +77,7 @@ class ApprovalDecisionsTest {
     @Test
     void refund_that_replaces_another_of_the_same_amount_must_be_seen_too() {
         long first = store.accepted(payment);
-        Waiting seen = approvals.look(key);
+        Standing seen = approvals.look(key);
         store.cancels.cancel(store.rows.key(first));
         store.accepted(payment);
 
@@ -88,7 +87,7 @@ class ApprovalDecisionsTest {
     @Test
     void other_money_stops_neither_a_rejection_nor_the_repetition_of_an_approval() {
         RefundKey second = asked();
-        Waiting seen = approvals.look(second);
+        Standing seen = approvals.look(second);
         approvals.approve(seen, "bob");
         store.accepted(payment);
 

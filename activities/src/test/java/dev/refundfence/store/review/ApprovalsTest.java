@@ -28,8 +28,7 @@ import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.job.Lane;
 import dev.refundfence.store.operations.BacklogCounts;
-import dev.refundfence.store.query.WaitingSends;
-import dev.refundfence.store.query.WaitingSends.Waiting;
+import dev.refundfence.store.query.WorkList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -52,7 +51,7 @@ class ApprovalsTest {
     private final Approver approvals = new Approver(store.transactions);
     private final long job = accepted(new Money(1_500, "EUR"), "ann");
     private final RefundKey key = store.rows.key(job);
-    private final Waiting shown = approvals.look(key);
+    private final Standing shown = approvals.look(key);
 
     @ParameterizedTest
     @CsvSource({"1000, EUR, , CLAIMED", "1001, EUR, , HELD", "1, USD, , HELD", "1, EUR, ann, HELD"})
@@ -73,9 +72,9 @@ class ApprovalsTest {
             racing.join();
         }
 
-        assertThat(new WaitingSends(store.transactions).page(0, 10))
-                .filteredOn(waiting -> waiting.refund().paymentId().equals(payment))
-                .extracting(waiting -> waiting.refund().operationKey())
+        assertThat(new WorkList(store.transactions).decidable(Reviews.HELD_APPROVAL, null, null, 10))
+                .filteredOn(waiting -> waiting.paymentId().equals(payment))
+                .extracting(waiting -> waiting.operationKey())
                 .containsExactly(second.key().operationKey().value());
     }
 
@@ -151,9 +150,9 @@ class ApprovalsTest {
 
     @Test
     void waiting_refund_is_listed_and_counted_and_queued_only_to_get_a_workflow() {
-        assertThat(new WaitingSends(store.transactions).page(0, 10))
-                .extracting(Waiting::requestedBy)
-                .containsExactly("ann");
+        assertThat(new WorkList(store.transactions).decidable(Reviews.HELD_APPROVAL, null, null, 10))
+                .extracting(Reviews.OpenReview::id)
+                .containsExactly(job);
         assertThat(new BacklogCounts(store.transactions).read().held()).containsEntry("approval", 1L);
         assertThat(store.rows.dueLane(job)).isEqualTo(Lane.NO_CALL);
         store.claim(job);
@@ -164,19 +163,21 @@ class ApprovalsTest {
     void approver_sees_what_has_left_the_payment_elsewhere() {
         new ReviewFixture(store).outside(store.rows.job(job).getPaymentId(), 700, true);
 
-        assertThat(approvals.look(key).stored().outsideMinor()).isEqualTo(700);
+        assertThat(approvals.look(key).otherMoney().outsideMinor()).isEqualTo(700);
     }
 
     @Test
     void approver_sees_a_failed_refund_of_the_payment_once_it_is_reported_as_paid() {
         long failed = store.closedAsFailed().jobId();
         RefundKey replacement = replacementOf(failed);
-        assertThat(approvals.look(replacement).otherRefunds()).isEqualTo(OtherRefunds.NONE);
+        assertThat(approvals.look(replacement).otherMoney()).isEqualTo(OtherMoney.NONE);
 
         ProviderOutcome paid = new ProviderOutcome.Succeeded("pr-" + failed);
         store.evidenceArrived(failed, paid, false);
 
-        assertThat(approvals.look(replacement).otherRefunds()).isEqualTo(new OtherRefunds(1_500, failed, true));
+        assertThat(approvals.look(replacement).otherMoney())
+                .extracting(OtherMoney::refundsMinor, OtherMoney::newestRefundId, OtherMoney::hasSameAmount)
+                .containsExactly(1_500L, failed, true);
     }
 
     @Test
@@ -185,7 +186,7 @@ class ApprovalsTest {
         long failed = desk.failed();
         desk.waiting(desk.proposal(failed, PAID_ANOTHER_WAY));
 
-        assertThat(approvals.look(replacementOf(failed)).stored().outsideMinor())
+        assertThat(approvals.look(replacementOf(failed)).otherMoney().outsideMinor())
                 .isEqualTo(1_500);
     }
 
@@ -236,7 +237,7 @@ class ApprovalsTest {
     void it_is_listed_and_shown_as_a_proposal_whose_effect_names_the_other_money() {
         new ReviewFixture(store).outside(store.rows.job(job).getPaymentId(), 700, true);
 
-        assertThat(new Reviews(store.transactions).open(new Reviews.Page("held_approval", null, null, 10)))
+        assertThat(new WorkList(store.transactions).decidable("held_approval", null, null, 10))
                 .extracting(Reviews.OpenReview::awaitingApproval)
                 .containsExactly(shown.proposal());
         assertThat(store.resolutions.standing(new Subject.OfRefund(key)))

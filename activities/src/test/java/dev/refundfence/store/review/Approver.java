@@ -5,15 +5,12 @@ import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.intake.DailyLimits;
-import dev.refundfence.store.query.WaitingSends;
-import dev.refundfence.store.query.WaitingSends.Waiting;
 import java.util.Map;
 
 /** Decides refunds that are held for approval. Each answer is a word: {@code applied}, {@code repeated}, {@code rejected} or the obstacle. */
 public final class Approver {
 
     private final Resolutions resolutions;
-    private final WaitingSends sends;
 
     public Approver(Transactions transactions) {
         this(transactions, new DailyLimits(Map.of()), StoreFixture.STAFF);
@@ -21,19 +18,18 @@ public final class Approver {
 
     public Approver(Transactions transactions, DailyLimits limits, Staff staff) {
         resolutions = new Resolutions(transactions, StoreFixture::contract, query -> PaymentRead.NONE, staff, limits);
-        sends = new WaitingSends(transactions);
     }
 
-    /** What the desk shows now; null unless the refund is held for approval. */
-    public Waiting look(RefundKey key) {
-        return sends.find(key);
+    /** What an approver is shown now. */
+    public Standing look(RefundKey key) {
+        return resolutions.standing(new Subject.OfRefund(key));
     }
 
-    public String approve(Waiting seen, String operator) {
+    public String approve(Standing seen, String operator) {
         return word(resolutions.approve(seen.proposal(), seen.effect(), operator, Resolutions.Manner.SINGLY));
     }
 
-    public String reject(Waiting seen, String reason, String operator) {
+    public String reject(Standing seen, String reason, String operator) {
         return word(resolutions.reject(seen.proposal(), reason, operator));
     }
 

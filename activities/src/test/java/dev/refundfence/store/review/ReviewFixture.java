@@ -13,6 +13,7 @@ import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.operations.BookAudit;
 import dev.refundfence.store.payment.Payment;
+import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.Proposal.Grounds;
 import dev.refundfence.store.review.ResolutionAnswer.Applied;
@@ -136,7 +137,7 @@ public record ReviewFixture(StoreFixture store) {
     }
 
     public List<OpenReview> listed() {
-        return new Reviews(store.transactions).open(new Reviews.Page(null, null, null, Reviews.LONGEST_PAGE));
+        return new WorkList(store.transactions).decidable(null, null, null, Reviews.LONGEST_PAGE);
     }
 
     /** The reasons of all that is listed, after a check that our records add up. */

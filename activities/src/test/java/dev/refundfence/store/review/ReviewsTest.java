@@ -22,10 +22,10 @@ import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.inbox.EvidenceInbox.InboxAnswer;
 import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.query.RefundQueries;
+import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
 import dev.refundfence.store.review.Reviews.OpenReview;
-import dev.refundfence.store.review.Reviews.Page;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -41,6 +41,7 @@ class ReviewsTest {
 
     private final ReviewFixture desk = new ReviewFixture(store);
     private final Reviews reviews = new Reviews(store.transactions);
+    private final WorkList work = new WorkList(store.transactions);
     private final RefundQueries refunds = new RefundQueries(store.transactions);
 
     @Test
@@ -161,12 +162,12 @@ class ReviewsTest {
                 store.inReview().jobId(),
                 store.inReview().jobId());
         List<Long> read = new ArrayList<>();
-        List<OpenReview> page = reviews.open(new Page(null, null, null, 2));
+        List<OpenReview> page = work.decidable(null, null, null, 2);
         while (!page.isEmpty()) {
             assertThat(page).hasSizeLessThanOrEqualTo(2);
             page.forEach(open -> read.add(open.id()));
             OpenReview last = page.getLast();
-            page = reviews.open(new Page(null, null, new PageCursor(last.since(), last.id()), 2));
+            page = work.decidable(null, null, new PageCursor(last.since(), last.id()), 2);
         }
         assertThat(read).doesNotHaveDuplicates().containsSubsequence(made);
     }
@@ -176,7 +177,7 @@ class ReviewsTest {
         ExpectedVersion review = store.inReview();
         assertThat(all("outcome_unknown")).anyMatch(open -> open.id() == review.jobId());
         assertThat(all("amount_mismatch")).noneMatch(open -> open.id() == review.jobId());
-        assertThat(reviews.open(new Page(null, "nobody", null, 100))).isEmpty();
+        assertThat(work.decidable(null, "nobody", null, 100)).isEmpty();
     }
 
     @Test
@@ -237,6 +238,6 @@ class ReviewsTest {
     }
 
     private List<OpenReview> all(String reason) {
-        return reviews.open(new Page(reason, null, null, Reviews.LONGEST_PAGE));
+        return work.decidable(reason, null, null, Reviews.LONGEST_PAGE);
     }
 }

@@ -1,0 +1,40 @@
+package dev.refundfence.store.review;
+
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.rules.Outflow;
+import dev.refundfence.rules.PaymentBooks;
+import java.util.List;
+
+/**
+ * What has left a refund's payment, or may leave it, besides that refund. Whoever allows a payout must know of it, because it may be
+ * for the same debt. Amounts are minor units of the payment's currency.
+ *
+ * @param outsideMinor what was given back elsewhere, such as in the provider's dashboard
+ * @param refundsMinor the sum of the ordered amounts of the other refunds that are {@link #paidOrOpen}
+ * @param newestRefundId the highest of their row ids, which changes with each new one; 0 if there is none
+ * @param hasSameAmount whether one of them has the refund's own amount
+ */
+public record OtherMoney(long outsideMinor, long refundsMinor, long newestRefundId, boolean hasSameAmount) {
+
+    public static final OtherMoney NONE = new OtherMoney(0, 0, 0, false);
+
+    static OtherMoney of(PaymentBooks books, PaymentBooks.Refund own, long outsideMinor) {
+        List<PaymentBooks.Refund> others = paidOrOpen(books).stream()
+                .filter(other -> other.id() != own.id())
+                .toList();
+        return new OtherMoney(
+                outsideMinor,
+                others.stream().mapToLong(PaymentBooks.Refund::amountMinor).sum(),
+                others.stream().mapToLong(PaymentBooks.Refund::id).max().orElse(0),
+                others.stream().anyMatch(other -> other.amountMinor() == own.amountMinor()));
+    }
+
+    /** The refunds that have succeeded or are open, and those that ended unpaid but are now reported as paid. */
+    public static List<PaymentBooks.Refund> paidOrOpen(PaymentBooks books) {
+        return books.refunds().stream()
+                .filter(refund -> refund.state() == RefundState.SUCCEEDED
+                        || !refund.state().isClosed()
+                        || books.paying(refund).stream().anyMatch(outflow -> outflow.kind() == Outflow.Kind.REFUND))
+                .toList();
+    }
+}
