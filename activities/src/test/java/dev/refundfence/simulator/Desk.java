@@ -13,6 +13,7 @@ import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.simulator.Truth.Request;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.job.WaitingRefunds;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl;
 import dev.refundfence.store.query.RefundDetails;
@@ -219,8 +220,8 @@ final class Desk {
     List<Case> cases() {
         return new WorkList(transactions)
                 .page(null, WorkList.Order.AGE, 0, 100).stream()
-                        .filter(item -> !item.reason().equals(WorkList.RETURNED)
-                                && !item.reason().startsWith(WorkList.HELD))
+                        .filter(item -> !item.reason().equals(WaitingRefunds.RETURNED)
+                                && !item.reason().startsWith(WaitingRefunds.HELD))
                         .map(item -> new Case(
                                 Product.payment(item.paymentId()),
                                 item.operationKey(),

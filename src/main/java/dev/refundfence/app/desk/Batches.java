@@ -9,6 +9,7 @@ import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.rules.CaseReason;
+import dev.refundfence.store.job.WaitingRefunds;
 import dev.refundfence.store.outbox.UndeliveredEvents;
 import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.review.OtherMoney;
@@ -144,22 +145,22 @@ final class Batches {
     /** Whether there is a form for this cause, and the reader's role may send it. */
     static boolean isOpenTo(String cause, Reader reader) {
         return switch (cause) {
-            case WorkList.PROPOSED -> reader.has("approver");
-            case WorkList.RETURNED, ORPHANS, EVENTS -> reader.has("reviewer") || reader.has("approver");
+            case OpenReview.PROPOSED -> reader.has("approver");
+            case WaitingRefunds.RETURNED, ORPHANS, EVENTS -> reader.has("reviewer") || reader.has("approver");
             default -> reader.has("reviewer") && isReview(cause);
         };
     }
 
     Batch of(String cause, Reader reader) {
         return switch (cause) {
-            case WorkList.PROPOSED ->
+            case OpenReview.PROPOSED ->
                 new Batch(
                         "/desk/many/approve",
                         say("many.approve"),
                         proposals(reader),
                         List.of(),
                         say("many.approve_effect"));
-            case WorkList.RETURNED ->
+            case WaitingRefunds.RETURNED ->
                 new Batch(
                         "/desk/many/clear/returned",
                         say("common.mark_handled"),
@@ -239,7 +240,7 @@ final class Batches {
 
     private List<Row> proposals(Reader reader) {
         Map<Long, OpenReview> items = new HashMap<>();
-        items(WorkList.PROPOSED).forEach(item -> items.put(item.awaitingApproval(), item));
+        items(OpenReview.PROPOSED).forEach(item -> items.put(item.awaitingApproval(), item));
         List<Row> rows = new ArrayList<>();
         for (ProposalSummary proposal : reviews.proposals(List.copyOf(items.keySet()))) {
             boolean isAlone =

@@ -8,10 +8,12 @@ import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Scope;
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.store.job.WaitingRefunds;
 import dev.refundfence.store.outbox.UndeliveredEvents;
 import dev.refundfence.store.query.RefundDetails.Refund;
 import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.review.Reviews;
+import dev.refundfence.store.review.Reviews.OpenReview;
 import dev.refundfence.store.review.Subject;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -141,7 +143,7 @@ class ManyController {
 
     @PostMapping("/desk/many/approve")
     ModelAndView approve(@RequestParam MultiValueMap<String, String> fields, Reader reader) {
-        Form form = Form.of(WorkList.PROPOSED, fields);
+        Form form = Form.of(OpenReview.PROPOSED, fields);
         return orAgain(form, reader, () -> {
             Map<Long, String> effects = new HashMap<>();
             form.read(PROPOSAL).forEach(value -> effects.put(Long.valueOf(value.group(1)), value.group(2)));
@@ -168,7 +170,7 @@ class ManyController {
         return orAgain(form, reader, () -> {
             String reason = ResolutionBody.text("reason", form.reason());
             int done = switch (cause) {
-                case WorkList.RETURNED -> work.markHandled(ids(form), reader.name(), reason);
+                case WaitingRefunds.RETURNED -> work.markHandled(ids(form), reader.name(), reason);
                 case Batches.ORPHANS -> reviews.dismissOrphans(ids(form), reader.name(), reason);
                 default ->
                     events.redrive(

@@ -2,16 +2,17 @@ package dev.refundfence.app.desk;
 
 import static dev.refundfence.app.desk.Words.say;
 
-import dev.refundfence.rules.Hold;
 import dev.refundfence.store.job.LowBalances.LowBalance;
 import dev.refundfence.store.job.WaitingRefunds;
 import dev.refundfence.store.operations.BacklogCounts;
 import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.query.WorkList.Total;
+import dev.refundfence.store.review.Reviews;
 import dev.refundfence.store.review.Reviews.OpenReview;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -28,10 +29,12 @@ class NeedsMeController {
     private static final int PAGE_SIZE = 50;
 
     private final WorkList work;
+    private final Reviews reviews;
     private final BacklogCounts backlog;
 
-    NeedsMeController(WorkList work, BacklogCounts backlog) {
+    NeedsMeController(WorkList work, Reviews reviews, BacklogCounts backlog) {
         this.work = work;
+        this.reviews = reviews;
         this.backlog = backlog;
     }
 
@@ -57,8 +60,17 @@ class NeedsMeController {
         int count = chosen.stream().mapToInt(Total::count).sum();
         int first = from < 0 || from >= count ? 0 : from;
         List<OpenReview> items = work.page(cause.isEmpty() ? null : cause, order, first, PAGE_SIZE);
+        List<Long> proposals = items.stream()
+                .map(OpenReview::awaitingApproval)
+                .filter(Objects::nonNull)
+                .toList();
         model.addAttribute("items", items)
-                .addAttribute("own", work.begunBy(reader.name(), items))
+                .addAttribute(
+                        "own",
+                        reviews.proposals(proposals).stream()
+                                .filter(proposal -> proposal.proposedBy().equalsIgnoreCase(reader.name()))
+                                .map(Reviews.ProposalSummary::id)
+                                .collect(Collectors.toSet()))
                 .addAttribute("groups", groups)
                 .addAttribute("alerts", alerts(reader))
                 .addAttribute("cause", cause)
@@ -92,7 +104,7 @@ class NeedsMeController {
     }
 
     private static @Nullable String form(String cause, Reader reader) {
-        if (cause.equals(WorkList.HELD + Hold.APPROVAL.word())) {
+        if (cause.equals(Reviews.HELD_APPROVAL)) {
             return reader.has("approver") ? "/desk/approvals" : null;
         }
         if (cause.equals(WorkList.LOW_BALANCE)) {

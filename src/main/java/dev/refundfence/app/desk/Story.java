@@ -10,6 +10,7 @@ import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Cause;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.PaymentBooks.Entry;
+import dev.refundfence.store.job.WaitingRefunds;
 import dev.refundfence.store.query.AuditLog;
 import dev.refundfence.store.query.QueuePlaces.Place;
 import dev.refundfence.store.query.RefundDetails;
@@ -75,7 +76,7 @@ record Story(
     }
 
     public boolean isHeld() {
-        return work != null && work.reason().startsWith(WorkList.HELD);
+        return work != null && work.reason().startsWith(WaitingRefunds.HELD);
     }
 
     public boolean waitsForTopUp() {

@@ -7,6 +7,7 @@ import dev.refundfence.provider.BankDetailsWait;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Cause;
+import dev.refundfence.store.job.WaitingRefunds;
 import dev.refundfence.store.query.RefundDetails.Observation;
 import dev.refundfence.store.query.RefundDetails.Refund;
 import dev.refundfence.store.query.WorkList;
@@ -31,15 +32,15 @@ record Summary(String known, String unknown, String next) {
         String hold = story.details().hold();
         if (hold != null && (work == null || story.isHeld())) {
             return new Summary(
-                    Words.of("about", WorkList.HELD + hold),
+                    Words.of("about", WaitingRefunds.HELD + hold),
                     say("summary.whether_sent"),
-                    Words.of("next", WorkList.HELD + hold));
+                    Words.of("next", WaitingRefunds.HELD + hold));
         }
         if (story.waitsForTopUp() && story.doubt().isEmpty() && story.standing().proposal() == null) {
             return new Summary(
                     Words.of("about", WorkList.LOW_BALANCE), say("summary.when_sent"), say("summary.after_top_up"));
         }
-        if (work != null && !work.reason().equals(WorkList.RETURNED)) {
+        if (work != null && !work.reason().equals(WaitingRefunds.RETURNED)) {
             return waitingForPerson(story, work);
         }
         if (Cause.PAID_ANOTHER_WAY.word().equals(refund.failureCode())) {
@@ -63,7 +64,7 @@ record Summary(String known, String unknown, String next) {
     private static Summary unpaid(Story story, String amount) {
         boolean returned = RefundState.of(story.refund().state()) == RefundState.RETURNED;
         String known = returned
-                ? Words.of("about", WorkList.RETURNED)
+                ? Words.of("about", WaitingRefunds.RETURNED)
                 : say(
                         "summary.not_made",
                         amount,

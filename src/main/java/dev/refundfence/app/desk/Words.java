@@ -145,7 +145,7 @@ final class Words {
         if (cause.equals(WorkList.LOW_BALANCE)) {
             return say("low_balance.send_all");
         }
-        return cause.equals(WorkList.RETURNED)
+        return cause.equals(WaitingRefunds.RETURNED)
                 ? say("needs_me.handle_together")
                 : isApproval(cause) ? say("needs_me.approve_together") : say("needs_me.decide_together");
     }
@@ -204,7 +204,7 @@ final class Words {
 
     /** Whether the next step for this cause is an approval. */
     public boolean isApproval(String cause) {
-        return cause.equals(WorkList.PROPOSED) || cause.equals(WorkList.HELD + Hold.APPROVAL.word());
+        return cause.equals(OpenReview.PROPOSED) || cause.equals(WaitingRefunds.HELD + Hold.APPROVAL.word());
     }
 
     public String advice(String cause) {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.rules.Hold;
 import dev.refundfence.services.Folders;
+import dev.refundfence.store.job.WaitingRefunds;
 import dev.refundfence.store.operations.Standstills;
-import dev.refundfence.store.query.WorkList;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
@@ -85,7 +85,7 @@ class BundlesTest {
         Set<String> codes = all("\"([a-z_]+) ?\"", sources);
         all("\\b([A-Z_]{3,})\\b", sources).forEach(constant -> codes.add(constant.toLowerCase(Locale.ROOT)));
         codes.addAll(all("'([a-z_]+)'", TEMPLATES));
-        Stream.of(Hold.values()).forEach(hold -> codes.add(WorkList.HELD + hold.word()));
+        Stream.of(Hold.values()).forEach(hold -> codes.add(WaitingRefunds.HELD + hold.word()));
         Set<String> named = namedKeys();
         Set<String> kinds = kindsOfCodes();
 

@@ -10,7 +10,7 @@ import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.rules.CaseReason;
 import dev.refundfence.rules.Hold;
 import dev.refundfence.rules.Outflow;
-import dev.refundfence.store.query.WorkList;
+import dev.refundfence.store.job.WaitingRefunds;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.settlement.DifferenceKind;
 import java.time.Instant;
@@ -45,7 +45,9 @@ class WordsTest {
         assertThat(Outflow.Source.values())
                 .allSatisfy(source -> assertThat(keys).contains("source." + source.word()));
         for (Hold hold : Hold.values()) {
-            assertThat(keys).contains("about." + WorkList.HELD + hold.word(), "next." + WorkList.HELD + hold.word());
+            assertThat(keys)
+                    .contains(
+                            "about." + WaitingRefunds.HELD + hold.word(), "next." + WaitingRefunds.HELD + hold.word());
         }
         for (DifferenceKind kind : DifferenceKind.values()) {
             assertThat(Words.of("difference", kind.word())).isEqualTo(kind.title());

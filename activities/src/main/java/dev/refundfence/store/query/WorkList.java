@@ -1,7 +1,6 @@
 package dev.refundfence.store.query;
 
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
-import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 import static dev.refundfence.store.database.Filters.equalIfGiven;
 
 import dev.refundfence.core.RefundKey;
@@ -16,6 +15,7 @@ import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.WaitingRefunds;
+import dev.refundfence.store.job.Waits;
 import dev.refundfence.store.review.Reviews;
 import dev.refundfence.store.review.Reviews.OpenReview;
 import java.math.BigDecimal;
@@ -23,8 +23,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jooq.Field;
 import org.jooq.OrderField;
 import org.jooq.Records;
@@ -37,20 +35,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WorkList {
 
-    /** The cause of a review whose proposal waits for a second operator. */
-    public static final String PROPOSED = OpenReview.PROPOSED;
-
-    /** The cause of a returned refund that nobody has dealt with. */
-    public static final String RETURNED = WaitingRefunds.RETURNED;
-
     /** The cause of a refund that waits for a top-up, whether the provider has refused it or queued it. */
     public static final String LOW_BALANCE = ReviewReason.INSUFFICIENT_BALANCE.word();
 
-    /** The cause of a held refund is this and its hold: {@code held_disputed}. */
-    public static final String HELD = WaitingRefunds.HELD;
-
     private static final Set<String> BESIDES_REVIEWS =
-            Set.of(RETURNED, HELD + Hold.APPROVAL.word(), HELD + Hold.DISPUTED.word(), WaitingRefunds.TOP_UP);
+            Set.of(WaitingRefunds.RETURNED, Reviews.HELD_APPROVAL, Waits.cause(Hold.DISPUTED), WaitingRefunds.TOP_UP);
 
     private static final Field<Long> ID = DSL.field(DSL.name("id"), Long.class);
     private static final Field<Long> AMOUNT = DSL.field(DSL.name("amount_minor"), Long.class);
@@ -62,7 +51,7 @@ public final class WorkList {
     private static final Field<String> CAUSE = DSL.when(
                     DSL.field(DSL.name("awaiting_approval")).isNull().or(REASON.eq(DSL.inline(Reviews.HELD_APPROVAL))),
                     REASON)
-            .otherwise(DSL.inline(PROPOSED));
+            .otherwise(DSL.inline(OpenReview.PROPOSED));
 
     private final Transactions transactions;
 
@@ -121,20 +110,6 @@ public final class WorkList {
                 .orElse(null);
     }
 
-    /** Those items that wait for the approval of what this operator proposed or asked for. */
-    public Set<OpenReview> begunBy(String operator, List<OpenReview> items) {
-        List<Long> ids = items.stream()
-                .flatMap(item -> Stream.ofNullable(item.awaitingApproval()))
-                .toList();
-        Set<Long> own = transactions.read(sql -> sql.select(REVIEW_RESOLUTIONS.ID)
-                .from(REVIEW_RESOLUTIONS)
-                .where(REVIEW_RESOLUTIONS.ID.in(ids), REVIEW_RESOLUTIONS.PROPOSED_BY.equalIgnoreCase(operator))
-                .fetchSet(REVIEW_RESOLUTIONS.ID));
-        return items.stream()
-                .filter(item -> own.contains(item.awaitingApproval()))
-                .collect(Collectors.toSet());
-    }
-
     /** The whole list, summed by cause and currency. */
     public List<Total> totals() {
         Field<String> cause = CAUSE.as("cause");
@@ -149,7 +124,7 @@ public final class WorkList {
     public int markHandled(List<Long> ids, String operator, String reason) {
         return transactions.write(sql -> {
             List<RefundJobsRecord> open = sql.selectFrom(REFUND_JOBS)
-                    .where(REFUND_JOBS.ID.in(ids), REFUND_JOBS.WAITS_FOR.eq(RETURNED))
+                    .where(REFUND_JOBS.ID.in(ids), REFUND_JOBS.WAITS_FOR.eq(WaitingRefunds.RETURNED))
                     .orderBy(REFUND_JOBS.ID)
                     .fetch();
             int handled = 0;
