@@ -17,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -116,10 +117,13 @@ record SearchText(List<Range> ranges, Condition matches) {
     // The unique keys of payments and refunds begin with the scope. There are few scopes, so no further index is
     // needed.
     static List<String> scopes(DSLContext sql) {
-        return sql.select(PAYMENTS.SCOPE)
-                .from(PAYMENTS.forceIndex("PRIMARY"))
-                .groupBy(PAYMENTS.SCOPE)
-                .fetch(PAYMENTS.SCOPE);
+        // MariaDB has no loose index scan of a primary key.
+        UnaryOperator<String> next = last -> sql.select(DSL.min(PAYMENTS.SCOPE))
+                .from(PAYMENTS)
+                .where(PAYMENTS.SCOPE.gt(last))
+                .fetchSingle()
+                .value1();
+        return Stream.iterate(next.apply(""), Objects::nonNull, next).toList();
     }
 
     private static List<Long> named(DSLContext sql, String text, Set<String> keys) {
