@@ -225,7 +225,7 @@ public final class BacklogCounts {
     }
 
     private static Map<String, Long> reviews(DSLContext sql) {
-        Table<?> open = Reviews.oldest(sql, Set.of());
+        Table<?> open = Reviews.oldest(sql, Set.of(), null, null);
         Field<String> reason = Objects.requireNonNull(open.field("reason", String.class));
         Field<Long> count = DSL.count().coerce(Long.class);
         return sql.select(reason, count).from(open).groupBy(reason).fetchMap(reason, count);

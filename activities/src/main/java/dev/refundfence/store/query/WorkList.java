@@ -78,7 +78,7 @@ public final class WorkList {
             case MONEY -> List.of(CURRENCY, AMOUNT.desc(), SINCE, ID);
             case CAUSE -> List.of(CAUSE, SINCE, ID);
         };
-        return transactions.read(sql -> sql.selectFrom(Reviews.oldest(sql, BESIDES_REVIEWS))
+        return transactions.read(sql -> sql.selectFrom(Reviews.oldest(sql, BESIDES_REVIEWS, null, null))
                 .where(equalIfGiven(CAUSE, cause))
                 .orderBy(fields)
                 .limit(limit)
@@ -114,7 +114,7 @@ public final class WorkList {
     public List<Total> totals() {
         Field<String> cause = CAUSE.as("cause");
         return transactions.read(sql -> sql.select(cause, CURRENCY, DSL.count(), DSL.sum(AMOUNT))
-                .from(Reviews.oldest(sql, BESIDES_REVIEWS))
+                .from(Reviews.oldest(sql, BESIDES_REVIEWS, null, null))
                 .groupBy(cause, CURRENCY)
                 .orderBy(cause, CURRENCY)
                 .fetch(Records.mapping(Total::new)));

@@ -112,12 +112,9 @@ public final class Reviews {
      * has the {@link WaitingRefunds#MOST} oldest, and besides them the refunds with the newest proposals, which approvers must find.
      *
      * @param besides the {@code waits_for} of further refunds to list, such as {@code returned}
+     * @param provider whose cases are listed; null for all
+     * @param after the end of the previous page, from which the oldest are counted; null for the start
      */
-    public static Table<?> oldest(DSLContext sql, Set<String> besides) {
-        return oldest(sql, besides, null, null);
-    }
-
-    /** The same for a page: it has the oldest entries of {@code provider} that follow {@code after}, among others. Each is null for all. */
     public static Table<?> oldest(
             DSLContext sql, Set<String> besides, @Nullable String provider, @Nullable PageCursor after) {
         Select<Record1<Long>> refunds = WaitingRefunds.oldest(
