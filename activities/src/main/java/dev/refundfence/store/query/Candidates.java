@@ -119,7 +119,7 @@ record Candidates(List<Range> ranges, Field<Instant> time, Field<Long> id, Condi
                                         .offset(size))
                                 .stream())
                 .map(Records.mapping(PageCursor::new))
-                .max(Comparator.comparing(PageCursor::since).thenComparing(PageCursor::id))
+                .max(Comparator.comparing(PageCursor::since).thenComparingLong(PageCursor::id))
                 .orElse(null);
         PageCursor beyond = last == null ? null : new PageCursor(last.since(), last.id() - 1);
         Table<?> table = ranges.stream()
