@@ -29,6 +29,36 @@ public interface ProviderGateway {
      */
     default void requirePaymentId(String providerPaymentId) {}
 
+    /**
+     * Whether this is a second form of a payment's id, such as Stripe's {@code ch_…} for a {@code pi_…}. Only {@link #findPayment} can
+     * tell which payment it stands for.
+     */
+    default boolean isOtherFormOfId(String id) {
+        return false;
+    }
+
+    /**
+     * Finds a payment by its id alone, in any form in which shops keep it. Called only if the contract {@code readsPayment}: for a
+     * registration without an amount or with {@linkplain #isOtherFormOfId another form of the id}, and before a refund is refused as too
+     * large.
+     *
+     * @param id untrusted text
+     * @return null, without a request, if the provider finds no payment by its id alone
+     * @throws IllegalArgumentException if the id is malformed, or stands for several payments; the message names the field and the fix
+     * @throws UnreadPaymentException if the provider does not show the payment; with {@link StopReason#PAYMENT_NOT_FOUND} if it has none
+     */
+    default @Nullable FoundPayment findPayment(String id) throws UnreadPaymentException {
+        return null;
+    }
+
+    /**
+     * A payment as its provider has it now.
+     *
+     * @param providerPaymentId its id in the one form under which it is stored, whichever form was asked for
+     * @param captured all captures so far; zero if there is none
+     */
+    record FoundPayment(String providerPaymentId, Money captured) {}
+
     /** Whether its payments can be in that currency. No other is registered. */
     default boolean takes(String currency) {
         return true;
