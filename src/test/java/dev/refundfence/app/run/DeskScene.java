@@ -130,7 +130,7 @@ final class DeskScene implements AutoCloseable {
     /** Sends Stripe's event about the payment's newest refund. {@code fields}: more JSON, ending in a comma. */
     void tell(String key, String fields) {
         String event = stripe.event("evt_" + UUID.randomUUID(), "refund.updated", atStripe(key));
-        StripeAccount.sendWebhook(stack.applicationUrl(), event.replace("\"charge\":\"ch_1\",", fields));
+        StripeAccount.sendWebhook(stack.applicationUrl(), event.replace("\"metadata\":", fields + "\"metadata\":"));
     }
 
     void dispute(String key, boolean open) {

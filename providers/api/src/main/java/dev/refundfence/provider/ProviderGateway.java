@@ -31,7 +31,7 @@ public interface ProviderGateway {
 
     /**
      * Whether this is a second form of a payment's id, such as Stripe's {@code ch_…} for a {@code pi_…}. Only {@link #findPayment} can
-     * tell which payment it stands for.
+     * tell which payment it stands for. That may return the same id, as for a Stripe charge without a payment intent.
      */
     default boolean isOtherFormOfId(String id) {
         return false;
@@ -55,7 +55,8 @@ public interface ProviderGateway {
      * A payment as its provider has it now.
      *
      * @param providerPaymentId its id in the one form under which it is stored, whichever form was asked for
-     * @param captured all captures so far; zero if there is none
+     * @param captured what {@link #readPayment} shows: all captures so far, and zero if there is none. A provider without keys shows the
+     *     payment's amount even before its capture
      */
     record FoundPayment(String providerPaymentId, Money captured) {}
 

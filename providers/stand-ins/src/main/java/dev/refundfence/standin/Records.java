@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** What a stand-in knows: the truth about the money. Amounts are in ISO 4217's minor units, and at Stripe in Stripe's. Thread-safe. */
 public abstract class Records {
@@ -35,11 +36,17 @@ public abstract class Records {
     /** The provider's own words for a refund's status: the first for one that is paid, the others for one that is not. */
     record Words(String paid, List<String> unpaid) {}
 
+    /** The references of a refund that another system has made. */
+    static final Map<String, String> OF_OTHER_SYSTEM =
+            Map.of("reference", "old-system/return-1", "invoice_id", "return-1", "metadata", "{\"return\":\"1\"}");
+
     final Map<String, Payment> payments = new HashMap<>();
-    final List<Refund> refunds = new ArrayList<>();
+    final Map<String, Long> authorised = new HashMap<>();
     final Map<String, String> disputes = new HashMap<>();
     final Words words;
 
+    private final Map<String, List<Refund>> refundsByPayment = new HashMap<>();
+    private final Map<String, String> paymentByRefundId = new HashMap<>();
     private Duration passed = Duration.ZERO;
     private InstantSource clock = InstantSource.system();
 
@@ -68,6 +75,38 @@ public abstract class Records {
         payments.put(payment, new Payment(payment, captured, currency.toUpperCase(Locale.ROOT)));
     }
 
+    /** Adds a payment of which only a first part is captured. Only Stripe, Mollie and Adyen have such payments. */
+    public synchronized void captureFirstPart(String payment, long captured, long authorisedAmount, String currency) {
+        capture(payment, captured, currency);
+        authorised.put(payment, authorisedAmount);
+    }
+
+    /** Captures a further part of a payment under the same id, as Stripe, Mollie and Adyen do. No webhook is sent. */
+    public synchronized void captureMore(String payment, long more) {
+        capture(payment, payment(payment).captured() + more, payment(payment).currency());
+    }
+
+    /**
+     * Adds a refund that another system made at that time, without any reference of ours. It has been paid.
+     *
+     * @param withWebhook whether its event is created and sent now; an event about a later change is sent in any case
+     * @return the provider's id of the refund
+     */
+    public synchronized String refundByOtherSystem(String payment, long amount, Instant madeAt, boolean withWebhook) {
+        InstantSource present = clock;
+        // The event must carry the refund's date too.
+        clock = InstantSource.fixed(madeAt.minus(passed));
+        try {
+            Refund made = store(payment, amount, OF_OTHER_SYSTEM, words.paid());
+            if (withWebhook) {
+                changed(made);
+            }
+            return made.id();
+        } finally {
+            clock = present;
+        }
+    }
+
     /** Adds a refund as if it had been made in the provider's dashboard. */
     public synchronized void refundByHand(String payment, long amount) {
         add(payment, amount, Map.of(), usualStatus());
@@ -75,7 +114,7 @@ public abstract class Records {
 
     /** Sets the status of all of this payment's refunds, in the provider's word. */
     public synchronized void setStatus(String payment, String status) {
-        refunds.replaceAll(refund -> refund.payment().equals(payment) ? refund.as(status) : refund);
+        replaceRefunds(payment, refund -> refund.as(status));
         of(payment).forEach(this::changed);
     }
 
@@ -121,10 +160,20 @@ public abstract class Records {
     }
 
     Refund add(String payment, long amount, Map<String, String> references, String status) {
-        var made = new Refund(refundId(refunds.size()), payment, amount, references, status, now());
-        refunds.add(made);
+        Refund made = store(payment, amount, references, status);
         changed(made);
         return made;
+    }
+
+    private Refund store(String payment, long amount, Map<String, String> references, String status) {
+        var made = new Refund(refundId(paymentByRefundId.size()), payment, amount, references, status, now());
+        refundsByPayment.computeIfAbsent(payment, first -> new ArrayList<>()).add(made);
+        paymentByRefundId.put(made.id(), payment);
+        return made;
+    }
+
+    void replaceRefunds(String payment, UnaryOperator<Refund> change) {
+        refundsByPayment.getOrDefault(payment, new ArrayList<>()).replaceAll(change);
     }
 
     boolean hasMoved(Refund refund) {
@@ -132,13 +181,13 @@ public abstract class Records {
     }
 
     List<Refund> of(String payment) {
-        return refunds.stream()
-                .filter(refund -> refund.payment().equals(payment))
-                .toList();
+        return List.copyOf(refundsByPayment.getOrDefault(payment, List.of()));
     }
 
     Optional<Refund> refund(String id) {
-        return refunds.stream().filter(refund -> refund.id().equals(id)).findFirst();
+        return of(paymentByRefundId.getOrDefault(id, "")).stream()
+                .filter(refund -> refund.id().equals(id))
+                .findFirst();
     }
 
     Payment payment(String id) {

@@ -234,8 +234,7 @@ public abstract class StandIn extends Records implements AutoCloseable {
     /** The balance covers this payment's refunds again. A provider that has queued one of them now pays it. */
     public synchronized void topUp(String payment) {
         unfunded.remove(payment);
-        refunds.replaceAll(refund ->
-                refund.payment().equals(payment) && isQueued(refund) ? changedTo(refund, words.paid()) : refund);
+        replaceRefunds(payment, refund -> isQueued(refund) ? changedTo(refund, words.paid()) : refund);
     }
 
     private Refund changedTo(Refund refund, String status) {

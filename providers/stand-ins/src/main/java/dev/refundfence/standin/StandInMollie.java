@@ -189,11 +189,16 @@ public final class StandInMollie extends StandIn {
 
     private String json(Payment payment) {
         String dispute = disputes.get(payment.id());
+        long whole = authorised.getOrDefault(payment.id(), payment.captured());
         return """
-            {"resource":"payment","id":"%s","mode":"test","status":"paid","amount":%s,"amountRefunded":%s,%s"_links":{%s}}\
+            {"resource":"payment","id":"%s","mode":"test","status":"%s","amount":%s,%s"amountRefunded":%s,%s"_links":{%s}}\
             """.formatted(
                 payment.id(),
-                amount(payment.captured(), payment),
+                payment.captured() < whole ? "authorized" : "paid",
+                amount(whole, payment),
+                authorised.containsKey(payment.id())
+                        ? "\"amountCaptured\":" + amount(payment.captured(), payment) + ","
+                        : "",
                 amount(refunded(payment.id()), payment),
                 "received".equals(dispute) ? "\"amountChargedBack\":" + amount(payment.captured(), payment) + "," : "",
                 dispute == null ? "" : "\"chargebacks\":{\"href\":\"https://api.mollie.com\"}");

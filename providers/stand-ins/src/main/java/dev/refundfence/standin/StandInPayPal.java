@@ -8,7 +8,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -48,6 +50,8 @@ public final class StandInPayPal extends StandIn {
     private final Map<String, Instant> tokens = new ConcurrentHashMap<>();
     private final Set<String> withoutOrder = new HashSet<>();
     private final Set<String> sales = new HashSet<>();
+    private final Map<String, String> firstCaptures = new HashMap<>();
+    private final Map<String, List<String>> furtherCaptures = new HashMap<>();
     private List<String> subscribed = List.of("*");
 
     public StandInPayPal() throws IOException {
@@ -93,6 +97,18 @@ public final class StandInPayPal extends StandIn {
                         "paypal-cert-url",
                         API + CERTIFICATE),
                 event);
+    }
+
+    /** The id of the capture's order. */
+    public synchronized String orderOf(String capture) {
+        return "O" + firstCaptures.getOrDefault(capture, capture);
+    }
+
+    /** Adds a further capture to the order of a first one. At PayPal it is a payment of its own. */
+    public synchronized void captureInSameOrder(String first, String further, long captured) {
+        capture(further, captured, payment(first).currency());
+        firstCaptures.put(further, first);
+        furtherCaptures.computeIfAbsent(first, any -> new ArrayList<>()).add(further);
     }
 
     /** The capture's order is gone from now on, as an old one may be. */
@@ -229,7 +245,8 @@ public final class StandInPayPal extends StandIn {
             case "refunds" -> shown(id).map(this::json);
             case "captures" -> Optional.ofNullable(payments.get(id)).map(paid -> capture(paid, !sales.contains(id)));
             case "orders" ->
-                payment.filter(paid -> !withoutOrder.contains(paid.id())).map(this::order);
+                payment.filter(paid -> id.equals(orderOf(paid.id())) && !withoutOrder.contains(paid.id()))
+                        .map(this::order);
             case "disputes" -> payment.map(this::dispute);
             default -> Optional.empty();
         };
@@ -274,7 +291,7 @@ public final class StandInPayPal extends StandIn {
     /** A capture inside its order does not name that order, and a sale has none. */
     private String capture(Payment payment, boolean namesOrder) {
         long left = left(payment.id());
-        String order = ",\"supplementary_data\":{\"related_ids\":{\"order_id\":\"O" + payment.id() + "\"}}";
+        String order = ",\"supplementary_data\":{\"related_ids\":{\"order_id\":\"" + orderOf(payment.id()) + "\"}}";
         return """
             {"id":"%s","status":"%s","amount":%s%s}\
             """.formatted(
@@ -285,10 +302,13 @@ public final class StandInPayPal extends StandIn {
     }
 
     private String order(Payment payment) {
-        String listed = listed(payment.id()).stream().map(this::json).collect(Collectors.joining(","));
+        List<String> ids = new ArrayList<>(furtherCaptures.getOrDefault(payment.id(), List.of()));
+        ids.addFirst(payment.id());
+        String captures = ids.stream().map(id -> capture(payment(id), false)).collect(Collectors.joining(","));
+        String listed =
+                ids.stream().flatMap(id -> listed(id).stream()).map(this::json).collect(Collectors.joining(","));
         return "{\"id\":\"O%s\",\"status\":\"COMPLETED\",\"purchase_units\":[{\"payments\":{\"captures\":[%s]%s}}]}"
-                .formatted(
-                        payment.id(), capture(payment, false), listed.isEmpty() ? "" : ",\"refunds\":[" + listed + "]");
+                .formatted(payment.id(), captures, listed.isEmpty() ? "" : ",\"refunds\":[" + listed + "]");
     }
 
     /** A refund without references of its own shows the payment's. Its total leaves out all later refunds. */

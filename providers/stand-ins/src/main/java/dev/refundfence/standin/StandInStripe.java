@@ -13,11 +13,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Stripe. It stores every reply under its key for a day, errors included. */
+/**
+ * Stripe. It stores every reply under its key for a day, errors included. A payment {@code pi_7} has the charge {@code ch_7}. A payment
+ * that is added as {@code ch_…} or {@code py_…} is a charge without a payment intent.
+ */
 public final class StandInStripe extends StandIn {
 
     private static final String API_KEY = "sk_test_standin";
     private static final String WEBHOOK_SECRET = "whsec_" + "s".repeat(32);
+    private static final String FAILED = "_failed";
     private static final String ASKS_FOR_BANK_DETAILS =
             "\"next_action\":{\"type\":\"display_details\",\"display_details\":{\"expires_at\":1800000000}},";
 
@@ -28,7 +32,7 @@ public final class StandInStripe extends StandIn {
     private final Map<String, String> refundCurrencies = new HashMap<>();
     private final Map<String, Long> released = new HashMap<>();
     private final Map<String, Long> overstated = new HashMap<>();
-    private final Map<String, Instant> createdAt = new HashMap<>();
+    private final Set<String> failedAttempts = new HashSet<>();
 
     public StandInStripe() throws IOException {
         super(new Words("succeeded", List.of("failed", "canceled")), Duration.ofDays(1));
@@ -60,10 +64,20 @@ public final class StandInStripe extends StandIn {
         refundByHand(payment, rest);
     }
 
-    /** Adds a refund that was made in the dashboard so long ago. Only such a refund shows its time, as {@code created}. */
-    public synchronized void refundByHand(String payment, long amount, Duration ago) {
-        createdAt.put(refundId(refunds.size()), now().minus(ago));
-        refundByHand(payment, amount);
+    /** Adds a refund that was made so long ago, and sends its event. */
+    public void refundByHand(String payment, long amount, Duration ago) {
+        refundByOtherSystem(payment, amount, now().minus(ago), true);
+    }
+
+    /** The id of the payment's charge. */
+    public static String chargeOf(String payment) {
+        return payment.replaceFirst("^pi_", "ch_");
+    }
+
+    /** Gives the payment intent an earlier charge that was declined, and returns that charge's id. */
+    public synchronized String addFailedAttempt(String payment) {
+        failedAttempts.add(chargeOf(payment) + FAILED);
+        return chargeOf(payment) + FAILED;
     }
 
     /** Adds a Connect destination charge, whose money went to a seller. {@code applicationFee}: zero for none. */
@@ -142,7 +156,7 @@ public final class StandInStripe extends StandIn {
         }
         Map<String, String> fields = Request.form(request.body());
         return new Order(
-                fields.getOrDefault("payment_intent", ""),
+                namedPayment(fields),
                 request.header("idempotency-key"),
                 Long.parseLong(fields.getOrDefault("amount", "0")),
                 "",
@@ -210,19 +224,22 @@ public final class StandInStripe extends StandIn {
 
     @Override
     String subject(Request read) {
-        return read.path().equals("/v1/refunds") ? read.query().getOrDefault("payment_intent", "") : read.path();
+        return read.path().equals("/v1/refunds") ? namedPayment(read.query()) : read.path();
     }
 
     @Override
     Reply read(Request request) {
-        String named = request.query().getOrDefault("payment_intent", "");
+        String named = namedPayment(request.query());
+        if (request.part(2).equals("charges")) {
+            return chargeById(request.part(3));
+        }
         if (request.part(2).equals("refunds")) {
             return request.part(3).isEmpty()
                     ? refundsPage(named, request)
                     : shown(request.part(3)).map(this::accepted).orElse(error(Refusal.NOT_FOUND));
         }
         Payment payment = payments.get(named + request.part(3));
-        if (payment == null) {
+        if (payment == null || isCharge(request.part(3))) {
             return error(Refusal.NOT_FOUND);
         }
         return request.part(2).equals("disputes")
@@ -252,18 +269,58 @@ public final class StandInStripe extends StandIn {
         return list(rest.stream().limit(limit).map(this::json).toList(), rest.size() > limit);
     }
 
-    private Reply intent(Payment payment, boolean withCharge) {
+    /** Stripe refunds and lists by {@code charge} also where the charge has a payment intent. */
+    private String namedPayment(Map<String, String> fields) {
+        String intent = fields.getOrDefault("payment_intent", "");
+        return fields.containsKey("charge") ? paymentOf(fields.get("charge")) : isCharge(intent) ? "" : intent;
+    }
+
+    private String paymentOf(String charge) {
+        return payments.containsKey(charge) ? charge : charge.replaceFirst("^ch_", "pi_");
+    }
+
+    private static boolean isCharge(String id) {
+        return id.startsWith("ch_") || id.startsWith("py_");
+    }
+
+    /** As a JSON value. */
+    private static String intentOf(String payment) {
+        return isCharge(payment) ? "null" : "\"" + payment + "\"";
+    }
+
+    private Reply chargeById(String id) {
+        if (failedAttempts.contains(id)) {
+            String payment = paymentOf(id.substring(0, id.length() - FAILED.length()));
+            return new Reply(200, """
+                {"id":"%s","object":"charge","status":"failed","payment_intent":%s,"currency":"%s","amount":%s,\
+                "amount_captured":0,"amount_refunded":0,"disputed":false}\
+                """.formatted(
+                    id, intentOf(payment), currency(payment), payment(payment).captured()));
+        }
+        Payment payment = isCharge(id) ? payments.get(paymentOf(id)) : null;
+        return payment == null ? error(Refusal.NOT_FOUND) : new Reply(200, charge(payment));
+    }
+
+    private String charge(Payment payment) {
         String id = payment.id();
         long rest = released.getOrDefault(id, 0L);
-        String charge = """
-            {"id":"ch_1","object":"charge","amount":%s,"amount_captured":%s,"amount_refunded":%s,"disputed":%s,\
-            "application_fee_amount":%s}\
+        return """
+            {"id":"%s","object":"charge","status":"succeeded","payment_intent":%s,"currency":"%s","amount":%s,\
+            "amount_captured":%s,"amount_refunded":%s,"disputed":%s,%s"application_fee_amount":%s}\
             """.formatted(
-                        payment.captured() + rest,
+                        chargeOf(id),
+                        intentOf(id),
+                        currency(id),
+                        authorised.getOrDefault(id, payment.captured() + rest),
                         payment.captured(),
                         withoutTotal.contains(id) ? 0 : rest + refunded(id),
                         disputes.containsKey(id),
+                        applicationFees.containsKey(id) ? "\"transfer\":\"tr_1\"," : "",
                         applicationFees.get(id));
+    }
+
+    private Reply intent(Payment payment, boolean withCharge) {
+        String id = payment.id();
         return new Reply(200, """
             {"id":"%s","object":"payment_intent","amount_received":%s,"currency":"%s",%s"latest_charge":%s}\
             """.formatted(
@@ -271,14 +328,20 @@ public final class StandInStripe extends StandIn {
                         payment.captured(),
                         currency(id),
                         applicationFees.containsKey(id) ? "\"transfer_data\":{\"destination\":\"acct_seller\"}," : "",
-                        withCharge ? charge : "\"ch_1\""));
+                        withCharge ? charge(payment) : "\"" + chargeOf(id) + "\""));
     }
 
     private String dispute(Payment payment) {
         return """
             {"id":"dp_%1$s","object":"dispute","amount":%2$s,"currency":"%3$s","created":1700000000,\
-            "payment_intent":"%1$s","status":"%4$s"}\
-            """.formatted(payment.id(), payment.captured(), currency(payment.id()), disputes.get(payment.id()));
+            "payment_intent":%5$s,"charge":"%6$s","status":"%4$s"}\
+            """.formatted(
+                        payment.id(),
+                        payment.captured(),
+                        currency(payment.id()),
+                        disputes.get(payment.id()),
+                        intentOf(payment.id()),
+                        chargeOf(payment.id()));
     }
 
     private String json(Refund refund) {
@@ -286,17 +349,22 @@ public final class StandInStripe extends StandIn {
                 .filter(name -> refund.references().containsKey("metadata[" + name + "]"))
                 .map(name -> "\"" + name + "\":\"" + refund.references().get("metadata[" + name + "]") + "\"")
                 .collect(Collectors.joining(",", "{", "}"));
-        Instant created = createdAt.get(refund.id());
+        // Only another system's refund shows its time and its balance transaction.
+        String dated = refund.references().equals(OF_OTHER_SYSTEM)
+                ? "\"created\":%s,\"balance_transaction\":\"txn_%s\","
+                        .formatted(refund.madeAt().getEpochSecond(), refund.id())
+                : "";
         return """
-            {"id":"%s","object":"refund","amount":%s,"currency":"%s","payment_intent":"%s","charge":"ch_1","metadata":%s,\
+            {"id":"%s","object":"refund","amount":%s,"currency":"%s","payment_intent":%s,"charge":"%s","metadata":%s,\
             %s%s"status":"%s"}\
             """.formatted(
                         refund.id(),
                         refund.amount() + overstated.getOrDefault(refund.payment(), 0L),
                         refundCurrencies.getOrDefault(refund.payment(), currency(refund.payment())),
-                        refund.payment(),
+                        intentOf(refund.payment()),
+                        chargeOf(refund.payment()),
                         metadata,
-                        created == null ? "" : "\"created\":" + created.getEpochSecond() + ",",
+                        dated,
                         explanation(refund),
                         refund.status());
     }

@@ -74,16 +74,25 @@ final class LinePayGateway implements ProviderGateway {
     }
 
     @Override
+    public FoundPayment findPayment(String id) throws UnreadPaymentException {
+        return new FoundPayment(id, read(id).captured());
+    }
+
+    @Override
     public PaymentResult readPayment(PaymentQuery query) {
-        requirePaymentId(query.providerPaymentId());
-        String parameters = "transactionId=" + query.providerPaymentId();
-        HttpRequest.Builder get = signed(settings.request(PAYMENTS + "?" + parameters), PAYMENTS, parameters);
         try {
-            String body = UnreadPaymentException.body(http.exchange(get, "GET", new byte[0]), error -> null);
-            return new PaymentResult(LinePayPayment.read(query.providerPaymentId(), Json.of(body)));
+            return new PaymentResult(read(query.providerPaymentId()));
         } catch (UnreadPaymentException unread) {
             return new PaymentResult(new PaymentRead.NoAnswer(unread.notSent()));
         }
+    }
+
+    private PaymentRead.Shown read(String id) throws UnreadPaymentException {
+        requirePaymentId(id);
+        String parameters = "transactionId=" + id;
+        HttpRequest.Builder get = signed(settings.request(PAYMENTS + "?" + parameters), PAYMENTS, parameters);
+        String body = UnreadPaymentException.body(http.exchange(get, "GET", new byte[0]), error -> null);
+        return LinePayPayment.read(id, Json.of(body));
     }
 
     /** {@code content}: the body of a POST, or the query of a GET. */

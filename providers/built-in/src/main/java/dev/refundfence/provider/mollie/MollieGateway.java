@@ -149,6 +149,11 @@ final class MollieGateway implements ProviderGateway {
     }
 
     @Override
+    public FoundPayment findPayment(String id) throws UnreadPaymentException {
+        return new FoundPayment(id, captured(fetchPayment(id)));
+    }
+
+    @Override
     public PaymentResult readPayment(PaymentQuery query) {
         List<ProviderEvent> refunds = new ArrayList<>();
         List<Dispute> disputes = new ArrayList<>();
@@ -156,8 +161,7 @@ final class MollieGateway implements ProviderGateway {
         PaymentRead read;
         try {
             String path = payment(query.providerPaymentId());
-            Json payment = fetch(path);
-            require(payment.string("id").equals(query.providerPaymentId()));
+            Json payment = fetchPayment(query.providerPaymentId());
             Money captured = captured(payment);
             Money refunded = optional(payment, "amountRefunded", captured);
             long chargedBack = optional(payment, "amountChargedBack", captured).minor();
@@ -248,6 +252,12 @@ final class MollieGateway implements ProviderGateway {
     private static String page(String payment, Optional<String> from) {
         return payment + "/refunds" + LARGEST_PAGE
                 + from.map(id -> "&from=" + id).orElse("");
+    }
+
+    private Json fetchPayment(String id) throws UnreadPaymentException {
+        Json payment = fetch(payment(id));
+        require(payment.string("id").equals(id));
+        return payment;
     }
 
     private Json fetch(String path) throws UnreadPaymentException {

@@ -17,6 +17,7 @@ import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.RefundLabels;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.StopReason;
+import dev.refundfence.provider.UnreadPaymentException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.net.URLEncoder;
@@ -127,6 +128,18 @@ final class PayPalGateway implements ProviderGateway {
         return PayPalRefund.ID.matcher(providerRefundId).matches()
                 ? PayPalReplies.toFind(providerRefundId, api.get("/v2/payments/refunds/" + providerRefundId))
                 : new ProviderResult(new NotFound("no id of PayPal's"), null);
+    }
+
+    @Override
+    public FoundPayment findPayment(String id) throws UnreadPaymentException {
+        HttpResult http = api.get(capture(id));
+        // An order's id has the form of a capture's, so only PayPal can tell which of the two this is.
+        HttpResult order = PayPalReplies.isWithheld(http) ? api.get(PayPalPayment.ORDERS + id) : null;
+        if (order == null || PayPalReplies.isWithheld(order)) {
+            return PayPalPayment.found(id, http);
+        }
+        String captureId = PayPalPayment.onlyCaptureOf(id, order);
+        return PayPalPayment.found(captureId, api.get(capture(captureId)));
     }
 
     @Override

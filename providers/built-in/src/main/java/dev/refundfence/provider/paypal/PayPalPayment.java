@@ -12,6 +12,7 @@ import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.PaymentRead.Refunds;
 import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderGateway.FoundPayment;
 import dev.refundfence.provider.ProviderGateway.PaymentResult;
 import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.provider.UnreadPaymentException;
@@ -31,12 +32,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class PayPalPayment {
 
+    static final String ORDERS = "/v2/checkout/orders/";
+
     /** A payment with more is not read, because each takes a request. */
     private static final int MOST_DISPUTES = 5;
 
     /** With more refunds than this outside its order's list, a payment is unexplained, because each takes a request. */
     private static final int MOST_UNLISTED_REFUNDS = 20;
 
+    private static final Set<String> UNPAID = Set.of("DECLINED", "FAILED");
     private static final Set<String> BY_REFUND = Set.of("SELLER_ISSUED_REFUND", "PARTIAL_REFUND_OFFER_ACCEPTED");
 
     private final PayPalApi api;
@@ -66,25 +70,61 @@ final class PayPalPayment {
     /** Null if the capture names no order, as one of a subscription. */
     static @Nullable String orderPath(Json capture) {
         String id = capture.string("supplementary_data", "related_ids", "order_id");
-        return PayPalRefund.ID.matcher(id).matches() ? "/v2/checkout/orders/" + id : null;
+        return PayPalRefund.ID.matcher(id).matches() ? ORDERS + id : null;
+    }
+
+    /** {@code http}: the reply to the request for the capture with that id. */
+    static FoundPayment found(String id, HttpResult http) throws UnreadPaymentException {
+        return new FoundPayment(id, captured(id, body(http, "capture")));
+    }
+
+    /** The id of the order's capture. A pending capture counts, and a failed one does not. Refuses an order with none or several. */
+    static String onlyCaptureOf(String orderId, HttpResult http) throws UnreadPaymentException {
+        Json order = body(http, "order");
+        List<String> ids = PayPalRefund.items(order, "purchase_units").stream()
+                .flatMap(unit -> PayPalRefund.items(unit, "payments", "captures").stream())
+                .filter(capture -> !UNPAID.contains(capture.string("status")))
+                .map(capture -> capture.string("id"))
+                .toList();
+        require(order.string("id").equals(orderId) && ids.stream().allMatch(PayPalRefund.ID.asMatchPredicate()));
+        if (ids.size() != 1) {
+            throw new IllegalArgumentException("provider_payment_id is a PayPal order with "
+                    + (ids.isEmpty()
+                            ? "no capture; capture it first"
+                            : "several captures; register each as a payment of its own: " + String.join(", ", ids)));
+        }
+        return ids.getFirst();
+    }
+
+    /** Zero if the capture has failed or is still pending. */
+    private static Money captured(String id, Json capture) throws UnreadPaymentException {
+        require(capture.string("id").equals(id));
+        Money amount = required(PayPalRefund.amount(capture, "amount"));
+        String status = capture.string("status");
+        if (UNPAID.contains(status) || (status.equals("PENDING") && !isHeld(capture))) {
+            return new Money(0, amount.currency());
+        }
+        require(Set.of("COMPLETED", "PENDING", "PARTIALLY_REFUNDED", "REFUNDED").contains(status));
+        return amount;
+    }
+
+    /** During a dispute PayPal holds the money, and shows the capture as pending. */
+    private static boolean isHeld(Json capture) {
+        return capture.string("status").equals("PENDING")
+                && Set.of("BUYER_COMPLAINT", "CHARGEBACK").contains(capture.string("status_details", "reason"));
     }
 
     private PaymentRead read(Json capture) throws UnreadPaymentException {
-        require(capture.string("id").equals(query.providerPaymentId()));
-        Money amount = required(PayPalRefund.amount(capture, "amount"));
-        String status = capture.string("status");
-        // During a dispute PayPal holds the money, and shows the capture as pending.
-        boolean isHeld = status.equals("PENDING")
-                && Set.of("BUYER_COMPLAINT", "CHARGEBACK").contains(capture.string("status_details", "reason"));
-        if (!isHeld && Set.of("PENDING", "DECLINED", "FAILED").contains(status)) {
-            return new PaymentRead.Shown(new Money(0, amount.currency()), null, false, Refunds.EXPLAINED);
+        Money amount = captured(query.providerPaymentId(), capture);
+        if (amount.minor() == 0) {
+            return new PaymentRead.Shown(amount, null, false, Refunds.EXPLAINED);
         }
+        String status = capture.string("status");
         // The capture itself has no refunded total.
         long least = switch (status) {
-            case "COMPLETED", "PENDING" -> 0;
             case "PARTIALLY_REFUNDED" -> 1;
             case "REFUNDED" -> amount.minor();
-            default -> required((Long) null);
+            default -> 0;
         };
         List<String> ids = List.of(query.providerPaymentId());
         // A total of zero counts as nothing, and only asks for another read.
@@ -126,7 +166,7 @@ final class PayPalPayment {
         return new PaymentRead.Shown(
                 amount,
                 null,
-                isHeld || disputes.stream().anyMatch(dispute -> dispute.status() == Dispute.Status.OPEN),
+                isHeld(capture) || disputes.stream().anyMatch(dispute -> dispute.status() == Dispute.Status.OPEN),
                 verdict,
                 verdict == Refunds.UNEXPLAINED ? seen : null);
     }

@@ -169,7 +169,7 @@ final class StripeBody {
                 string("status"),
                 amount.asLong(),
                 string("currency"),
-                idIn("payment_intent"),
+                idIn("payment_intent").isEmpty() ? idIn("charge") : idIn("payment_intent"),
                 ourKey.isEmpty() ? null : ourKey,
                 madeAt(),
                 reason(),
@@ -229,6 +229,11 @@ final class StripeBody {
         return number.isIntegralNumber() && number.canConvertToLong() && number.longValue() >= 0
                 ? number.longValue()
                 : null;
+    }
+
+    /** Whether the field is there, and its value is null. */
+    boolean isNull(String field) {
+        return json.path(field).isNull();
     }
 
     /** A field that holds true or false; else null. */
@@ -346,7 +351,7 @@ final class StripeBody {
      * @param status its status; empty if missing
      * @param wireAmount in Stripe's smallest unit
      * @param currency in lower case
-     * @param paymentIntent the payment intent; empty if the charge has none
+     * @param paymentId its payment intent, or its charge if that has none; empty if it names neither
      * @param providerKey our key in its metadata; null if it has none, as when it was created in the Dashboard
      * @param madeAt when it was created, by Stripe's clock; null if missing
      * @param reason why it is pending or failed; its status if Stripe gives no reason
@@ -357,7 +362,7 @@ final class StripeBody {
             String status,
             long wireAmount,
             String currency,
-            String paymentIntent,
+            String paymentId,
             @Nullable String providerKey,
             @Nullable Instant madeAt,
             String reason,
@@ -381,7 +386,7 @@ final class StripeBody {
 
         ShownRefund shown() {
             String why = state() == ReportedRefund.Status.UNKNOWN ? status : reason;
-            return new ShownRefund(id, providerKey, paymentIntent, amount(), state(), why, reviewReason());
+            return new ShownRefund(id, providerKey, paymentId, amount(), state(), why, reviewReason());
         }
 
         private @Nullable ReviewReason reviewReason() {

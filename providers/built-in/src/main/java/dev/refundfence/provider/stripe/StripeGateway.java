@@ -13,6 +13,7 @@ import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.RefundLabels;
 import dev.refundfence.provider.SingleAttemptHttpClient;
+import dev.refundfence.provider.UnreadPaymentException;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
@@ -49,7 +50,18 @@ final class StripeGateway implements ProviderGateway {
 
     @Override
     public void requirePaymentId(String providerPaymentId) {
-        StripeRequest.requirePaymentIntent(providerPaymentId);
+        StripeRequest.requirePaymentId(providerPaymentId);
+    }
+
+    @Override
+    public boolean isOtherFormOfId(String id) {
+        return StripeRequest.isCharge(id);
+    }
+
+    @Override
+    public FoundPayment findPayment(String id) throws UnreadPaymentException {
+        requirePaymentId(id);
+        return StripePayments.findPayment(id, this::get);
     }
 
     /** Throws {@link IllegalArgumentException} for a malformed payment id, or an amount that Stripe cannot express. */

@@ -16,10 +16,12 @@ import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.PaymentRead.Refunds;
 import dev.refundfence.provider.PaymentRead.Split;
 import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderGateway.FoundPayment;
 import dev.refundfence.provider.ProviderGateway.PaymentResult;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.ProviderOutcome.Failed;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.StopReason;
@@ -33,7 +35,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The calls that take several requests about one payment intent.
+ * The calls that take several requests about one payment: a payment intent, or a charge that has none.
  *
  * <p>Before API version 2025-03-31, a partial capture records the released rest as the payment's first refund, although it moves no
  * money. {@link #kindOf} tells it from a real refund.
@@ -42,6 +44,8 @@ final class StripePayments {
 
     private static final String CHARGE = "latest_charge";
     private static final String RELEASED_REST = "partial_capture_reversal";
+    private static final String FROM_PLATFORM =
+            "the charge is a transfer from a Connect platform, so its refund would pay the platform and not the customer";
     private static final int LARGEST_PAGE = 100;
 
     private final String paymentId;
@@ -68,7 +72,7 @@ final class StripePayments {
     }
 
     /**
-     * Reads the payment intent with its charge. That is one request. The disputes are listed only if the charge has had one, and
+     * Reads the payment with its charge. That is one request. The disputes are listed only if the charge has had one, and
      * the refunds unless both the charge and our books have none. If anything is refunded, both are read again.
      * {@code get} requests a path. {@code maxPages} limits the list of refunds.
      */
@@ -87,6 +91,23 @@ final class StripePayments {
         return new PaymentResult(read, refunds, payment.disputes);
     }
 
+    /** See {@link dev.refundfence.provider.ProviderGateway#findPayment}. The id must be valid. Takes at most two requests. */
+    static FoundPayment findPayment(String id, Function<String, HttpResult> get) throws UnreadPaymentException {
+        StripePayments payment = new StripePayments(id, get, 0);
+        StripeBody found = payment.fetchById();
+        if (!payment.isChargeOfIntent(found)) {
+            return new FoundPayment(id, payment.captured(found));
+        }
+        // A later attempt may have paid the same intent, but a shop that kept this id has not booked that money.
+        if (found.string("status").equals("failed")) {
+            throw new IllegalArgumentException("provider_payment_id is a charge that failed and took no money;"
+                    + " give the charge that succeeded, or its payment intent (pi_…)");
+        }
+        String intent = found.idIn("payment_intent");
+        require(StripeRequest.isPaymentId(intent) && !StripeRequest.isCharge(intent));
+        return findPayment(intent, get);
+    }
+
     /** Looks up any refund by a valid id. If that takes a request for its payment, the report has the total as its hint. */
     static ProviderResult find(String id, int maxPages, Function<String, HttpResult> get) {
         HttpResult http = get.apply(StripeGateway.REFUNDS + "/" + id);
@@ -95,7 +116,7 @@ final class StripePayments {
             return result;
         }
         StripeEntry refund = Objects.requireNonNull(StripeBody.of(reply.body()).entry());
-        StripePayments payment = new StripePayments(refund.paymentIntent(), get, maxPages);
+        StripePayments payment = new StripePayments(refund.paymentId(), get, maxPages);
         return switch (payment.askKindOf(refund, false)) {
             case REFUND ->
                 payment.seen == null
@@ -139,13 +160,12 @@ final class StripePayments {
     }
 
     private PaymentRead read(PaymentQuery query) throws UnreadPaymentException {
-        StripeBody intent = fetchIntent();
-        Money captured =
-                required(StripeAmounts.fromWire(required(intent.number("amount_received")), intent.string("currency")));
+        StripeBody payment = fetchPayment();
+        Money captured = captured(payment);
         if (captured.minor() == 0) {
             return new PaymentRead.Shown(captured, null, false, Refunds.EXPLAINED);
         }
-        StripeBody charge = intent.object(CHARGE);
+        StripeBody charge = chargeOf(payment);
         long refunded = noteTotal(charge, captured.currency());
         if (required(charge.flag("disputed"))) {
             listDisputes();
@@ -158,17 +178,27 @@ final class StripePayments {
                 asInBooks && refunded == 0 ? Refunds.EXPLAINED : explain(query, charge, captured.currency(), asInBooks);
         return new PaymentRead.Shown(
                 captured,
-                null,
+                charge.idIn("source_transfer").isEmpty() ? null : FROM_PLATFORM,
                 disputes.stream().anyMatch(dispute -> dispute.status() == Dispute.Status.OPEN),
                 refunds,
                 isListShort ? seen : null,
                 null,
-                splitOf(intent, charge));
+                splitOf(payment, charge));
     }
 
-    private static Split splitOf(StripeBody intent, StripeBody charge) {
-        if (intent.idIn("transfer_data", "destination").isEmpty()
-                && charge.idIn("transfer_data", "destination").isEmpty()) {
+    private Money captured(StripeBody payment) throws UnreadPaymentException {
+        boolean isCharge = StripeRequest.isCharge(paymentId);
+        long wire = required(payment.number(isCharge ? "amount_captured" : "amount_received"));
+        // A bank debit's charge may show a captured amount while it is pending, or after it has failed.
+        boolean isPaid = !isCharge || payment.string("status").equals("succeeded");
+        return required(StripeAmounts.fromWire(isPaid ? wire : 0, payment.string("currency")));
+    }
+
+    private static Split splitOf(StripeBody payment, StripeBody charge) {
+        // A charge that was made with the old parameter "destination" may name only its transfer.
+        if (payment.idIn("transfer_data", "destination").isEmpty()
+                && charge.idIn("transfer_data", "destination").isEmpty()
+                && charge.idIn("transfer").isEmpty()) {
             return Split.NONE;
         }
         // A capture may have changed the fee, so the charge's fee counts. A fee of zero counts as none.
@@ -236,7 +266,7 @@ final class StripePayments {
         // A refund that is newer than the total could make up for one that the list lacks. A later total has both. That
         // holds even if all three sums agree, because our books may have a refund that has come back.
         if (refunded > 0) {
-            StripeBody later = fetchIntent().object(CHARGE);
+            StripeBody later = chargeOf(fetchPayment());
             isListShort = shown < noteTotal(later, currency);
             if (required(later.flag("disputed")) && !required(charge.flag("disputed"))) {
                 listDisputes();
@@ -302,19 +332,19 @@ final class StripePayments {
 
     /** As {@link #kindOf}, but reads the charge first. */
     private Kind askKindOf(StripeEntry refund, boolean knownAsOldest) {
-        if (isCertainlyRefund(refund) || !StripeRequest.isPaymentIntent(paymentId)) {
+        if (isCertainlyRefund(refund) || !StripeRequest.isPaymentId(paymentId)) {
             return Kind.REFUND;
         }
         try {
-            StripeBody intent = fetchIntent();
-            Long refunded = intent.object(CHARGE).number("amount_refunded");
-            Money total = refunded == null ? null : StripeAmounts.fromWire(refunded, intent.string("currency"));
+            StripeBody payment = fetchPayment();
+            Long refunded = chargeOf(payment).number("amount_refunded");
+            Money total = refunded == null ? null : StripeAmounts.fromWire(refunded, payment.string("currency"));
             // No total tells of a dispute, and one of zero asks for a read.
-            boolean disputed = Boolean.TRUE.equals(intent.object(CHARGE).flag("disputed"));
+            boolean disputed = Boolean.TRUE.equals(chargeOf(payment).flag("disputed"));
             seen = total == null
                     ? null
                     : new PaymentHint(List.of(paymentId), disputed ? new Money(0, total.currency()) : total);
-            return kindOf(refund, intent.object(CHARGE), knownAsOldest);
+            return kindOf(refund, chargeOf(payment), knownAsOldest);
         } catch (UnreadPaymentException missing) {
             return missing.notSent().reason() == StopReason.PAYMENT_NOT_FOUND ? Kind.REFUND : Kind.UNANSWERED;
         }
@@ -366,11 +396,33 @@ final class StripePayments {
         }
     }
 
-    private StripeBody fetchIntent() throws UnreadPaymentException {
-        StripeBody intent =
-                fetch("/v1/payment_intents/" + paymentId + "?expand%5B%5D=" + CHARGE, "PaymentIntents and Charges");
-        require(intent.string("id").equals(paymentId));
-        return intent;
+    /** Refuses the charge of a payment intent: under two ids, one payment would have two owners and two balances. */
+    private StripeBody fetchPayment() throws UnreadPaymentException {
+        StripeBody payment = fetchById();
+        if (isChargeOfIntent(payment)) {
+            throw new UnreadPaymentException(new NotSent(
+                    StopReason.PAYMENT_NOT_FOUND,
+                    "the charge belongs to a payment intent; register the payment under that intent's id",
+                    null));
+        }
+        return payment;
+    }
+
+    private StripeBody fetchById() throws UnreadPaymentException {
+        StripeBody payment = StripeRequest.isCharge(paymentId)
+                ? fetch("/v1/charges/" + paymentId, "Charges")
+                : fetch("/v1/payment_intents/" + paymentId + "?expand%5B%5D=" + CHARGE, "PaymentIntents and Charges");
+        require(payment.string("id").equals(paymentId));
+        return payment;
+    }
+
+    /** Only an explicit null proves that a charge has no payment intent. */
+    private boolean isChargeOfIntent(StripeBody payment) {
+        return StripeRequest.isCharge(paymentId) && !payment.isNull("payment_intent");
+    }
+
+    private StripeBody chargeOf(StripeBody payment) {
+        return StripeRequest.isCharge(paymentId) ? payment : payment.object(CHARGE);
     }
 
     private String refundsAfter(Optional<String> last) {
@@ -379,7 +431,7 @@ final class StripePayments {
     }
 
     private String listOf(String path) {
-        return path + "?payment_intent=" + paymentId + "&limit=" + LARGEST_PAGE;
+        return path + "?" + StripeRequest.parameterFor(paymentId) + "=" + paymentId + "&limit=" + LARGEST_PAGE;
     }
 
     private StripeBody fetch(String path, String resources) throws UnreadPaymentException {

@@ -34,7 +34,7 @@ record StripeRequest(String version, String form) {
     /** Stripe's third reason, {@code fraudulent}, also blocks the customer's card and e-mail address, which no free text should do. */
     private static final Set<String> REASONS = Set.of("duplicate", "requested_by_customer");
 
-    private static final Pattern PAYMENT_INTENT = Pattern.compile("pi_[A-Za-z0-9_]{1,250}");
+    private static final Pattern PAYMENT_ID = Pattern.compile("(pi|ch|py)_[A-Za-z0-9_]{1,250}");
     private static final String VERSION = "Stripe-Version: ";
     private static final String END_OF_HEAD = "\n\n";
     private static final Pattern STORED =
@@ -42,7 +42,7 @@ record StripeRequest(String version, String form) {
 
     /** Always sets the amount: without one, Stripe refunds whatever is left. */
     static StripeRequest of(CallOrder order, RefundLabels labels, Split takenBack) {
-        requirePaymentIntent(order.providerPaymentId());
+        requirePaymentId(order.providerPaymentId());
         String form = Stream.of(
                         parameter("amount", Long.toString(StripeAmounts.toWire(order.amount()))),
                         parameter(
@@ -51,7 +51,7 @@ record StripeRequest(String version, String form) {
                         parameter(
                                 "metadata[" + PROVIDER_KEY + "]",
                                 order.providerKey().value()),
-                        parameter("payment_intent", order.providerPaymentId()),
+                        parameter(parameterFor(order.providerPaymentId()), order.providerPaymentId()),
                         parameter("metadata[order_number]", labels.orderNumber(LONGEST_METADATA_VALUE)),
                         parameter("metadata[reason]", labels.reason(LONGEST_METADATA_VALUE)),
                         parameter("reason", REASONS.contains(labels.reason()) ? labels.reason() : ""),
@@ -91,17 +91,27 @@ record StripeRequest(String version, String form) {
     }
 
     /**
-     * Throws {@link IllegalArgumentException} for any other id. If a charge's id were taken too, one payment could be registered twice,
-     * with two owners and two balances.
+     * Throws {@link IllegalArgumentException} unless the id is a payment intent's or a charge's. Only a charge without a payment intent
+     * is stored under its own id, which {@link StripePayments} ensures.
      */
-    static void requirePaymentIntent(String id) {
-        if (!isPaymentIntent(id)) {
+    static void requirePaymentId(String id) {
+        if (!isPaymentId(id)) {
             throw new IllegalArgumentException(
-                    "provider_payment_id of a Stripe payment must be its payment intent (pi_…), not " + id);
+                    "provider_payment_id of a Stripe payment must be its payment intent (pi_…) or its"
+                            + " charge (ch_… or py_…), not the id of a refund, a dispute or anything else: " + id);
         }
     }
 
-    static boolean isPaymentIntent(String id) {
-        return PAYMENT_INTENT.matcher(id).matches();
+    static boolean isPaymentId(String id) {
+        return PAYMENT_ID.matcher(id).matches();
+    }
+
+    static boolean isCharge(String id) {
+        return isPaymentId(id) && !id.startsWith("pi_");
+    }
+
+    /** The name of the parameter by which a request names this payment. */
+    static String parameterFor(String paymentId) {
+        return isCharge(paymentId) ? "charge" : "payment_intent";
     }
 }

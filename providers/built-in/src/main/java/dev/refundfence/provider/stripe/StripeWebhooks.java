@@ -121,8 +121,8 @@ public final class StripeWebhooks implements WebhookReader {
             if (!aboutRefund) {
                 return new WebhookMessage.Ignored();
             }
-            // A thin event has only its object's id. For charge.refunded that is a charge's id, whereas payments are
-            // registered by their payment intent.
+            // A thin event has only its object's id. For charge.refunded that is a charge's id, whereas most payments
+            // are stored under their payment intent.
             String relatedId = event.string("related_object", "id");
             return isId(relatedId) && !type.equals("charge.refunded")
                     ? new Authentic(ProviderEvent.changed(id, relatedId))

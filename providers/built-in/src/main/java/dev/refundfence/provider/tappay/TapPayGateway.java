@@ -78,16 +78,24 @@ final class TapPayGateway implements ProviderGateway {
     }
 
     @Override
+    public FoundPayment findPayment(String id) throws UnreadPaymentException {
+        return new FoundPayment(id, read(id).captured());
+    }
+
+    @Override
     public PaymentResult readPayment(PaymentQuery query) {
-        String id = query.providerPaymentId();
-        requirePaymentId(id);
-        HttpResult result = post("/tpc/transaction/query", "{\"filters\":{\"rec_trade_id\":" + Json.quoted(id) + "}}");
         try {
-            Json body = Json.of(UnreadPaymentException.body(result, error -> null));
-            return new PaymentResult(TapPayPayment.read(id, settings.get(TapPayProvider.MERCHANT_ID), body));
+            return new PaymentResult(read(query.providerPaymentId()));
         } catch (UnreadPaymentException unread) {
             return new PaymentResult(new PaymentRead.NoAnswer(unread.notSent()));
         }
+    }
+
+    private PaymentRead.Shown read(String id) throws UnreadPaymentException {
+        requirePaymentId(id);
+        HttpResult result = post("/tpc/transaction/query", "{\"filters\":{\"rec_trade_id\":" + Json.quoted(id) + "}}");
+        Json body = Json.of(UnreadPaymentException.body(result, error -> null));
+        return TapPayPayment.read(id, settings.get(TapPayProvider.MERCHANT_ID), body);
     }
 
     /** A refusal can use a key up, so each one leads to the next key. Nothing else does. */

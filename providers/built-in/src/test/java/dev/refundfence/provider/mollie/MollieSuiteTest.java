@@ -42,6 +42,13 @@ class MollieSuiteTest extends ProviderSuite {
     }
 
     @Override
+    protected List<Reaction> payment() {
+        return List.of(answering(200, """
+            {"id":"tr_1","status":"authorized","amount":{"currency":"EUR","value":"40.00"},\
+            "amountCaptured":{"currency":"EUR","value":"15.00"}}"""), page(""));
+    }
+
+    @Override
     protected Reaction refusal() {
         return answering(422, rejectionOf(422));
     }

@@ -49,7 +49,7 @@ class PayPalSuiteTest extends ProviderSuite {
                 answering(200, "{\"access_token\":\"token\",\"expires_in\":32400}"),
                 "GET " + StandInPayPal.CERTIFICATE,
                 answering(200, StandInPayPal.KEY.certificate()),
-                "GET /v2/payments/captures/",
+                "GET /v2/payments/captures/" + CAPTURE + " ",
                 answering(200, """
                     {"id":"%s","status":"COMPLETED","amount":{"currency_code":"EUR","value":"15.00"},\
                     "supplementary_data":{"related_ids":{"order_id":"O1"}}}""".formatted(CAPTURE)));
@@ -63,6 +63,11 @@ class PayPalSuiteTest extends ProviderSuite {
     @Override
     protected Reaction reply(RefundCase reported) {
         return answering(201, refund(reported));
+    }
+
+    @Override
+    protected List<Reaction> payment() {
+        return List.of(order(""), answering(200, "{\"items\":[]}"));
     }
 
     @Override

@@ -78,7 +78,7 @@ class StripeGatewayTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "pi_", "ch_1", "py_1", "cus_1", "wallet-1/debit-1", "pi_1&amount=1"})
+    @ValueSource(strings = {"", "pi_", "re_1", "pyr_1", "dp_1", "cus_1", "wallet-1/debit-1", "pi_1&amount=1"})
     void a_payment_of_another_form_is_neither_registered_nor_rendered(String payment) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> gateway(UNREACHABLE).requirePaymentId(payment));

@@ -76,6 +76,17 @@ class StripeMockTest {
     }
 
     @Test
+    void a_charge_without_a_payment_intent_is_found_listed_and_refunded() throws Exception {
+        CallOrder order = order("ch_1", new Money(1500, "USD"), null);
+
+        assertThat(gateway.findPayment("ch_1").providerPaymentId()).isEqualTo("ch_1");
+        assertThat(gateway.lookUp(order, Way.LIST_BY_PAYMENT).reply().payload()).contains("\"object\":\"list\"");
+        assertThat(gateway.send(order("ch_1", order.amount(), gateway.render(order)))
+                        .outcome())
+                .isInstanceOf(Succeeded.class);
+    }
+
+    @Test
     void a_payment_is_read() {
         assertThat(gateway.readPayment(StripeOrders.query(new Money(1500, "USD"), 0L))
                         .read())

@@ -29,6 +29,32 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StripePaymentsTest extends ScriptedPayment {
 
     @Test
+    void a_sellers_charge_that_a_platforms_transfer_has_made_is_unsupported() {
+        String charge = """
+            {"id":"py_1","payment_intent":null,"status":"succeeded","source_transfer":"tr_1","currency":"eur",\
+            "amount":9000,"amount_captured":9000,"amount_refunded":0,"disputed":false}""";
+        var query = new PaymentQuery("stripe", "acct_1/test", "py_1", new Money(1500, "EUR"), null, 0L);
+
+        assertThat(shown(StripePayments.read(query, 2, answering(charge))).unsupported())
+                .contains("platform");
+    }
+
+    @Test
+    void a_charge_without_a_payment_intent_has_captured_nothing_until_it_has_succeeded() throws Exception {
+        String charge = """
+            {"id":"py_1","payment_intent":null,"status":"pending","amount_captured":9000,"currency":"eur"}""";
+
+        assertThat(StripePayments.findPayment("py_1", answering(charge))
+                        .captured()
+                        .minor())
+                .isZero();
+        assertThat(StripePayments.findPayment("py_1", answering(charge.replace("pending", "succeeded")))
+                        .captured()
+                        .minor())
+                .isEqualTo(9000);
+    }
+
+    @Test
     void a_total_that_agrees_with_our_books_hides_no_refund() {
         assertThat(read(500, intent(9000, 500, false), page(false, byHand("500")))
                         .refunds())

@@ -59,6 +59,11 @@ class StripeSuiteTest extends ProviderSuite {
     }
 
     @Override
+    protected List<Reaction> payment() {
+        return List.of(answering(200, ScriptedPayment.intent(9000, 0, false).replace("9000", "1500")));
+    }
+
+    @Override
     protected Reaction refusal() {
         return answering(400, StripeOrders.error("invalid_request_error", "charge_already_refunded", "charge"));
     }

@@ -79,7 +79,12 @@ public abstract class ProviderFixture {
 
     /** The reply to that read once the payment is wholly refunded, if the contract goes by the difference. */
     protected Reaction whollyRefunded() {
-        throw new AssertionError("the contract goes by the difference: override whollyRefunded");
+        throw new AssertionError("override whollyRefunded if the contract goes by the difference, and else payment");
+    }
+
+    /** The replies to that read, in order, if the adapter implements {@link ProviderGateway#findPayment}. That gets the same replies. */
+    protected List<Reaction> payment() {
+        return List.of(whollyRefunded());
     }
 
     /** The reply to a send; null if no reply of this provider can report that. */

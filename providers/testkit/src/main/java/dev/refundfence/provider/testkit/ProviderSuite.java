@@ -4,6 +4,7 @@ import static dev.refundfence.provider.testkit.RawServer.answering;
 import static dev.refundfence.provider.testkit.RawServer.hangingAfter;
 import static dev.refundfence.provider.testkit.RawServer.silence;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.PaymentQuery;
@@ -27,6 +28,7 @@ import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.StopReason;
+import dev.refundfence.provider.UnreadPaymentException;
 import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.provider.testkit.RawServer.Reaction;
 import java.io.IOException;
@@ -84,6 +86,11 @@ public abstract class ProviderSuite extends ProviderFixture {
         }
         if (type().contract().showsOutflows()) {
             cases.put("a payment that cannot be read is not shown", this::checkUnreadablePayment);
+        }
+        if (implementsFindPayment()) {
+            cases.put("a payment is found by its id, with the amount that a read shows", this::checkFoundPayment);
+            cases.put("an unreadable reply neither finds a payment nor denies it", this::checkUnreadableFind);
+            cases.put("a malformed payment id is refused without a request", this::checkMalformedFind);
         }
         if (webhookSecret() != null || type().contract().terms().webhookIsProof()) {
             addWebhooks(cases);
@@ -240,6 +247,45 @@ public abstract class ProviderSuite extends ProviderFixture {
                 assertThat(gateway(server.address(), LONG).readPayment(query()).read())
                         .isInstanceOf(PaymentRead.NoAnswer.class);
             }
+        }
+    }
+
+    private boolean implementsFindPayment() {
+        return Stream.of(gateway(UNREACHABLE, LONG).getClass().getMethods())
+                .anyMatch(method -> method.getName().equals("findPayment") && !method.isDefault());
+    }
+
+    private void checkFoundPayment() throws IOException, UnreadPaymentException {
+        Reaction[] replies = payment().toArray(Reaction[]::new);
+        try (RawServer forFind = new RawServer(sideReplies(), replies);
+                RawServer forRead = new RawServer(sideReplies(), replies)) {
+            assertThat(gateway(forFind.address(), LONG).findPayment(paymentId()))
+                    .isEqualTo(new ProviderGateway.FoundPayment(paymentId(), amount()));
+            assertThat(gateway(forRead.address(), LONG).readPayment(query()).read())
+                    .isInstanceOfSatisfying(
+                            PaymentRead.Shown.class,
+                            shown -> assertThat(shown.captured()).isEqualTo(amount()));
+        }
+    }
+
+    private void checkUnreadableFind() throws IOException {
+        Map<String, Reaction> others = new LinkedHashMap<>(sideReplies());
+        others.keySet().removeIf(requestLine -> requestLine.contains(paymentId()));
+        for (Reaction unreadable : unreadable()) {
+            try (RawServer server = new RawServer(others, unreadable)) {
+                assertThatThrownBy(() -> gateway(server.address(), LONG).findPayment(paymentId()))
+                        .isInstanceOfSatisfying(
+                                UnreadPaymentException.class,
+                                unread -> assertThat(unread.notSent().reason())
+                                        .isNotEqualTo(StopReason.PAYMENT_NOT_FOUND));
+            }
+        }
+    }
+
+    private void checkMalformedFind() {
+        for (String id : List.of("", paymentId() + "/../x", paymentId() + "?x=1", paymentId() + "\"")) {
+            assertThatThrownBy(() -> gateway(UNREACHABLE, LONG).findPayment(id))
+                    .isInstanceOf(IllegalArgumentException.class);
         }
     }
 

@@ -1,0 +1,193 @@
+package dev.refundfence.provider;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderGateway.FoundPayment;
+import dev.refundfence.provider.ProviderGateway.PaymentResult;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.provider.testkit.TestAccount;
+import dev.refundfence.standin.StandIn;
+import dev.refundfence.standin.StandInPayPal;
+import dev.refundfence.standin.StandInStripe;
+import dev.refundfence.standin.Webhook;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.ServiceLoader;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A payment is found by any form of its id, with all its captures and with the refunds that another system has made. */
+class PaymentsWithAPastTest {
+
+    private static final Money WHOLE = new Money(10_000, "TWD");
+    private static final Money PART = new Money(3_000, "TWD");
+    private static final Instant LONG_AGO =
+            Instant.now().minus(Duration.ofDays(200)).truncatedTo(ChronoUnit.SECONDS);
+
+    private StandIn fake;
+    private TestAccount account;
+    private ProviderGateway gateway;
+    private String payment;
+
+    private void start(String name) throws IOException {
+        fake = StandIn.start(name);
+        ProviderType type = ServiceLoader.load(ProviderType.class).stream()
+                .map(ServiceLoader.Provider::get)
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+        account = new TestAccount(type, fake.address(), fake.settings());
+        gateway = account.gateway();
+        payment = fake.paymentId(1);
+        fake.capture(payment, WHOLE.minor(), WHOLE.currency());
+    }
+
+    @AfterEach
+    void stop() {
+        fake.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"stripe", "paypal", "mollie", "tappay", "linepay"})
+    void the_id_alone_finds_a_payment_and_an_unknown_id_is_reported_as_not_found(String name) throws Exception {
+        start(name);
+        fake.refundByOtherSystem(payment, PART.minor(), LONG_AGO, false);
+
+        assertThat(gateway.findPayment(payment)).isEqualTo(new FoundPayment(payment, WHOLE));
+        assertThatThrownBy(() -> gateway.findPayment(fake.paymentId(2)))
+                .isInstanceOfSatisfying(
+                        UnreadPaymentException.class,
+                        unread -> assertThat(unread.notSent().reason()).isEqualTo(StopReason.PAYMENT_NOT_FOUND));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"stripe", "mollie"})
+    void a_further_capture_raises_the_amount(String name) throws Exception {
+        start(name);
+        fake.captureFirstPart(payment, PART.minor(), WHOLE.minor(), WHOLE.currency());
+        assertThat(gateway.findPayment(payment).captured()).isEqualTo(PART);
+
+        fake.captureMore(payment, WHOLE.minor() - PART.minor());
+
+        assertThat(gateway.findPayment(payment).captured()).isEqualTo(WHOLE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"stripe", "paypal", "mollie"})
+    void another_systems_refund_is_listed_with_its_date_and_found_by_its_id(String name) throws IOException {
+        start(name);
+        String id = fake.refundByOtherSystem(payment, PART.minor(), LONG_AGO, false);
+
+        assertThat(fake.events()).isEmpty();
+        assertThat(read(payment).refunds())
+                .map(ProviderEvent::refund)
+                .map(refund -> List.of(refund.providerRefundId(), refund.amount(), refund.madeBy()))
+                .containsExactly(List.of(id, PART, LONG_AGO));
+        fake.giveBack(payment);
+        assertThat(gateway.find(id).reports().getFirst().refund().status()).isEqualTo(Status.FAILED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"tappay", "linepay"})
+    void another_systems_refund_is_in_the_total_of_a_provider_without_keys(String name) throws IOException {
+        start(name);
+        fake.refundByOtherSystem(payment, PART.minor(), LONG_AGO, false);
+
+        assertThat(((PaymentRead.Shown) read(payment).read()).total().minor()).isEqualTo(PART.minor());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"stripe", "paypal", "mollie", "adyen"})
+    void the_webhook_of_its_failure_names_another_systems_refund_by_its_id(String name) throws IOException {
+        start(name);
+        String id = fake.refundByOtherSystem(payment, PART.minor(), LONG_AGO, true);
+        fake.giveBack(payment);
+
+        assertThat(fake.events()).hasSize(2);
+        Webhook webhook = fake.signed(fake.events().getLast());
+        ProviderEvent event = ((WebhookMessage.Authentic)
+                        account.hear(webhook.headers(), webhook.body()).getFirst())
+                .event();
+        assertThat(event.about()).isEqualTo(new ProviderEvent.About(null, id));
+        assertThat(event.refund().status()).isEqualTo(Status.FAILED);
+    }
+
+    @Test
+    void a_stripe_charge_stands_for_its_payment_intent_and_is_never_read_under_its_own_id() throws Exception {
+        start("stripe");
+        String charge = StandInStripe.chargeOf(payment);
+
+        assertThat(gateway.isOtherFormOfId(charge)).isTrue();
+        assertThat(gateway.isOtherFormOfId(payment)).isFalse();
+        assertThat(gateway.findPayment(charge)).isEqualTo(new FoundPayment(payment, WHOLE));
+        assertThat(((PaymentRead.NoAnswer) read(charge).read()).notSent().reason())
+                .isEqualTo(StopReason.PAYMENT_NOT_FOUND);
+    }
+
+    @Test
+    void a_failed_attempt_and_a_refund_are_no_stripe_payments() throws IOException {
+        start("stripe");
+        String attempt = ((StandInStripe) fake).addFailedAttempt(payment);
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> gateway.findPayment(attempt))
+                .withMessageContaining("give the charge that succeeded");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> gateway.findPayment("pyr_1"))
+                .withMessageContaining("not the id of a refund");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ch_old", "py_old"})
+    void a_stripe_charge_without_a_payment_intent_is_refunded_under_its_own_id(String charge) throws Exception {
+        start("stripe");
+        fake.capture(charge, WHOLE.minor(), WHOLE.currency());
+        CallOrder order = account.order(charge, PART);
+
+        assertThat(gateway.findPayment(charge)).isEqualTo(new FoundPayment(charge, WHOLE));
+        assertThat(gateway.send(order).outcome()).isInstanceOf(Succeeded.class);
+        assertThat(fake.moved(charge)).containsExactly(PART.minor());
+        assertThat(gateway.lookUp(order, Way.LIST_BY_PAYMENT).outcome()).isInstanceOf(Succeeded.class);
+        fake.dispute(charge, "needs_response");
+        var shown = (PaymentRead.Shown) account.read(order).read();
+        assertThat(shown.refunds()).isEqualTo(PaymentRead.Refunds.INCLUDE_THIS_ONE);
+        assertThat(shown.disputeOpen()).isTrue();
+    }
+
+    @Test
+    void a_stripe_charge_without_a_payment_intent_shows_its_transfer_to_a_seller() throws IOException {
+        start("stripe");
+        ((StandInStripe) fake).captureForSeller("ch_old", WHOLE.minor(), WHOLE.currency(), 0);
+
+        assertThat(((PaymentRead.Shown) read("ch_old").read()).split()).isEqualTo(PaymentRead.Split.TRANSFER);
+    }
+
+    @Test
+    void a_paypal_order_stands_for_its_capture_unless_it_has_several() throws Exception {
+        start("paypal");
+        var paypal = (StandInPayPal) fake;
+        String second = paypal.paymentId(2);
+        assertThat(gateway.findPayment(paypal.orderOf(payment))).isEqualTo(new FoundPayment(payment, WHOLE));
+
+        paypal.captureInSameOrder(payment, second, PART.minor());
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> gateway.findPayment(paypal.orderOf(payment)))
+                .withMessageContaining(payment + ", " + second);
+        assertThat(gateway.findPayment(second)).isEqualTo(new FoundPayment(second, PART));
+    }
+
+    private PaymentResult read(String id) {
+        return gateway.readPayment(new PaymentQuery("", gateway.account(), id, new Money(0, "TWD"), null, null));
+    }
+}
