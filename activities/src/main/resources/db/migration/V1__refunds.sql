@@ -609,8 +609,9 @@ CREATE TABLE provider_controls (
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 -- The rate limit that all instances share. Each call to a provider moves paid_until on by 1 / (its calls a second).
+-- A second row, such as stripe/reads, limits the reads that callers wait for (ReadQuota).
 CREATE TABLE provider_rate_limits (
-    provider   VARCHAR(32) NOT NULL,
+    provider   VARCHAR(40) NOT NULL,
     paid_until DATETIME(6) NOT NULL,
     CONSTRAINT pk_provider_rate_limits PRIMARY KEY (provider)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;

@@ -6,7 +6,6 @@ import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.store.intake.Cancellations;
-import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.workflow.contract.RefundOrder;
 import dev.refundfence.workflow.contract.RefundOrders;
 import java.util.function.BiFunction;
@@ -14,23 +13,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The steps that act for a caller, accept and cancel. They change nothing unless {@link OrderVerifier} passes. Thread-safe. */
-public record OrderSteps(OrderVerifier verifier, RefundIntake acceptances, Cancellations cancels) {
+public record OrderSteps(OrderVerifier verifier, RefundRequests requests, Cancellations cancels) {
 
     private static final Logger LOG = LoggerFactory.getLogger(OrderSteps.class);
 
     /** A repeat of what is stored changes nothing, and a user of the namespace can read it anyway, so it needs no signature. */
     AcceptAnswer accept(RefundOrder order) {
-        return accept(order, acceptances.inItsWorkflow(), acceptances::refuseUnlessStored);
+        return accept(order, requests.inItsWorkflow(), requests.intake()::refuseUnlessStored);
     }
 
     /** For callers outside the namespace, who learn nothing without a signature. */
     AcceptAnswer acceptIfSigned(RefundOrder order) {
-        return accept(order, acceptances, (request, refusal) -> refusal);
+        return accept(order, requests, (request, refusal) -> refusal);
     }
 
     private AcceptAnswer accept(
             RefundOrder order,
-            RefundIntake intake,
+            RefundRequests signed,
             BiFunction<RefundRequest, AcceptAnswer.Refused, AcceptAnswer> unsigned) {
         RefundOrder plain =
                 order.encryptedText() == null ? order : verifier.decrypt(order).orElse(order);
@@ -43,7 +42,7 @@ public record OrderSteps(OrderVerifier verifier, RefundIntake acceptances, Cance
                             RefusalCode.SIGNATURE_INVALID,
                             "encryptedText: it was not made for this order; let RefundClient set it");
                 }
-                yield refusal == null ? intake.accept(request) : unsigned.apply(request, refusal);
+                yield refusal == null ? signed.accept(request, null) : unsigned.apply(request, refusal);
             }
             case RefundOrders.Refused refused -> new AcceptAnswer.Refused(refused.code(), refused.message());
         };

@@ -1,9 +1,9 @@
 package dev.refundfence.activity;
 
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.PaymentRefusal;
 import dev.refundfence.refund.PaymentRequest;
-import dev.refundfence.store.payment.Payments.RegisterAnswer;
+import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.store.intake.RegisterAnswer;
 import dev.refundfence.workflow.contract.PaymentOrder;
 import dev.refundfence.workflow.contract.PaymentOrders;
 import dev.refundfence.workflow.contract.PaymentWorkflow.PaymentActivity;
@@ -44,7 +44,7 @@ public final class PaymentActivityImpl implements PaymentActivity {
             return result(registrations.register(request));
         }
         LOG.warn("{}: payment {}/{} is not registered", refusal.code().word(), request.scope(), request.paymentId());
-        return RegisterResult.refused(PaymentRefusal.of(refusal.code().word()), refusal.message());
+        return RegisterResult.refused(RefusalCode.of(refusal.code().word()), refusal.message());
     }
 
     private static RegisterResult result(RegisterAnswer answer) {

@@ -2,6 +2,7 @@ package dev.refundfence.activity;
 
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderGateway.PaymentResult;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
@@ -11,11 +12,13 @@ import dev.refundfence.store.evidence.Origin;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.operations.ProviderControls;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads a payment at its provider, before a send, before a transfer and after a hint. Thread-safe. */
+/** Reads a payment at its provider, before a send or a transfer, after a hint, and for a registration. Thread-safe. */
 public final class PaymentReader {
 
     private static final Logger LOG = LoggerFactory.getLogger(PaymentReader.class);
@@ -56,49 +59,68 @@ public final class PaymentReader {
      * it outside any transaction. Throws only if the database fails.
      */
     PaymentResult read(PaymentQuery query) {
+        return store(ask(query, List.of()));
+    }
+
+    /** The provider's answer, which is not stored yet. {@code beganNanos}: a reading of {@link System#nanoTime}. */
+    record Asked(PaymentQuery query, PaymentResult result, long beganNanos) {}
+
+    /** {@code furtherRefundIds}: the provider's ids of refunds of the payment that our records may lack. */
+    Asked ask(PaymentQuery query, List<String> furtherRefundIds) {
+        long began = System.nanoTime();
+        return new Asked(query, call(query, furtherRefundIds), began);
+    }
+
+    private PaymentResult call(PaymentQuery query, List<String> furtherRefundIds) {
         ProviderGateway gateway = providers.get(query.provider());
         if (!gateway.account().equals(query.account())) {
             return noAnswer(StopReason.WRONG_ACCOUNT);
         }
-        long began = System.nanoTime();
-        PaymentResult result;
-        try {
-            result = gateway.contract().goesByDifference()
-                    ? readTotal(gateway, query)
-                    : gateway.readPayment(query, () -> inbox.knownRefundIds(query));
-        } catch (IllegalArgumentException e) {
-            LOG.error("a payment at {} cannot be read: {}", query.provider(), e.getMessage());
-            return noAnswer(StopReason.REQUEST_CANNOT_BE_RENDERED);
-        }
-        // The list of a read that broke off may have an entry that is no refund.
-        if (result.read() instanceof PaymentRead.Shown) {
-            inbox.confirmListed(query, gateway.contract(), result.refunds());
-        }
-        inbox.storeListed(query.provider(), query.account(), gateway.contract(), result.refunds());
-        result.disputes()
-                .forEach(dispute -> inbox.storeShown(
-                        query.provider(), query.account(), dispute, Duration.ofNanos(System.nanoTime() - began)));
-        return result;
-    }
-
-    private PaymentResult readTotal(ProviderGateway gateway, PaymentQuery query) {
-        Duration left = controls.lockOutLeft(query.provider());
+        Duration left = gateway.contract().goesByDifference() ? controls.lockOutLeft(query.provider()) : Duration.ZERO;
         if (left.isPositive()) {
             return new PaymentResult(
                     new PaymentRead.NoAnswer(new NotSent(StopReason.LOCKED_OUT, "the account is locked out", left)));
         }
-        PaymentResult result = gateway.readPayment(query);
-        if (result.read() instanceof PaymentRead.Shown shown) {
+        try {
+            PaymentResult result = gateway.readPayment(
+                    query,
+                    () -> Stream.concat(inbox.knownRefundIds(query).stream(), furtherRefundIds.stream())
+                            .distinct()
+                            .toList());
+            if (result.read() instanceof PaymentRead.NoAnswer missing
+                    && missing.notSent().lockOut() != null) {
+                controls.lockOut(query.provider(), missing.notSent().lockOut());
+            }
+            return result;
+        } catch (IllegalArgumentException e) {
+            LOG.error("a payment at {} cannot be read: {}", query.provider(), e.getMessage());
+            return noAnswer(StopReason.REQUEST_CANNOT_BE_RENDERED);
+        }
+    }
+
+    /** Returns the answer as the payment's books now explain it. */
+    PaymentResult store(Asked asked) {
+        PaymentQuery query = asked.query();
+        PaymentResult result = asked.result();
+        ProviderContract contract = providers.get(query.provider()).contract();
+        if (result.read() instanceof PaymentRead.Shown shown && contract.goesByDifference()) {
             RefundedTotal total = Objects.requireNonNull(shown.total(), "the adapter must show the total");
             return inbox.totals().count(query, shown.captured(), total)
                     ? new PaymentResult(new PaymentRead.Shown(
                             shown.captured(), shown.unsupported(), false, PaymentRead.Refunds.EXPLAINED, null, total))
                     : result;
         }
-        Duration lockOut = ((PaymentRead.NoAnswer) result.read()).notSent().lockOut();
-        if (lockOut != null) {
-            controls.lockOut(query.provider(), lockOut);
+        // The list of a read that broke off may have an entry that is no refund.
+        if (result.read() instanceof PaymentRead.Shown) {
+            inbox.confirmListed(query, contract, result.refunds());
         }
+        inbox.storeListed(query.provider(), query.account(), contract, result.refunds());
+        result.disputes()
+                .forEach(dispute -> inbox.storeShown(
+                        query.provider(),
+                        query.account(),
+                        dispute,
+                        Duration.ofNanos(System.nanoTime() - asked.beganNanos())));
         return result;
     }
 

@@ -1,101 +1,329 @@
 package dev.refundfence.activity;
 
+import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderGateway;
-import dev.refundfence.refund.PaymentRefusal;
+import dev.refundfence.provider.ProviderGateway.FoundPayment;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.UnreadPaymentException;
 import dev.refundfence.refund.PaymentRequest;
-import dev.refundfence.sql.CommitUnknownException;
+import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.rules.SendRules;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.inbox.EvidenceInbox;
+import dev.refundfence.store.intake.History;
+import dev.refundfence.store.intake.PaymentIntake;
+import dev.refundfence.store.intake.RegisterAnswer;
+import dev.refundfence.store.intake.RegisterAnswer.RefusedException;
+import dev.refundfence.store.job.ReadQuota;
+import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments;
-import dev.refundfence.store.payment.Payments.RegisterAnswer;
-import dev.refundfence.store.payment.Payments.RegisterAnswer.Refused;
 import dev.refundfence.store.payment.Payments.StoredPayment;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Validates and registers callers' payments, for HTTP and Temporal alike. Repeating a registration succeeds even if the
- * configured account has changed. Thread-safe.
+ * Validates and registers callers' payments, for HTTP and Temporal alike. The provider is asked only for what the request leaves open: the
+ * amount, the stored form of the id, and whether the earlier refunds are true. No lock or database connection is held meanwhile.
+ *
+ * <p>Every method is idempotent, also after a {@link CommitUnknownException}. A repeat succeeds even if the configured account has changed.
+ * Thread-safe.
  */
 public final class Registrations {
 
-    private final Payments payments;
-    private final Providers providers;
+    // A provider that hangs must not take all of a caller's requests with it.
+    private static final int CALLS_AT_ONCE = 4;
+    private static final Duration LONGEST_WAIT = Duration.ofSeconds(2);
+    // Measured at Stripe, which takes the most.
+    private static final int REQUESTS_FOR_A_HISTORY = 4;
 
-    public Registrations(Payments payments, Providers providers) {
-        this.payments = payments;
+    private final Payments payments;
+    private final PaymentIntake intake;
+    private final Providers providers;
+    private final ProviderControls controls;
+    private final PaymentReader reader;
+    private final ReadQuota quota;
+    private final Map<String, Semaphore> calls = new ConcurrentHashMap<>();
+
+    public Registrations(Transactions transactions, Providers providers) {
+        this.payments = new Payments(transactions);
+        this.intake = new PaymentIntake(transactions);
         this.providers = providers;
+        this.controls = new ProviderControls(transactions);
+        this.reader = new PaymentReader(providers, controls, new EvidenceInbox(transactions));
+        this.quota = new ReadQuota(transactions);
+    }
+
+    /** Registers the payment under the request's id, or brings the stored one up to date. */
+    public RegisterAnswer register(PaymentRequest request) {
+        return RegisterAnswer.of(() -> register(request, false));
     }
 
     /**
-     * Registers the payment, or returns what is already stored. Idempotent, also after a
-     * {@link CommitUnknownException}.
+     * As {@link #register}, for whoever wants the provider's payment under whichever id it has here. For example, support finds ch_1, which
+     * is stored as pi_1 because support knows no order number. The shop's refund of order-7 at pi_1 is then a refund of that payment, and
+     * so is the reverse. Only two ids that the caller has chosen itself are a conflict.
      */
-    public RegisterAnswer register(PaymentRequest request) {
-        Refused invalid = fault(request);
-        RegisterAnswer answer = invalid != null
-                ? invalid
-                : payments.register(
-                        payment(request, providers.get(request.at().provider()).account()));
-        if (!(answer instanceof Refused)) {
-            return answer;
-        }
-        return payments.find(request.scope(), request.paymentId())
-                .filter(stored -> isTheSame(request, stored))
-                .<RegisterAnswer>map(RegisterAnswer.Same::new)
-                .orElse(answer);
+    public RegisterAnswer findOrRegister(PaymentRequest request) {
+        return RegisterAnswer.of(() -> register(request, true));
     }
 
-    /** Why no new payment can be registered like this; null if one can. */
-    private @Nullable Refused fault(PaymentRequest request) {
-        String currency = request.captured().currency();
-        if (!Money.isInUse(currency)) {
-            return new Refused(
-                    PaymentRefusal.CURRENCY_INVALID,
-                    "currency must be one that is in use today, such as EUR; " + currency + " is not");
+    private RegisterAnswer register(PaymentRequest request, boolean underAnyId) {
+        StoredPayment stored = stored(request, request.at().providerPaymentId(), underAnyId);
+        // Without an amount, a registration asks what the provider has captured by now.
+        if (stored != null && (underAnyId || request.captured() != null) && addsNothing(request, stored.payment())) {
+            return new RegisterAnswer.Same(stored);
         }
-        String name = request.at().provider();
-        ProviderGateway provider = providers.find(name);
-        if (provider == null) {
-            return new Refused(PaymentRefusal.PROVIDER_UNKNOWN, "provider: " + name + " is not configured");
+        Payment named = identify(request);
+        String providersId = named.at().providerPaymentId();
+        if (stored == null && !providersId.equals(request.at().providerPaymentId())) {
+            stored = stored(request, providersId, underAnyId);
         }
-        try {
-            provider.requirePaymentId(request.at().providerPaymentId());
-        } catch (IllegalArgumentException malformed) {
-            return new Refused(PaymentRefusal.BODY_INVALID, String.valueOf(malformed.getMessage()));
+        String newId = underAnyId && !hasOwnId(request) ? providersId : request.paymentId();
+        var payment = new Payment(
+                request.scope(), stored == null ? newId : stored.payment().paymentId(), named.at(), named.captured());
+        if (request.earlierRefunds().isEmpty() && payment.captured().equals(request.captured())) {
+            return intake.register(payment);
         }
-        if (!provider.takes(currency)) {
-            return new Refused(
-                    PaymentRefusal.BODY_INVALID,
-                    "currency: " + name + " is not supported in " + currency + "; see its page in docs/providers");
+        // First, so that no refusal tells a caller about another caller's payment.
+        intake.requireNoConflict(payment);
+        requireCovered(request, payment);
+        return request.earlierRefunds().isEmpty()
+                ? intake.register(payment)
+                : registerWithHistory(payment, request.earlierRefunds());
+    }
+
+    /** The caller's payment that the request means; null if it is new. */
+    private @Nullable StoredPayment stored(PaymentRequest request, String providersId, boolean underAnyId) {
+        StoredPayment stored =
+                payments.find(request.scope(), request.paymentId()).orElse(null);
+        ProviderGateway gateway = providers.find(request.at().provider());
+        if (stored != null || !underAnyId || gateway == null) {
+            return stored;
         }
-        String inexpressible = provider.contract().terms().fault(request.captured());
-        if (inexpressible != null) {
-            return new Refused(PaymentRefusal.BODY_INVALID, "captured_minor: " + inexpressible);
-        }
-        String account = request.at().account();
-        if (account != null && !account.equals(provider.account())) {
-            // Its refunds would wait for ever, because no worker could send them.
-            return new Refused(
-                    PaymentRefusal.PROVIDER_UNKNOWN,
-                    "provider_account: the only account at " + name + " that is configured here is "
-                            + provider.account() + "; name that one, or leave the field out");
-        }
-        return null;
+        return payments.find(new Payment.At(request.at().provider(), gateway.account(), providersId))
+                .filter(owner -> owner.payment().scope().equals(request.scope()))
+                .filter(owner ->
+                        !hasOwnId(request) || owner.payment().paymentId().equals(providersId))
+                .orElse(null);
+    }
+
+    private static boolean hasOwnId(PaymentRequest request) {
+        return !request.paymentId().equals(request.at().providerPaymentId());
     }
 
     // A request without an account matches the stored account, whatever is configured now.
-    private static boolean isTheSame(PaymentRequest request, StoredPayment stored) {
-        String account = request.at().account() == null
-                ? stored.payment().at().account()
-                : request.at().account();
-        return payment(request, account).equals(stored.payment());
+    private boolean addsNothing(PaymentRequest request, Payment stored) {
+        PaymentRequest.At at = request.at();
+        String account = Objects.requireNonNullElse(at.account(), stored.at().account());
+        return new Payment.At(at.provider(), account, at.providerPaymentId()).equals(stored.at())
+                && (request.captured() == null || covers(stored.captured(), request.captured()))
+                && intake.knows(stored, request.earlierRefunds());
     }
 
-    private static Payment payment(PaymentRequest request, String account) {
-        return new Payment(
-                request.scope(),
-                request.paymentId(),
-                new Payment.At(request.at().provider(), account, request.at().providerPaymentId()),
-                request.captured());
+    private static boolean covers(Money captured, Money part) {
+        return captured.currency().equals(part.currency()) && captured.minor() >= part.minor();
+    }
+
+    private static void requireCovered(PaymentRequest request, Payment shown) {
+        Money given = request.captured();
+        if (given != null && !covers(shown.captured(), given)) {
+            boolean isCurrency = !given.currency().equals(shown.captured().currency());
+            throw new RefusedException(
+                    isCurrency ? RefusalCode.CURRENCY_MISMATCH : RefusalCode.AMOUNT_INVALID,
+                    (isCurrency ? "currency" : "captured_minor") + ": the provider has captured " + shown.captured()
+                            + ", not " + given);
+        }
+    }
+
+    private RegisterAnswer registerWithHistory(Payment payment, List<EarlierRefund> refunds) {
+        String name = payment.at().provider();
+        ProviderContract contract = providers.get(name).contract();
+        if (!contract.showsOutflows()) {
+            return intake.register(payment, new History(refunds, contract, null));
+        }
+        List<String> ids = refunds.stream()
+                .flatMap(refund -> Stream.ofNullable(refund.providerRefundId()))
+                .toList();
+        PaymentReader.Asked asked = inTurn(
+                name,
+                contract.goesByDifference() ? contract.requestsPerSend() : REQUESTS_FOR_A_HISTORY,
+                () -> reader.ask(payment.query(0, null, null), ids));
+        if (asked.result().read() instanceof PaymentRead.NoAnswer missing) {
+            throw unread(name, missing.notSent());
+        }
+        RegisterAnswer answer = intake.register(payment, new History(refunds, contract, asked.result()));
+        if (answer instanceof RegisterAnswer.Refused) {
+            return answer;
+        }
+        // What the provider shows beyond the declaration counts too.
+        reader.store(asked);
+        StoredPayment stored =
+                payments.find(payment.scope(), payment.paymentId()).orElseThrow();
+        return answer instanceof RegisterAnswer.Same
+                ? new RegisterAnswer.Same(stored)
+                : new RegisterAnswer.Registered(stored);
+    }
+
+    /** Replaces a registration that was wrong. See {@link PaymentIntake#correct}. The request's earlier refunds are not read. */
+    public RegisterAnswer correct(PaymentRequest request) {
+        return RegisterAnswer.of(() -> {
+            Payment right = identify(request);
+            intake.requireOwner(right);
+            requireCovered(request, right);
+            return intake.correct(right);
+        });
+    }
+
+    /** Whether {@link #refreshCapture} can find a further capture of this payment. A provider without keys captures once. */
+    boolean mayHaveGrown(Payment stored) {
+        ProviderGateway gateway = providers.find(stored.at().provider());
+        return gateway != null
+                && gateway.account().equals(stored.at().account())
+                && gateway.contract().terms().readsPayment()
+                && !gateway.contract().goesByDifference();
+    }
+
+    /** Raises the payment's amount to what its provider has captured by now. */
+    RegisterAnswer refreshCapture(Payment stored) {
+        Payment.At at = stored.at();
+        return register(new PaymentRequest(
+                stored.scope(),
+                stored.paymentId(),
+                new PaymentRequest.At(at.provider(), at.account(), at.providerPaymentId()),
+                null));
+    }
+
+    /** The payment as it would be stored. Where its provider has been asked, its id and amount are the provider's. */
+    private Payment identify(PaymentRequest request) {
+        String name = request.at().provider();
+        ProviderGateway gateway = gateway(request.at());
+        String id = request.at().providerPaymentId();
+        Money captured = request.captured();
+        try {
+            if (captured == null || gateway.isOtherFormOfId(id)) {
+                FoundPayment found = find(name, gateway, id);
+                id = found.providerPaymentId();
+                captured = found.captured();
+            }
+            gateway.requirePaymentId(id);
+        } catch (IllegalArgumentException malformed) {
+            throw new RefusedException(RefusalCode.BODY_INVALID, String.valueOf(malformed.getMessage()));
+        }
+        requireRefundable(name, gateway, captured);
+        return new Payment(request.scope(), request.paymentId(), new Payment.At(name, gateway.account(), id), captured);
+    }
+
+    private ProviderGateway gateway(PaymentRequest.At at) {
+        ProviderGateway gateway = providers.find(at.provider());
+        if (gateway == null) {
+            throw new RefusedException(
+                    RefusalCode.PROVIDER_UNKNOWN, "provider: " + at.provider() + " is not configured");
+        }
+        if (at.account() != null && !at.account().equals(gateway.account())) {
+            // Its refunds would wait for ever, because no worker could send them.
+            throw new RefusedException(
+                    RefusalCode.PROVIDER_UNKNOWN,
+                    "provider_account: the only account at " + at.provider() + " that is configured here is "
+                            + gateway.account() + "; name that one, or leave the field out");
+        }
+        return gateway;
+    }
+
+    private static void requireRefundable(String name, ProviderGateway gateway, Money captured) {
+        String currency = captured.currency();
+        if (!Money.isInUse(currency)) {
+            throw new RefusedException(
+                    RefusalCode.CURRENCY_INVALID,
+                    "currency must be one that is in use today, such as EUR; " + currency + " is not");
+        }
+        if (!gateway.takes(currency)) {
+            throw new RefusedException(
+                    RefusalCode.BODY_INVALID,
+                    "currency: " + name + " is not supported in " + currency + "; see its page in docs/providers");
+        }
+        String inexpressible = gateway.contract().terms().fault(captured);
+        if (inexpressible != null) {
+            throw new RefusedException(RefusalCode.BODY_INVALID, "captured_minor: " + inexpressible);
+        }
+    }
+
+    private FoundPayment find(String name, ProviderGateway gateway, String id) {
+        FoundPayment found = gateway.contract().terms().readsPayment()
+                ? inTurn(name, 1, () -> Optional.ofNullable(call(name, gateway, id)))
+                        .orElse(null)
+                : null;
+        if (found == null) {
+            throw new RefusedException(
+                    RefusalCode.BODY_INVALID,
+                    "captured_minor and currency must be given, because " + name + " cannot be asked for them");
+        }
+        if (found.captured().minor() == 0) {
+            throw new RefusedException(
+                    RefusalCode.PAYMENT_UNKNOWN,
+                    "provider_payment_id: nothing of this payment is captured yet; repeat this request after its capture");
+        }
+        return found;
+    }
+
+    private @Nullable FoundPayment call(String name, ProviderGateway gateway, String id) {
+        try {
+            return gateway.findPayment(id);
+        } catch (UnreadPaymentException missing) {
+            if (missing.notSent().lockOut() != null) {
+                controls.lockOut(name, missing.notSent().lockOut());
+            }
+            throw unread(name, missing.notSent());
+        }
+    }
+
+    /** Makes a call to the provider within its {@link ReadQuota}. */
+    private <T> T inTurn(String name, int requests, Supplier<T> call) {
+        Semaphore places = calls.computeIfAbsent(name, any -> new Semaphore(CALLS_AT_ONCE, true));
+        double callsPerSecond = Objects.requireNonNull(providers.callsPerSecond(controls.of(name)));
+        try {
+            if (controls.lockOutLeft(name).isPositive()
+                    || !places.tryAcquire(LONGEST_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
+                throw busy(name);
+            }
+            try {
+                Thread.sleep(quota.reserve(name, callsPerSecond, requests, LONGEST_WAIT)
+                        .orElseThrow(() -> busy(name)));
+                return call.get();
+            } finally {
+                places.release();
+            }
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            throw busy(name);
+        }
+    }
+
+    private static RefusedException busy(String name) {
+        return unread(name, new NotSent("it takes no further request just now"));
+    }
+
+    private static RefusedException unread(String name, NotSent why) {
+        return SendRules.consequence(why.reason()).effect().passes()
+                ? new RefusedException(
+                        RefusalCode.PROVIDER_UNAVAILABLE,
+                        name + " must be asked about the payment, and has not answered (" + why.why()
+                                + "); nothing was stored: repeat the same request in a moment")
+                : new RefusedException(
+                        RefusalCode.PAYMENT_UNKNOWN,
+                        "provider_payment_id: " + name + " shows no refundable payment of this id (" + why.why()
+                                + "); check the id, and that it is of the configured account");
     }
 }

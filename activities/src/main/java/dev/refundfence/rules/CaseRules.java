@@ -81,7 +81,7 @@ record CaseRules(PaymentBooks books) {
                         .toList();
     }
 
-    /** An open dispute may still be won, and the money of an open refund is compared when that has ended. */
+    /** An open dispute may still be won, the money of an open refund is compared when that has ended, and history with nothing. */
     private List<Payout> payouts() {
         Map<Long, List<Refund>> paid = new HashMap<>();
         for (Refund refund : books.refunds()) {
@@ -90,7 +90,8 @@ record CaseRules(PaymentBooks books) {
                             .add(refund));
         }
         return books.outflows().stream()
-                .filter(outflow -> outflow.isConfirmed() && !(outflow.kind() == Kind.DISPUTE && outflow.isPending()))
+                .filter(outflow -> outflow.isConfirmed() && !outflow.isHistory())
+                .filter(outflow -> !(outflow.kind() == Kind.DISPUTE && outflow.isPending()))
                 .map(outflow -> new Payout(outflow, paid.getOrDefault(outflow.id(), List.of())))
                 .filter(payout -> payout.refunds().stream()
                         .allMatch(refund -> refund.state().isClosed()))
@@ -133,7 +134,7 @@ record CaseRules(PaymentBooks books) {
             if (!asTold || mayBeMistyped(only)) {
                 return CaseReason.BOOKING_DIFFERS;
             }
-            return only.isPending() ? CaseReason.NOT_PAID_AFTER_ALL : null;
+            return only.isPending() && !only.isHistory() ? CaseReason.NOT_PAID_AFTER_ALL : null;
         }
         boolean own = Objects.equals(only.pays(), refund.id());
         if (!refund.paidAnotherWay() || (own && only.kind() == Kind.REFUND)) {

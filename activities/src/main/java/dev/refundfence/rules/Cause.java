@@ -8,6 +8,8 @@ public enum Cause implements Worded {
     ACCEPTED,
     /** Acceptance stored a refusal. */
     REFUSED,
+    /** The caller declared it as an earlier refund, which another system has made. */
+    DECLARED,
     /** A worker claimed a refund that was due. */
     CLAIMED,
     /** A worker took over a refund whose lease had expired. */
@@ -22,7 +24,7 @@ public enum Cause implements Worded {
     REVIEW,
     /** The caller cancelled the refund before any send began. */
     CANCELLED,
-    /** New evidence arrived during a review, so the refund is looked up again. */
+    /** New evidence arrived during a review, or the caller changed its payment, so the refund is looked up again. */
     REOPENED,
     /** An operator requested another look-up. */
     LOOK_UP_AGAIN,

@@ -84,13 +84,29 @@ public record Outflow(
         /** An event that says that the payment was never collected. */
         UNCOLLECTED,
         SETTLEMENT,
+        /** The caller has reported a lost dispute, or a refund that is no {@link #HISTORY}. */
         CALLER,
+        /** The caller has declared it as an earlier refund, and it is still as declared. See {@link Outflow#isHistory}. */
+        HISTORY,
         OPERATOR;
 
         /** Whether a person wrote it, so that the provider's denials refute it. */
         public boolean isRefutable() {
             return this == SETTLEMENT || this == OPERATOR;
         }
+    }
+
+    /**
+     * Whether the caller has said that it paid another debt than any of its requests. For example, a shop registers a ticket with the 15.00
+     * that its old system gave back, and then asks for 15.00 under a new key. The old refund counts, but is no suspect of the new one.
+     */
+    public boolean isHistory() {
+        return source == Source.HISTORY;
+    }
+
+    /** Whether it is a lost dispute that only the caller has reported. */
+    public boolean isCallersLoss() {
+        return kind == Kind.DISPUTE && source == Source.CALLER;
     }
 
     /** Whether it is a rise of the payment's total by more than this amount, so that a refund of this amount may be a part of it. */
@@ -171,14 +187,14 @@ public record Outflow(
     /** Whether operators have dismissed it although the provider last showed it as paid or on its way. */
     boolean isDismissedAgainstProof() {
         return !counts()
-                && source != Source.CALLER
+                && !isCallersLoss()
                 && status.proven() != null
                 && status.proven() != ReportedRefund.Status.FAILED;
     }
 
     /** Whether the provider has more to tell. What operators have decided or relied on is polled, because it may have changed unreported. */
     public boolean needsLookUp() {
-        boolean isDismissedUnproven = status.overruled() && status.proven() == null && source != Source.CALLER;
+        boolean isDismissedUnproven = status.overruled() && status.proven() == null && !isCallersLoss();
         return status.needsLookUp()
                 || (kind != Kind.TRANSFER && watched && (counts() || isDismissedAgainstProof() || isDismissedUnproven));
     }

@@ -390,6 +390,27 @@ public final class PaymentBooks {
                 && cases().isEmpty();
     }
 
+    /** Whether nobody has asked for a refund of the payment here. Needs books with all refunds. */
+    public boolean hasOnlyHistory() {
+        return firstRefusedAt == null && refunds.values().stream().allMatch(this::isHistory);
+    }
+
+    /** Whether a send of any refund was begun. Needs books with all refunds. */
+    public boolean hasSent() {
+        return refunds.values().stream().anyMatch(refund -> refund.sent() && !isHistory(refund));
+    }
+
+    private boolean isHistory(Refund refund) {
+        return paying(refund).stream().anyMatch(Outflow::isHistory);
+    }
+
+    /** What the open refunds reserve that were never sent. Needs books with all refunds. */
+    public long unsent() {
+        return open().filter(refund -> !refund.sent())
+                .mapToLong(refund -> uncovered(refund, Outflow::counts))
+                .sum();
+    }
+
     /** Whether a request was refused or has ended unpaid, or money was reported outside, even if it came back. */
     public boolean hasHadTrouble() {
         return firstRefusedAt != null

@@ -36,6 +36,7 @@ public final class RefundTransitions {
     private static final List<Row> ROWS = List.of(
             new Row(null, Cause.ACCEPTED, READY, "refund.accepted"),
             new Row(null, Cause.REFUSED, FAILED, "refund.failed"),
+            new Row(null, Cause.DECLARED, SUCCEEDED, null),
             new Row(READY, Cause.CLAIMED, RUNNING, null),
             new Row(RUNNING, Cause.TAKEN_OVER, RUNNING, null),
             new Row(RUNNING, Cause.COMPLETED, SUCCEEDED, "refund.succeeded"),

@@ -433,7 +433,7 @@ public final class SendRules {
         return read().disputeOpen();
     }
 
-    // A registration never changes, so operators may send a refund that the true amount covers.
+    // The caller can correct the registration. Without that, operators may send a refund that the true amount covers.
     private @Nullable String capturedLess() {
         long captured = read().captured().minor();
         return captured < books.captured().minor() && (captured < refund.amountMinor() || !isOverruled(CAPTURED_LESS))

@@ -34,7 +34,8 @@ public record Suspects(PaymentBooks books, Refund refund) {
     /** The outflows that may have paid this refund's debt, so that a person must look before it is paid by transfer. */
     public List<Outflow> ofTransfer() {
         Stream<Outflow> dismissed = books.outflows().stream().filter(Outflow::isDismissedAgainstProof);
-        return Stream.concat(dismissed, books.irregular().filter(Outflow::isConfirmed))
+        return Stream.concat(
+                        dismissed, books.irregular().filter(outflow -> outflow.isConfirmed() && !outflow.isHistory()))
                 .filter(outflow -> !isAlsoOwed(outflow))
                 .toList();
     }

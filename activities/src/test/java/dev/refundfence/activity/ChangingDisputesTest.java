@@ -276,7 +276,7 @@ class ChangingDisputesTest extends ReadablePayment {
     void a_confirmed_chargeback_leaves_the_payment_when_the_provider_names_another(boolean registered) {
         var other = new Payment.At(StoreFixture.LEDGER, provider.name, "not-" + provider.name);
         if (registered) {
-            store.payments.register(new Payment(StoreFixture.SHOP, other.providerPaymentId(), other, THIRTY));
+            store.paymentIntake.register(new Payment(StoreFixture.SHOP, other.providerPaymentId(), other, THIRTY));
         }
         chargeBack();
         confirm(Outflow.Kind.DISPUTE);

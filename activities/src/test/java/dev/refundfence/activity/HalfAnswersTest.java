@@ -158,7 +158,7 @@ class HalfAnswersTest extends ReadablePayment {
         books.importChargeback(
                 new ReportedRefund("dp", List.of(late), new Money(1_000, "EUR"), ReportedRefund.Status.FAILED));
         var at = new Payment.At(StoreFixture.LEDGER, provider.name, late);
-        store.payments.register(new Payment(StoreFixture.SHOP, late, at, new Money(10_000, "EUR")));
+        store.paymentIntake.register(new Payment(StoreFixture.SHOP, late, at, new Money(10_000, "EUR")));
 
         books.lookUp();
 

@@ -257,7 +257,7 @@ class LostKeyRenewalTest {
         payment = fake.paymentId(1);
         fake.capture(payment, 10_000, "EUR");
         var at = new Payment.At(LEDGER, account.gateway().account(), payment);
-        store.payments.register(new Payment(StoreFixture.SHOP, "order", at, new Money(10_000, "EUR")));
+        store.paymentIntake.register(new Payment(StoreFixture.SHOP, "order", at, new Money(10_000, "EUR")));
     }
 
     private void refusedByAdyen() throws IOException {

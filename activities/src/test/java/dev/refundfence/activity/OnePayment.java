@@ -20,12 +20,12 @@ import dev.refundfence.store.inbox.DisputeInbox;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.inbox.OutflowLookUps;
 import dev.refundfence.store.intake.DailyLimits;
+import dev.refundfence.store.intake.PaymentIntake;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.payment.Payment;
-import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.payment.Payments.StoredPayment;
 import dev.refundfence.store.review.Approver;
 import dev.refundfence.store.review.Proposal;
@@ -76,7 +76,7 @@ final class OnePayment {
     }
 
     OnePayment register() {
-        new Payments(transactions)
+        new PaymentIntake(transactions)
                 .register(new Payment(SHOP, name, new Payment.At(LEDGER, name, name), new Money(CAPTURED, "EUR")));
         return this;
     }

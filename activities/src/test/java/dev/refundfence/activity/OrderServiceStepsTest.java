@@ -41,7 +41,7 @@ class OrderServiceStepsTest {
                 new Worker(store.pool, new FakeProvider()).activities,
                 new PaymentActivityImpl(
                         new OrderVerifier(Map.of(), true),
-                        new Registrations(store.payments, new FakeProvider().alone())));
+                        new Registrations(store.transactions, new FakeProvider().alone())));
         steps = temporal.newActivityStub(RefundActivities.class);
         payments = temporal.newActivityStub(PaymentActivity.class);
     }
@@ -112,8 +112,8 @@ class OrderServiceStepsTest {
     @Test
     void an_order_whose_text_cannot_be_decrypted_is_refused() {
         payments.register(payment("garbled", "ledger", 5000));
-        assertThat(steps.accept(
-                        new RefundOrder("shop", "garbled-1", "garbled", 600, "EUR", null, null, false, null, "AAAA")))
+        assertThat(steps.accept(new RefundOrder(
+                        "shop", "garbled-1", "garbled", 600, "EUR", null, null, false, null, null, "AAAA")))
                 .extracting("code")
                 .isEqualTo(RefusalCode.SIGNATURE_INVALID);
     }

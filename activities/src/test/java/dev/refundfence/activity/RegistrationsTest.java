@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.PaymentRefusal;
 import dev.refundfence.refund.PaymentRequest;
 import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.store.StoreFixture;
-import dev.refundfence.store.payment.Payments.RegisterAnswer;
+import dev.refundfence.store.intake.RegisterAnswer;
 import dev.refundfence.store.query.RefundQueries;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -33,7 +33,7 @@ class RegistrationsTest {
         assertThat(register("pay-" + currency, currency))
                 .isInstanceOfSatisfying(
                         RegisterAnswer.Refused.class,
-                        refused -> assertThat(refused.code()).isEqualTo(PaymentRefusal.CURRENCY_INVALID));
+                        refused -> assertThat(refused.code()).isEqualTo(RefusalCode.CURRENCY_INVALID));
     }
 
     @Test
@@ -47,7 +47,7 @@ class RegistrationsTest {
     }
 
     private static RegisterAnswer register(String id, String currency) {
-        return new Registrations(store.payments, new FakeProvider().alone())
+        return new Registrations(store.transactions, new FakeProvider().alone())
                 .register(new PaymentRequest(
                         StoreFixture.SHOP,
                         id,

@@ -11,8 +11,8 @@ import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.intake.PaymentIntake;
 import dev.refundfence.store.payment.Payment;
-import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.ProposalDetails;
 import dev.refundfence.store.review.Resolution;
@@ -248,7 +248,7 @@ class TwoPayoutsTest extends ReadablePayment {
         long job = books.accept(3_000);
         turn(job);
         String other = "other-" + provider.name;
-        new Payments(books.transactions)
+        new PaymentIntake(books.transactions)
                 .register(new Payment(
                         StoreFixture.SHOP, other, new Payment.At(StoreFixture.LEDGER, provider.name, other), THIRTY));
         apply(job, Resolution.CONFIRM_SUCCEEDED, Details.booking(other, null));

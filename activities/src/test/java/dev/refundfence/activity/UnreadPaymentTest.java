@@ -137,7 +137,7 @@ class UnreadPaymentTest {
     @ValueSource(booleans = {true, false})
     void a_refund_made_by_hand_under_the_key_of_an_unsent_refund_stops_a_send(boolean ofThisPayment) {
         String payment = ofThisPayment ? provider.name : "other-" + provider.name;
-        store.payments.register(new Payment(
+        store.paymentIntake.register(new Payment(
                 StoreFixture.SHOP,
                 payment,
                 new Payment.At(StoreFixture.LEDGER, provider.name, payment),

@@ -16,6 +16,7 @@ import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
 import dev.refundfence.store.job.PermitBalances;
 import dev.refundfence.store.operations.ProviderControls;
+import dev.refundfence.store.payment.Payments;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
@@ -47,7 +48,10 @@ final class Worker {
                 nanos::get);
         OrderSteps orders = new OrderSteps(
                 new OrderVerifier(Map.of(), true),
-                StoreFixture.intake(transactions, StoreFixture::contract),
+                new RefundRequests(
+                        StoreFixture.intake(transactions, StoreFixture::contract),
+                        new Payments(transactions),
+                        new Registrations(transactions, new Providers(Map.of()))),
                 new Cancellations(transactions));
         activities = new RefundActivitiesImpl(
                 orders,

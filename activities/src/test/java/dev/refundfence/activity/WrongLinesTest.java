@@ -136,7 +136,7 @@ class WrongLinesTest extends ReadablePayment {
     }
 
     private void register(String payment) {
-        store.payments.register(new Payment(
+        store.paymentIntake.register(new Payment(
                 SHOP, payment, new Payment.At(LEDGER, provider.name, payment), new Money(OnePayment.CAPTURED, "EUR")));
     }
 

@@ -46,6 +46,7 @@ import dev.refundfence.store.inbox.OutflowLookUps;
 import dev.refundfence.store.intake.Cancellations;
 import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.intake.RefundIntake;
+import dev.refundfence.store.intake.RegisterAnswer;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
@@ -289,13 +290,13 @@ class Product {
     /** Returns whether that caller now has the payment. */
     boolean register(Asker asker, int payment, String providerPaymentId) {
         tick();
-        var answer = new Registrations(payments, new Providers(Map.of(PROVIDER, gateway)))
+        var answer = new Registrations(transactions, new Providers(Map.of(PROVIDER, gateway)))
                 .register(new PaymentRequest(
                         scope(asker),
                         paymentId(payment),
                         new PaymentRequest.At(PROVIDER, null, providerPaymentId),
                         money(asker, Truth.CAPTURED)));
-        return answer instanceof Payments.RegisterAnswer.Registered || answer instanceof Payments.RegisterAnswer.Same;
+        return answer instanceof RegisterAnswer.Registered || answer instanceof RegisterAnswer.Same;
     }
 
     /** {@code operator} is null if the caller asks. */

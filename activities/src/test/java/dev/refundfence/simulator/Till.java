@@ -23,13 +23,13 @@ import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.inbox.OutflowLookUps;
 import dev.refundfence.store.intake.DailyLimits;
+import dev.refundfence.store.intake.RegisterAnswer;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.Waits;
 import dev.refundfence.store.operations.ProviderControls;
-import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.ProposalDetails;
 import dev.refundfence.store.review.Resolution;
@@ -89,12 +89,11 @@ final class Till {
                 StoreFixture.STAFF,
                 new DailyLimits(Map.of()));
         payment = account.capture(captured);
-        assertThat(register(PAYMENT, payment, dollars(captured)))
-                .isInstanceOf(Payments.RegisterAnswer.Registered.class);
+        assertThat(register(PAYMENT, payment, dollars(captured))).isInstanceOf(RegisterAnswer.Registered.class);
     }
 
-    Payments.RegisterAnswer register(String id, String atProvider, Money captured) {
-        return new Registrations(new Payments(transactions), providers)
+    RegisterAnswer register(String id, String atProvider, Money captured) {
+        return new Registrations(transactions, providers)
                 .register(
                         new PaymentRequest(SHOP, id, new PaymentRequest.At(account.name, null, atProvider), captured));
     }

@@ -9,7 +9,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.simulator.Line.Fault;
-import dev.refundfence.store.payment.Payments.RegisterAnswer;
+import dev.refundfence.store.intake.RegisterAnswer;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
 import java.time.Duration;

@@ -109,7 +109,7 @@ enum Operation {
                 id,
                 new Payment.At(StoreFixture.LEDGER, StoreFixture.ACCOUNT, "debit-" + id),
                 new Money(10_000, "EUR"));
-        return new Question(() -> store.accepted(id), asked -> asked.payments.register(payment));
+        return new Question(() -> store.accepted(id), asked -> asked.paymentIntake.register(payment));
     }
 
     private static Question accept(StoreFixture store) {

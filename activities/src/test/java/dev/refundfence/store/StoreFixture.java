@@ -43,6 +43,7 @@ import dev.refundfence.store.inbox.DisputeInbox;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.intake.Cancellations;
 import dev.refundfence.store.intake.DailyLimits;
+import dev.refundfence.store.intake.PaymentIntake;
 import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.job.Admissions;
 import dev.refundfence.store.job.Claims;
@@ -107,6 +108,7 @@ public final class StoreFixture implements AutoCloseable {
     public final Transactions transactions;
     public final Rows rows;
     public final Payments payments;
+    public final PaymentIntake paymentIntake;
     public final DisputeInbox disputes;
     public final RefundIntake acceptances;
     public final Claims claims;
@@ -124,6 +126,7 @@ public final class StoreFixture implements AutoCloseable {
         transactions.failOnDeadlock();
         rows = new Rows(transactions);
         payments = new Payments(transactions);
+        paymentIntake = new PaymentIntake(transactions);
         disputes = new DisputeInbox(transactions);
         acceptances = intake(transactions, StoreFixture::contract);
         claims = claims(Duration.ofSeconds(30));
@@ -237,7 +240,7 @@ public final class StoreFixture implements AutoCloseable {
 
     public String payment(long capturedMinor, String currency) {
         String id = "pay-" + NUMBER.incrementAndGet();
-        payments.register(new Payment(
+        paymentIntake.register(new Payment(
                 SHOP, id, new Payment.At(LEDGER, ACCOUNT, "debit-" + id), new Money(capturedMinor, currency)));
         return id;
     }

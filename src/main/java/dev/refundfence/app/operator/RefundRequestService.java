@@ -1,10 +1,10 @@
 package dev.refundfence.app.operator;
 
+import dev.refundfence.activity.RefundRequests;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.http.StrictJson;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.RefundRequest;
-import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.workflow.contract.RefundOrder;
 import dev.refundfence.workflow.contract.RefundOrders;
 import java.util.ArrayList;
@@ -29,11 +29,10 @@ public final class RefundRequestService {
 
     private static final String ACCEPTED = "accepted";
 
-    private final RefundIntake intake;
+    private final RefundRequests requests;
 
-    RefundRequestService(RefundIntake intake) {
-
-        this.intake = intake;
+    RefundRequestService(RefundRequests requests) {
+        this.requests = requests;
     }
 
     /**
@@ -74,7 +73,7 @@ public final class RefundRequestService {
             throw StrictJson.invalid("refunds must be a list of 1 to " + MOST_LINES + " objects");
         }
         Function<RefundRequest, AcceptAnswer> answer =
-                dryRun ? preview(lines, operator) : request -> intake.accept(request, operator);
+                dryRun ? preview(lines, operator) : request -> requests.accept(request, operator);
         Set<RefundKey> keys = new HashSet<>();
         List<LineResult> results = new ArrayList<>();
         Map<String, Long> sums = new TreeMap<>();
@@ -95,7 +94,7 @@ public final class RefundRequestService {
                 firstOfEachKey.putIfAbsent(request.key(), request);
             }
         }
-        Map<RefundKey, AcceptAnswer> answers = intake.preview(firstOfEachKey.values(), operator);
+        Map<RefundKey, AcceptAnswer> answers = requests.intake().preview(firstOfEachKey.values(), operator);
         return request -> Objects.requireNonNull(answers.get(request.key()));
     }
 

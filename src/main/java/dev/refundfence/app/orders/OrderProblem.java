@@ -2,8 +2,8 @@ package dev.refundfence.app.orders;
 
 import dev.refundfence.http.ProblemCode;
 import dev.refundfence.http.ProblemException;
-import dev.refundfence.refund.PaymentRefusal;
 import dev.refundfence.refund.RefusalCode;
+import java.time.Duration;
 
 /** The problem codes specific to the intake, in the order in which they are checked. */
 enum OrderProblem implements ProblemCode {
@@ -36,7 +36,10 @@ enum OrderProblem implements ProblemCode {
      * decision to refund needs its own key.
      */
     OPERATION_KEY_CONFLICT(422, "Operation key used for another refund"),
-    /** This caller has registered no such payment. Register it, and retry with the same key. */
+    /**
+     * This caller has registered no such payment, or the provider shows no captured payment of this id. Register it or check its id, and
+     * retry with the same key.
+     */
     PAYMENT_UNKNOWN(422, "Payment unknown"),
     /** The payment was taken in another currency. Fix the currency, and use the same key. */
     CURRENCY_MISMATCH(422, "Currency differs from the payment's"),
@@ -45,6 +48,16 @@ enum OrderProblem implements ProblemCode {
      * with the same key.
      */
     PROVIDER_UNKNOWN(422, "Provider unknown"),
+    /**
+     * The provider had to be asked about the payment, and has not answered. Nothing was stored. Wait as {@code Retry-After} says, and send
+     * the same request again.
+     */
+    PROVIDER_UNAVAILABLE(503, "Provider unavailable"),
+    /**
+     * The payment's {@code earlier_refunds} exceed what was captured, contradict the provider, or name a refund of another payment. Nothing
+     * was stored. Fix the entry that {@code detail} names, and ask for no refund of this payment until then.
+     */
+    HISTORY_INVALID(422, "Earlier refunds invalid"),
     /** The currency is not an upper-case ISO 4217 code that a country uses today. Fix it. */
     CURRENCY_INVALID(422, "Currency invalid"),
     /**
@@ -71,8 +84,8 @@ enum OrderProblem implements ProblemCode {
      */
     DAILY_LIMIT_EXCEEDED(422, "More than the caller may refund today"),
     /**
-     * The id belongs to another payment, or the provider's payment already has another id or owner. Read
-     * {@code detail}, and register each payment under one id only.
+     * The id belongs to another payment, the provider's payment already has another id or owner, or it is too late for this correction.
+     * Read {@code detail}, and register each payment under one id only.
      */
     PAYMENT_CONFLICT(409, "Payment exists and differs"),
     /** A send was begun, so the refund cannot be cancelled. Wait for its outcome. */
@@ -93,14 +106,10 @@ enum OrderProblem implements ProblemCode {
         this.title = title;
     }
 
-    /** The refusal of a refund. The codes are the same over HTTP and through Temporal. */
+    /** The refusal of a refund or a payment. The codes are the same over HTTP and through Temporal. */
     static ProblemException of(RefusalCode code, String message) {
-        return new ProblemException(valueOf(code.name()), message);
-    }
-
-    /** The refusal of a payment. */
-    static ProblemException of(PaymentRefusal code, String message) {
-        return new ProblemException(valueOf(code.name()), message);
+        return new ProblemException(
+                valueOf(code.name()), message, code == RefusalCode.PROVIDER_UNAVAILABLE ? Duration.ofSeconds(1) : null);
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.refundfence.app.orders;
 import static dev.refundfence.http.SignedPaths.CLIENT;
 
 import dev.refundfence.activity.Registrations;
+import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.Scope;
@@ -13,8 +14,8 @@ import dev.refundfence.refund.PaymentRequest;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.store.inbox.DisputeInbox;
+import dev.refundfence.store.intake.RegisterAnswer;
 import dev.refundfence.store.payment.Payments;
-import dev.refundfence.store.payment.Payments.RegisterAnswer;
 import dev.refundfence.store.payment.Payments.StoredPayment;
 import dev.refundfence.store.query.RefundFilter;
 import dev.refundfence.store.query.RefundSearch;
@@ -25,7 +26,9 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
@@ -37,7 +40,7 @@ import org.springframework.web.bind.annotation.RequestAttribute;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Registers and shows captured payments. A payment is immutable except for its disputes. */
+/** Registers, corrects and shows captured payments. */
 @RestController
 @RequestMapping("/v1/payments/{paymentId}")
 class PaymentsController {
@@ -63,9 +66,10 @@ class PaymentsController {
      * @param provider The provider's name in the settings.
      * @param providerAccount The provider's account that took the payment. If it is given, it must be the configured
      *     one.
-     * @param providerPaymentId The provider's id of the payment, in the form that the provider's page gives.
-     * @param capturedMinor The amount that was captured.
+     * @param providerPaymentId The provider's id of the payment, in a form that the provider's page gives.
+     * @param capturedMinor All that was captured so far. Where the provider's page says so, leave it and the currency out, and the provider is asked.
      * @param currency The ISO 4217 code, in upper case.
+     * @param earlierRefunds All refunds of the payment that were not made through this service, at most 500 (see docs/how-to/change-over.md).
      */
     @Schema(example = """
             {"provider":"ledger","provider_payment_id":"wallet-7/order-1001","captured_minor":4500,"currency":"TWD"}""")
@@ -73,8 +77,58 @@ class PaymentsController {
             String provider,
             @Nullable String providerAccount,
             String providerPaymentId,
-            long capturedMinor,
-            String currency) {}
+            @Nullable Long capturedMinor,
+            @Nullable String currency,
+            @Nullable List<EarlierRefundBody> earlierRefunds) {
+
+        PaymentOrder order(String scope, String paymentId) {
+            if (earlierRefunds != null && earlierRefunds.stream().anyMatch(Objects::isNull)) {
+                throw StrictJson.invalid("earlier_refunds must be a list of objects");
+            }
+            List<EarlierRefund> earlier = earlierRefunds == null
+                    ? null
+                    : earlierRefunds.stream().map(EarlierRefundBody::parsed).toList();
+            return new PaymentOrder(
+                    scope,
+                    paymentId,
+                    provider,
+                    providerAccount,
+                    providerPaymentId,
+                    capturedMinor,
+                    currency,
+                    earlier,
+                    null);
+        }
+    }
+
+    /**
+     * A refund that another system has made.
+     *
+     * @param amountMinor Its amount, in the payment's currency.
+     * @param refundedAt When it was made: a day such as 2026-06-14, or a time with its offset such as 2026-06-14T09:30:00Z.
+     * @param providerRefundId The provider's id of it.
+     * @param operationKey The key under which you asked for it. A request under this key then gets this refund as its answer, and pays nothing.
+     */
+    record EarlierRefundBody(
+            long amountMinor,
+            @Nullable String refundedAt,
+            @Nullable String providerRefundId,
+            @Nullable String operationKey) {
+
+        EarlierRefund parsed() {
+            return new EarlierRefund(
+                    amountMinor, refundedAt == null ? null : time(refundedAt), providerRefundId, operationKey);
+        }
+
+        private static Instant time(String text) {
+            try {
+                return Instant.parse(text.contains("T") ? text : text + "T00:00:00Z");
+            } catch (DateTimeParseException malformed) {
+                throw StrictJson.invalid(
+                        "earlier_refunds: refunded_at must look like 2026-06-14 or 2026-06-14T09:30:00Z, or be left out");
+            }
+        }
+    }
 
     /**
      * The body that sets or clears a dispute, and may report one as lost.
@@ -89,18 +143,42 @@ class PaymentsController {
             @Nullable Long lostMinor) {}
 
     /**
-     * Registers a captured payment, which must be done before its first refund. The id in the path is your own: 1 to
-     * 128 characters of {@code A-Z a-z 0-9 . _ : @ -}. It is safe to repeat.
+     * Registers a captured payment. The id in the path is your own: 1 to 128 characters of {@code A-Z a-z 0-9 . _ : @ -}. It is safe to
+     * repeat. A repeat with a higher amount registers a further capture, and one with further earlier refunds adds those. A repeat never
+     * lowers the amount and never removes a refund.
      */
     @PutMapping
     @Operation(operationId = "registerPayment", summary = "Register a captured payment; safe to repeat")
-    @ApiResponse(responseCode = "200", description = "Already registered")
+    @ApiResponse(responseCode = "200", description = "Already registered, and now up to date")
     @ApiResponse(responseCode = "201", description = "Registered")
     ResponseEntity<PaymentAnswer> register(
             @RequestAttribute(CLIENT) String client,
             @RequestBody(required = true) PaymentBody body,
             @PathVariable String paymentId) {
-        return switch (registrations.register(parsed(client, paymentId, body))) {
+        return answer(registrations.register(parsed(client, paymentId, body)));
+    }
+
+    /**
+     * Replaces a registration that was wrong. The provider, its id and the currency can change until a refund is sent. The amount can
+     * always change, down to what has left the payment. Open refunds keep their amounts, so first cancel any that is wrong too.
+     */
+    @PostMapping("/correction")
+    @Operation(operationId = "correctPayment", summary = "Correct a payment that was registered wrongly")
+    ResponseEntity<PaymentAnswer> correct(
+            @RequestAttribute(CLIENT) String client,
+            @RequestBody(required = true) PaymentBody body,
+            @PathVariable String paymentId) {
+        if (body.earlierRefunds() != null) {
+            throw StrictJson.invalid("earlier_refunds: a correction takes none; register them after it");
+        }
+        if (payments.find(new Scope(client), named(paymentId)).isEmpty()) {
+            throw notFound(paymentId);
+        }
+        return answer(registrations.correct(parsed(client, paymentId, body)));
+    }
+
+    private static ResponseEntity<PaymentAnswer> answer(RegisterAnswer answer) {
+        return switch (answer) {
             case RegisterAnswer.Registered r ->
                 ResponseEntity.status(HttpStatus.CREATED).body(PaymentAnswer.of(r.payment()));
             case RegisterAnswer.Same s -> ResponseEntity.ok(PaymentAnswer.of(s.payment()));
@@ -150,15 +228,7 @@ class PaymentsController {
     }
 
     private static PaymentRequest parsed(String scope, String paymentId, PaymentBody body) {
-        PaymentOrder order = new PaymentOrder(
-                scope,
-                paymentId,
-                body.provider(),
-                body.providerAccount(),
-                body.providerPaymentId(),
-                body.capturedMinor(),
-                body.currency());
-        return switch (PaymentOrders.parse(order)) {
+        return switch (PaymentOrders.parse(body.order(scope, paymentId))) {
             case PaymentOrders.Parsed fine -> fine.request();
             case PaymentOrders.Refused wrong -> throw OrderProblem.of(wrong.code(), wrong.message());
         };
@@ -243,7 +313,7 @@ class PaymentsController {
      * @param amountMinor Its amount, once that is known.
      * @param currency The currency of that amount.
      * @param countedMinor What it takes from the payment's balance.
-     * @param source How we learned of it, such as {@code event}, {@code lookup} or {@code settlement}.
+     * @param source How we learned of it, such as {@code event}, {@code lookup}, {@code settlement} or {@code history}.
      * @param since Since when it counts against the balance.
      */
     record OutsideAnswer(

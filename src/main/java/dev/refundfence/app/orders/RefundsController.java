@@ -3,6 +3,7 @@ package dev.refundfence.app.orders;
 import static dev.refundfence.http.SignedPaths.CLIENT;
 import static dev.refundfence.http.SignedPaths.KEY;
 
+import dev.refundfence.activity.RefundRequests;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Scope;
@@ -10,6 +11,7 @@ import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestNonce;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.SignedPaths;
+import dev.refundfence.http.StrictJson;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.RefundRequest;
@@ -17,7 +19,6 @@ import dev.refundfence.refund.RefundState;
 import dev.refundfence.sql.SeenNonces;
 import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.intake.Cancellations;
-import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.query.QueuePlaces;
 import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.query.RefundFilter;
@@ -53,26 +54,26 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * The refund API. Requests are idempotent, and a caller sees only its own refunds. A response waits only for MySQL; the dispatcher starts
- * or wakes the workflow.
+ * The refund API. Requests are idempotent, and a caller sees only its own refunds. A response never waits for Temporal or for a send; the
+ * dispatcher starts or wakes the workflow.
  */
 @RestController
 @RequestMapping("/v1/refunds")
 class RefundsController {
 
-    private final RefundIntake intake;
+    private final RefundRequests requests;
     private final Cancellations cancellations;
     private final RefundQueries refunds;
     private final RefundSearch search;
     private final QueuePlaces places;
 
     RefundsController(
-            RefundIntake intake,
+            RefundRequests requests,
             Cancellations cancellations,
             RefundQueries refunds,
             RefundSearch search,
             QueuePlaces places) {
-        this.intake = intake;
+        this.requests = requests;
         this.cancellations = cancellations;
         this.refunds = refunds;
         this.search = search;
@@ -82,7 +83,8 @@ class RefundsController {
     /**
      * The body of a refund request. The operation key is in the {@code Idempotency-Key} header.
      *
-     * @param paymentId Your id of a registered payment.
+     * @param paymentId Your id of the payment. With {@code payment} it may be left out, and the provider's id then takes its place.
+     * @param payment The payment, which is registered first unless it is already. Leave it out for a registered payment.
      * @param amountMinor The amount to refund.
      * @param currency The payment's currency.
      * @param reason Your own text, which the customer may see if the provider has the setting send-reason. A repeat is not compared with it; the first request's is kept.
@@ -92,7 +94,8 @@ class RefundsController {
     @Schema(example = """
             {"payment_id":"pay-1001","amount_minor":1500,"currency":"TWD"}""")
     record RefundBody(
-            String paymentId,
+            @Nullable String paymentId,
+            PaymentsController.@Nullable PaymentBody payment,
             long amountMinor,
             String currency,
             @Nullable String reason,
@@ -112,15 +115,15 @@ class RefundsController {
             @RequestAttribute(name = SignedPaths.NONCE, required = false) @Nullable RequestNonce nonce,
             @RequestHeader(KEY) String key,
             @RequestBody(required = true) RefundBody body) {
+        PaymentsController.PaymentBody payment = body.payment();
+        String paymentId = body.paymentId() == null && payment != null ? payment.providerPaymentId() : body.paymentId();
+        if (paymentId == null || (body.paymentId() == null && !OperationKey.isValid(paymentId))) {
+            throw StrictJson.invalid("payment_id is missing: give your id of the payment, " + OperationKey.RULE);
+        }
         var order = new RefundOrder(
-                        client,
-                        key,
-                        body.paymentId(),
-                        body.amountMinor(),
-                        body.currency(),
-                        body.reason(),
-                        body.metadata())
-                .withBulk(Boolean.TRUE.equals(body.bulk()));
+                        client, key, paymentId, body.amountMinor(), body.currency(), body.reason(), body.metadata())
+                .withBulk(Boolean.TRUE.equals(body.bulk()))
+                .withPayment(payment == null ? null : payment.order(client, paymentId));
         RefundAnswer answer = accept(order, nonce);
         return ResponseEntity.status(answer.replayed() ? HttpStatus.OK : HttpStatus.CREATED)
                 .body(answer);
@@ -129,10 +132,13 @@ class RefundsController {
     /** Stores the refund, or returns the one already stored under its key. */
     private RefundAnswer accept(RefundOrder order, @Nullable RequestNonce nonce) {
         var parsed = RefundOrders.parse(order);
-        AcceptAnswer.Accepted withNonce = nonce != null && parsed instanceof RefundOrders.Parsed fine
-                ? intake.tryToAccept(
-                        fine.request(), sql -> SeenNonces.insert(sql, nonce.client(), nonce.path(), nonce.value()))
-                : null;
+        AcceptAnswer.Accepted withNonce =
+                nonce != null && order.payment() == null && parsed instanceof RefundOrders.Parsed fine
+                        ? requests.intake()
+                                .tryToAccept(
+                                        fine.request(),
+                                        sql -> SeenNonces.insert(sql, nonce.client(), nonce.path(), nonce.value()))
+                        : null;
         if (nonce != null && withNonce == null) {
             nonce.take();
         }
@@ -140,7 +146,7 @@ class RefundsController {
             case RefundOrders.Parsed fine -> fine.request();
             case RefundOrders.Refused wrong -> throw OrderProblem.of(wrong.code(), wrong.message());
         };
-        return switch (withNonce == null ? intake.accept(request) : withNonce) {
+        return switch (withNonce == null ? requests.accept(request, null) : withNonce) {
             case AcceptAnswer.Accepted accepted -> RefundAnswer.accepted(request, accepted);
             case AcceptAnswer.AlreadyAccepted before -> answer(request.key(), true);
             case AcceptAnswer.Refused refused -> throw OrderProblem.of(refused.code(), refused.message());

@@ -7,6 +7,7 @@ import dev.refundfence.activity.PaymentActivityImpl;
 import dev.refundfence.activity.ProviderCall;
 import dev.refundfence.activity.Providers;
 import dev.refundfence.activity.RefundActivitiesImpl;
+import dev.refundfence.activity.RefundRequests;
 import dev.refundfence.activity.Registrations;
 import dev.refundfence.app.dispatch.Dispatcher;
 import dev.refundfence.app.settings.RefundsProperties;
@@ -15,7 +16,6 @@ import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.inbox.OutflowLookUps;
 import dev.refundfence.store.intake.Cancellations;
-import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.job.Admissions;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedCalls;
@@ -83,8 +83,8 @@ public class ProcessingConfiguration {
     }
 
     @Bean
-    OrderSteps orderSteps(RefundIntake intake, Cancellations cancellations, OrderVerifier verifier) {
-        return new OrderSteps(verifier, intake, cancellations);
+    OrderSteps orderSteps(RefundRequests requests, Cancellations cancellations, OrderVerifier verifier) {
+        return new OrderSteps(verifier, requests, cancellations);
     }
 
     @Bean

@@ -3,6 +3,7 @@ package dev.refundfence.app.startup;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.activity.PaymentReader;
 import dev.refundfence.activity.Providers;
+import dev.refundfence.activity.RefundRequests;
 import dev.refundfence.activity.Registrations;
 import dev.refundfence.app.dispatch.Dispatcher;
 import dev.refundfence.app.limits.Bulkhead;
@@ -71,6 +72,7 @@ import org.springframework.context.annotation.Import;
     OperatorActions.class,
     Payments.class,
     Registrations.class,
+    RefundRequests.class,
     Cancellations.class,
     DisputeInbox.class,
     LowBalances.class,

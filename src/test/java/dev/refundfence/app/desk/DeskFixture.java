@@ -1,5 +1,8 @@
 package dev.refundfence.app.desk;
 
+import dev.refundfence.activity.Providers;
+import dev.refundfence.activity.RefundRequests;
+import dev.refundfence.activity.Registrations;
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.metrics.StandstillMonitor;
 import dev.refundfence.app.settings.RefundsProperties;
@@ -12,7 +15,6 @@ import dev.refundfence.store.Reports;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
-import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.job.LowBalances;
 import dev.refundfence.store.operations.DatabaseWatch;
 import dev.refundfence.store.operations.DeskSessions;
@@ -97,7 +99,9 @@ final class DeskFixture {
         beans.registerBean(Bulkhead.class, () -> new Bulkhead(Duration.ofSeconds(2)));
         beans.registerBean(RefundQueries.class, () -> refunds);
         beans.registerBean(Resolutions.class, () -> store.resolutions);
-        beans.registerBean(RefundIntake.class, () -> store.acceptances);
+        var registrations = new Registrations(store.transactions, new Providers(Map.of()));
+        beans.registerBean(
+                RefundRequests.class, () -> new RefundRequests(store.acceptances, store.payments, registrations));
         beans.registerBean(Payments.class, () -> store.payments);
         beans.registerBean(QueuePlaces.class, () -> new QueuePlaces(transactions, StoreFixture::contract));
         beans.registerBean(

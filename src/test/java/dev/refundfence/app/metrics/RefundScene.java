@@ -27,6 +27,7 @@ import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.inbox.OutflowLookUps;
+import dev.refundfence.store.intake.PaymentIntake;
 import dev.refundfence.store.job.Admissions;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedCalls;
@@ -35,7 +36,6 @@ import dev.refundfence.store.job.ForcedWrites;
 import dev.refundfence.store.job.PermitBalances;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.payment.Payment;
-import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.query.RefundQueries;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.temporal.client.WorkflowClient;
@@ -92,7 +92,7 @@ public final class RefundScene {
     }
 
     void payment(String name) {
-        new Payments(transactions)
+        new PaymentIntake(transactions)
                 .register(new Payment(
                         SHOP, name, new Payment.At("ledger", "default", "w/" + name), new Money(2000, "TWD")));
     }

@@ -2,6 +2,7 @@ package dev.refundfence.app.orders;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.activity.Providers;
+import dev.refundfence.activity.RefundRequests;
 import dev.refundfence.activity.Registrations;
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.settings.RefundsProperties;
@@ -104,8 +105,10 @@ final class IntakeFixture implements AutoCloseable {
         put(beans, RefundSearch.class, () -> new RefundSearch(transactions));
         put(beans, QueuePlaces.class, () -> new QueuePlaces(transactions, StoreFixture::contract));
         put(beans, Payments.class, () -> payments);
-        put(beans, Registrations.class, () -> new Registrations(payments, new Providers(Map.of("ledger", ledger()))));
-        put(beans, RefundIntake.class, () -> StoreFixture.intake(transactions, name -> LedgerContract.USUAL));
+        var registrations = new Registrations(transactions, new Providers(Map.of("ledger", ledger())));
+        put(beans, Registrations.class, () -> registrations);
+        RefundIntake intake = StoreFixture.intake(transactions, name -> LedgerContract.USUAL);
+        put(beans, RefundRequests.class, () -> new RefundRequests(intake, payments, registrations));
         put(beans, Cancellations.class, () -> new Cancellations(transactions));
         put(beans, Bulkhead.class, () -> new Bulkhead(Duration.ofSeconds(2)));
         put(beans, DisputeInbox.class, () -> new DisputeInbox(transactions));

@@ -2,6 +2,8 @@ package dev.refundfence.app.reviews;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.activity.Providers;
+import dev.refundfence.activity.RefundRequests;
+import dev.refundfence.activity.Registrations;
 import dev.refundfence.app.cli.CommandFixture;
 import dev.refundfence.app.cli.Commands;
 import dev.refundfence.app.limits.Bulkhead;
@@ -40,7 +42,7 @@ import dev.refundfence.store.database.Schema;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.intake.DailyLimits;
-import dev.refundfence.store.intake.RefundIntake;
+import dev.refundfence.store.intake.PaymentIntake;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
@@ -152,7 +154,11 @@ final class ReviewApiFixture implements AutoCloseable {
 
                     beans.registerBean(PaymentQueries.class, () -> new PaymentQueries(transactions));
                     beans.registerBean(
-                            RefundIntake.class, () -> StoreFixture.intake(transactions, ReviewApiFixture::contract));
+                            RefundRequests.class,
+                            () -> new RefundRequests(
+                                    StoreFixture.intake(transactions, ReviewApiFixture::contract),
+                                    new Payments(transactions),
+                                    new Registrations(transactions, new Providers(Map.of()))));
                     beans.registerBean(RefundQueries.class, () -> refunds);
                     beans.registerBean(
                             Resolutions.class,
@@ -252,7 +258,7 @@ final class ReviewApiFixture implements AutoCloseable {
     /** Registers a payment with the id {@code pay-} and the returned name. */
     String payment(long minor, String currency) {
         String name = "r-" + NUMBER.incrementAndGet();
-        new Payments(transactions)
+        new PaymentIntake(transactions)
                 .register(new Payment(
                         SHOP,
                         "pay-" + name,

@@ -14,10 +14,10 @@ import dev.refundfence.signature.SigningSecret;
 import dev.refundfence.store.database.DatabaseLogin;
 import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.intake.PaymentIntake;
 import dev.refundfence.store.operations.BookAudit;
 import dev.refundfence.store.operations.BookAudit.BookDifference;
 import dev.refundfence.store.payment.Payment;
-import dev.refundfence.store.payment.Payments;
 import dev.refundfence.workflow.contract.TemporalRefundClient;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowClientOptions;
@@ -100,7 +100,7 @@ final class Shop implements AutoCloseable {
 
     /** Registers a payment that was captured elsewhere. */
     void register(String payment, Payment.At where, Money captured) {
-        new Payments(new Transactions(pool)).register(new Payment(new Scope(scope), payment, where, captured));
+        new PaymentIntake(new Transactions(pool)).register(new Payment(new Scope(scope), payment, where, captured));
     }
 
     /** Captures a payment without registering it. Its id at the ledger is {@code wallet-<payment>/<payment>}. */

@@ -7,6 +7,8 @@ import dev.refundfence.activity.OrderVerifier;
 import dev.refundfence.activity.ProviderCall;
 import dev.refundfence.activity.Providers;
 import dev.refundfence.activity.RefundActivitiesImpl;
+import dev.refundfence.activity.RefundRequests;
+import dev.refundfence.activity.Registrations;
 import dev.refundfence.app.metrics.RefundScene;
 import dev.refundfence.provider.ledger.LedgerContract;
 import dev.refundfence.refund.RefundRequest;
@@ -19,6 +21,7 @@ import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.operations.ProviderControls;
+import dev.refundfence.store.payment.Payments;
 import dev.refundfence.workflow.RefundWorkflowImpl;
 import dev.refundfence.workflow.contract.RefundActivities.CallLimits;
 import dev.refundfence.workflow.contract.RefundOrders;
@@ -144,7 +147,10 @@ class WorkersTest {
         return new RefundActivitiesImpl(
                 new OrderSteps(
                         new OrderVerifier(Map.of(), false),
-                        StoreFixture.intake(transactions, provider -> LedgerContract.USUAL),
+                        new RefundRequests(
+                                StoreFixture.intake(transactions, provider -> LedgerContract.USUAL),
+                                new Payments(transactions),
+                                new Registrations(transactions, new Providers(Map.of()))),
                         new Cancellations(transactions)),
                 claims,
                 scene.admissions,

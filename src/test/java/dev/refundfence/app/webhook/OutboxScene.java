@@ -16,9 +16,9 @@ import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.intake.Cancellations;
+import dev.refundfence.store.intake.PaymentIntake;
 import dev.refundfence.store.outbox.Outbox;
 import dev.refundfence.store.payment.Payment;
-import dev.refundfence.store.payment.Payments;
 import java.util.List;
 import java.util.Map;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -45,7 +45,7 @@ final class OutboxScene implements AutoCloseable {
 
     /** A refund with a reason and labels that was accepted and then cancelled: two events. */
     void acceptedAndCancelled(String key) {
-        new Payments(transactions)
+        new PaymentIntake(transactions)
                 .register(new Payment(
                         SHOP, "pay-" + key, new Payment.At("ledger", "default", "w/" + key), new Money(1500, "TWD")));
         RefundKey refund = new RefundKey(SHOP, new OperationKey(key));

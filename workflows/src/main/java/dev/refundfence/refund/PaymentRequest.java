@@ -1,7 +1,9 @@
 package dev.refundfence.refund;
 
+import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.Scope;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,16 +12,28 @@ import org.jspecify.annotations.Nullable;
  * @param scope the caller
  * @param paymentId the caller's own id; same form as an operation key
  * @param at where the money was taken
- * @param captured how much; more than zero, at most {@link Money#MAX_MINOR}
+ * @param captured how much; more than zero, at most {@link Money#MAX_MINOR}. Null if the provider is to be asked
+ * @param earlierRefunds what other systems have refunded of it; no two have the same key or id
  */
-public record PaymentRequest(Scope scope, String paymentId, At at, Money captured) {
+public record PaymentRequest(
+        Scope scope, String paymentId, At at, @Nullable Money captured, List<EarlierRefund> earlierRefunds) {
+
+    /** Takes a copy. */
+    public PaymentRequest {
+        earlierRefunds = List.copyOf(earlierRefunds);
+    }
+
+    /** For a payment without earlier refunds. */
+    public PaymentRequest(Scope scope, String paymentId, At at, @Nullable Money captured) {
+        this(scope, paymentId, at, captured, List.of());
+    }
 
     /**
      * The payment at its provider.
      *
      * @param provider the provider's name, as configured
      * @param account the merchant account, mode and region that it was taken with; null for the configured one
-     * @param providerPaymentId the provider's id of it
+     * @param providerPaymentId the provider's id of it, in any form that its adapter knows
      */
     public record At(String provider, @Nullable String account, String providerPaymentId) {}
 }

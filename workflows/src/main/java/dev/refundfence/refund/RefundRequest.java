@@ -14,8 +14,19 @@ import org.jspecify.annotations.Nullable;
  * @param paymentId the payment to be refunded, by the caller's own id; same form as an operation key
  * @param amount what to refund
  * @param extras fields outside {@link #hash}; the first request's values are kept
+ * @param payment the payment with this {@code paymentId}, to be registered first; null if the request does not carry it
  */
-public record RefundRequest(RefundKey key, String paymentId, Money amount, Extras extras) {
+public record RefundRequest(
+        RefundKey key,
+        String paymentId,
+        Money amount,
+        Extras extras,
+        @Nullable PaymentRequest payment) {
+
+    /** For a payment that is registered already. */
+    public RefundRequest(RefundKey key, String paymentId, Money amount, Extras extras) {
+        this(key, paymentId, amount, extras, null);
+    }
 
     /**
      * The fields that a repeated request may change without a conflict.

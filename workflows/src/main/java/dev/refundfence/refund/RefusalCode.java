@@ -3,31 +3,39 @@ package dev.refundfence.refund;
 import dev.refundfence.core.Worded;
 import java.util.Locale;
 
-/** Why a request for a refund is refused, in the order in which it is checked. */
+/** Why a request for a refund, or the registration of a payment, is refused. Only two refusals are {@linkplain #isStored stored}. */
 public enum RefusalCode implements Worded {
-    /** The scope or the operation key is malformed. Not stored. */
+    /** The scope or the operation key is malformed. */
     IDEMPOTENCY_KEY_INVALID,
-    /** A field of the request is malformed. Not stored. */
+    /** A field of the request is malformed. */
     BODY_INVALID,
-    /** The order came through Temporal without a signature. Not stored. */
+    /** The order came through Temporal without a signature. */
     SIGNATURE_MISSING,
-    /** The signature does not match this order under any of the scope's secrets. Not stored. */
+    /** The signature does not match this order under any of the scope's secrets. */
     SIGNATURE_INVALID,
-    /** This scope has no such payment. Not stored. */
+    /** This scope has no such payment, or the provider shows no captured payment of this id. */
     PAYMENT_UNKNOWN,
-    /** The payment was taken in another currency. Not stored. */
+    /** The payment's id belongs to a different payment, or the provider's payment is already registered. */
+    PAYMENT_CONFLICT,
+    /** The payment's earlier refunds exceed what was captured, or contradict the provider or our records. */
+    HISTORY_INVALID,
+    /** The payment's currency is not an upper-case ISO 4217 code that is in use. */
+    CURRENCY_INVALID,
+    /** The payment was taken in another currency. */
     CURRENCY_MISMATCH,
-    /** The payment's provider is not configured in the process that received the request. Not stored. */
+    /** The payment's provider is not configured in the process that received the request, or not with that account. */
     PROVIDER_UNKNOWN,
-    /** The amount is not positive, too large, or not expressible at the payment's provider. Not stored. */
+    /** The answer depends on the provider's record of the payment, and the provider has not shown it. */
+    PROVIDER_UNAVAILABLE,
+    /** The amount is not positive, too large, or not expressible at the payment's provider. */
     AMOUNT_INVALID,
-    /** The payment is disputed. Stored: the same request is always refused. */
+    /** The payment is disputed. */
     PAYMENT_DISPUTED,
-    /** More than is left of the payment. Stored: the same request is always refused. */
+    /** More than is left of the payment. */
     EXCEEDS_REFUNDABLE,
-    /** It would fit without a refund that awaits its approval, or one that is reported and not confirmed. Not stored. */
+    /** It would fit without a refund that awaits its approval, or one that is reported and not confirmed. */
     BALANCE_UNDECIDED,
-    /** More than the caller may still refund today (UTC) in this currency. Not stored. */
+    /** More than the caller may still refund today (UTC) in this currency. */
     DAILY_LIMIT_EXCEEDED;
 
     /** Parses a stored value. Throws {@link IllegalArgumentException} for an unknown one. */
@@ -35,20 +43,8 @@ public enum RefusalCode implements Worded {
         return valueOf(word.toUpperCase(Locale.ROOT));
     }
 
-    /** Whether the refusal is stored as a failed refund. That is so where the payment's state caused it. */
+    /** Whether the refusal is stored as a failed refund, so that the same request is always refused. The payment's state has caused it. */
     public boolean isStored() {
-        return switch (this) {
-            case PAYMENT_DISPUTED, EXCEEDS_REFUNDABLE -> true;
-            case IDEMPOTENCY_KEY_INVALID,
-                    BODY_INVALID,
-                    PAYMENT_UNKNOWN,
-                    CURRENCY_MISMATCH,
-                    PROVIDER_UNKNOWN,
-                    AMOUNT_INVALID,
-                    SIGNATURE_MISSING,
-                    SIGNATURE_INVALID,
-                    BALANCE_UNDECIDED,
-                    DAILY_LIMIT_EXCEEDED -> false;
-        };
+        return this == PAYMENT_DISPUTED || this == EXCEEDS_REFUNDABLE;
     }
 }

@@ -1,6 +1,6 @@
 package dev.refundfence.workflow;
 
-import dev.refundfence.refund.PaymentRefusal;
+import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.workflow.contract.PaymentOrder;
 import dev.refundfence.workflow.contract.PaymentWorkflow;
 import dev.refundfence.workflow.contract.PaymentWorkflow.PaymentActivity;
@@ -15,7 +15,7 @@ public final class PaymentWorkflowImpl implements PaymentWorkflow {
     public RegisterResult register(@Nullable PaymentOrder order) {
         if (order == null) {
             return RegisterResult.refused(
-                    PaymentRefusal.BODY_INVALID,
+                    RefusalCode.BODY_INVALID,
                     "the order must be a JSON object with the fields and types of PaymentOrder");
         }
         return Workflow.newActivityStub(

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.client.NewPayment;
 import dev.refundfence.client.Registration;
 import dev.refundfence.core.Money;
-import dev.refundfence.refund.PaymentRefusal;
+import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.workflow.contract.PaymentWorkflow.RegisterResult;
 import dev.refundfence.workflow.contract.TaskQueues;
 import io.temporal.client.WorkflowOptions;
@@ -30,7 +30,7 @@ class PaymentTest {
     @Test
     void each_registration_is_answered_by_the_database_and_not_by_an_older_run() {
         script.on("register", RegisterResult.of(RegisterResult.REGISTERED), RegisterResult.of(RegisterResult.SAME))
-                .on("register", RegisterResult.refused(PaymentRefusal.PAYMENT_CONFLICT, "another payment"));
+                .on("register", RegisterResult.refused(RefusalCode.PAYMENT_CONFLICT, "another payment"));
 
         assertThat(fixture.refunds.register(payment)).isEqualTo(new Registration.Registered());
         assertThat(fixture.refunds.register(payment)).isEqualTo(new Registration.Same());
@@ -41,7 +41,7 @@ class PaymentTest {
 
     @Test
     void a_refusal_says_why() {
-        script.on("register", RegisterResult.refused(PaymentRefusal.PROVIDER_UNKNOWN, "provider: none"));
+        script.on("register", RegisterResult.refused(RefusalCode.PROVIDER_UNKNOWN, "provider: none"));
 
         assertThat(fixture.refunds.register(payment))
                 .isEqualTo(new Registration.Refused("provider_unknown", "provider: none"));

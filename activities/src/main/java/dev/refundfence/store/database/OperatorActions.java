@@ -24,6 +24,8 @@ public final class OperatorActions {
     public enum Kind implements Worded {
         /** Asked for a refund. */
         ASK,
+        /** Corrected a payment's registration. The operator is its caller. */
+        CORRECT_PAYMENT,
         /** Took a returned refund off the work list. */
         HANDLE_RETURN,
         /** Decided a review alone. */

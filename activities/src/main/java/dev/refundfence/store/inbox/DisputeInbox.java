@@ -70,8 +70,7 @@ public final class DisputeInbox {
                 .map(payment -> {
                     change.accept(payment);
                     Holds.update(payment);
-                    payment.write();
-                    return StoredPayment.of(payment.row);
+                    return payment.stored();
                 }));
     }
 

@@ -104,7 +104,22 @@ public final class RefundIntake {
 
     /** As {@link #accept(RefundRequest)}. {@code operator}: who asks, so that another must approve; null if the caller asks. */
     public AcceptAnswer accept(RefundRequest request, @Nullable String operator) {
-        AcceptAnswer answer = storeOrReplay(request, operator);
+        return conclude(request, operator, storeOrReplay(request, operator));
+    }
+
+    /** As {@link #accept(RefundRequest, String)}, for a request that is refused because of its payment unless it is stored already. */
+    public AcceptAnswer refuse(RefundRequest request, @Nullable String operator, Refused refusal) {
+        AcceptAnswer stored = transactions.read(sql -> replayIfStored(sql, request));
+        // A conflict proves nothing here, because the request's payment may be stored under another id.
+        return conclude(request, operator, stored == null || stored instanceof Conflict ? refusal : stored);
+    }
+
+    /** Whether any refund is stored under this key. */
+    public boolean has(RefundKey key) {
+        return transactions.read(sql -> Jobs.find(sql, key) != null);
+    }
+
+    private AcceptAnswer conclude(RefundRequest request, @Nullable String operator, AcceptAnswer answer) {
         if (answer instanceof Conflict conflict) {
             // A bug in the caller, which may ignore the result. Logged so that operators can find it.
             LOG.warn(
@@ -351,7 +366,7 @@ public final class RefundIntake {
         }
     }
 
-    private static RefundJobsRecord newRow(RefundRequest request, LockedPayment payment, ProviderContract contract) {
+    static RefundJobsRecord newRow(RefundRequest request, LockedPayment payment, ProviderContract contract) {
         Instant now = payment.lockedAt;
         ObjectNode metadata = JsonNodeFactory.instance.objectNode();
         request.extras().metadata().forEach(metadata::put);

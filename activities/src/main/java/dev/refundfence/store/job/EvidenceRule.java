@@ -56,9 +56,13 @@ public final class EvidenceRule {
             // The holder's write will evaluate it.
             return;
         }
+        judgeAgain(refund, "evidence came that bears on the outcome");
+    }
+
+    /** Makes a look-up due for an open refund that no claim holds. That ends its review, unless the next claim finds the same cause. */
+    public static void judgeAgain(LockedRefund refund, String why) {
         makeDue(refund);
         if (refund.state() == RefundState.MANUAL_REVIEW) {
-            String why = "evidence came that bears on the outcome";
             refund.row.setPendingReason(why);
             Transitions.apply(refund, Cause.REOPENED, Transitions.SYSTEM_ACTOR, "reconcile: " + why);
         } else {

@@ -108,7 +108,7 @@ public final class Transitions {
     }
 
     private static void enter(RefundJobsRecord row, RefundState state, Instant now) {
-        // A returned refund keeps the time of its success.
+        // A returned refund keeps the time of its success, and a declared one the time that its caller names.
         boolean keepsTime = state == RefundState.RETURNED || state.word().equals(row.getState());
         row.setState(state.word());
 

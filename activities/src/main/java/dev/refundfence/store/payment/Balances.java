@@ -87,7 +87,7 @@ public final class Balances {
                 REFUND_JOBS.ID);
     }
 
-    /** The immutable part of the row. */
+    /** The registration in that row. */
     public static Payment payment(PaymentsRecord row) {
         return new Payment(
                 new Scope(row.getScope()),
@@ -113,7 +113,7 @@ public final class Balances {
     }
 
     /**
-     * Reads the payment without a lock, so decide only on its immutable columns. Null if this caller has no such
+     * Reads the payment without a lock, so move no money because of it. Null if this caller has no such
      * payment.
      */
     public static @Nullable PaymentsRecord find(DSLContext sql, String scope, String paymentId) {

@@ -294,6 +294,25 @@ public final class LockedOutflow {
         }
     }
 
+    /** Takes it off its payment. It waits for a payment with that id at the provider, unless the provider has named its payment. */
+    void leave(String providerPaymentId) {
+        if (row.getProviderPaymentId() == null) {
+            row.setProviderPaymentId(providerPaymentId);
+        }
+        belongTo(null);
+    }
+
+    /** See {@link Outflow#isHistory}. */
+    public void markAsHistory() {
+        row.setSource(Outflow.Source.HISTORY.word());
+    }
+
+    /** Says that it pays that refund, although it was made outside. */
+    public void assignTo(RefundJobsRecord job) {
+        pay(job);
+        row.setAssigned(true);
+    }
+
     /** Makes it pay that refund, which must be locked. */
     public void pay(RefundJobsRecord job) {
         if (paysAnother(job)) {
@@ -398,6 +417,11 @@ public final class LockedOutflow {
         }
         if (was.counts() && !is.counts()) {
             row.setReversedAt(now);
+        }
+        // Example: an earlier refund comes back, the shop asks for it anew, and the provider pays the old one after
+        // all.
+        if (was.isHistory() && was.counts() && (!is.counts() || isNew)) {
+            row.setSource(Outflow.Source.CALLER.word());
         }
         boolean wasIdle = before.getNextLookUpAt() == null && !was.status().isOverdue();
         if (!is.needsLookUp() || !mayBeOurs()) {

@@ -5,9 +5,12 @@ import static dev.refundfence.schema.Tables.PAYMENTS;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
+import dev.refundfence.sql.DuplicateKeyException;
+import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.PlainSql;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.evidence.Origin;
+import dev.refundfence.store.payment.Payments.StoredPayment;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -166,6 +169,70 @@ public final class LockedPayment {
             Transactions.beforeCommit(sql, payment::write);
             return payment;
         });
+    }
+
+    /** Stores a new payment, which takes over what was reported about it before. Throws {@link DuplicateKeyException} if one of its ids is taken. */
+    public static StoredPayment insert(DSLContext sql, Payment payment) {
+        takeFirstLock(sql);
+        PaymentsRecord row = new PaymentsRecord();
+        row.setScope(payment.scope().value());
+        row.setPaymentId(payment.paymentId());
+        set(row, payment);
+        sql.insertInto(PAYMENTS)
+                .set(row)
+                .set(PAYMENTS.CREATED_AT, DatabaseClock.NOW)
+                .execute();
+        return adoptReports(sql, payment.at())
+                ? lockExisting(sql, row.getScope(), row.getPaymentId()).stored()
+                : new StoredPayment(payment, 0, 0, 0, 0, false);
+    }
+
+    /** Returns whether there were any. */
+    private static boolean adoptReports(DSLContext sql, Payment.At at) {
+        boolean any = Outflows.adopt(sql, at);
+        any |= PaymentReads.adopt(sql, at);
+        any |= Disputes.applyEarlier(sql, at);
+        return any;
+    }
+
+    private static void set(PaymentsRecord row, Payment payment) {
+        row.setProvider(payment.at().provider());
+        row.setProviderAccount(payment.at().account());
+        row.setProviderPaymentId(payment.at().providerPaymentId());
+        row.setCurrency(payment.captured().currency());
+        row.setCapturedMinor(payment.captured().minor());
+    }
+
+    /**
+     * Replaces the registration. Under another id at the provider, the payment gives up what was reported about the old id, and takes over
+     * what was reported about the new one. Throws {@link DuplicateKeyException} if that id is taken.
+     */
+    public void registerAs(Payment payment) {
+        boolean moves = !payment.at().equals(at());
+        if (moves) {
+            for (Outflow reported : allBooks().outflows()) {
+                LockedOutflow outflow = LockedOutflow.lock(sql, reported.id());
+                outflow.leave(row.getProviderPaymentId());
+                outflow.save();
+            }
+            row.setDisputeOpen(false);
+            // A read of the old id may be under way, and must not allow a send.
+            PaymentReads.outdate(this);
+            Locks.of(sql).held.remove(at());
+            Locks.of(sql).held.put(payment.at(), this);
+        }
+        set(row, payment);
+        recount();
+        write();
+        if (moves) {
+            adoptReports(sql, payment.at());
+        }
+    }
+
+    /** The payment and its balance, as this transaction has left them so far. */
+    public StoredPayment stored() {
+        write();
+        return StoredPayment.of(row);
     }
 
     public Payment.At at() {

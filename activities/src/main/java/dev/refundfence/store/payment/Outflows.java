@@ -58,7 +58,7 @@ public final class Outflows {
         return sql.fetchOne(OUTFLOWS, is(provider, account, Outflow.Kind.REFUND, id));
     }
 
-    /** The account's newest refund that was made outside, if we confirmed it at or after {@code since}; else null. It counts even if operators have booked a refund of ours as it. */
+    /** The account's newest refund that was made outside, if we confirmed it at or after {@code since}; else null. It counts even if operators have booked a refund of ours as it, but not if it is history. */
     public static @Nullable OutflowsRecord newestFromOutside(
             DSLContext sql, String provider, String account, Instant since) {
         // Two statements, so that each reads one range of the index.
@@ -77,6 +77,7 @@ public final class Outflows {
                         OUTFLOWS.STATE.eq(Outflow.State.CONFIRMED.word()))
                 .and(which)
                 .and(OUTFLOWS.CONFIRMED_AT.ge(since))
+                .and(OUTFLOWS.SOURCE.ne(Outflow.Source.HISTORY.word()))
                 .and(OUTFLOWS.SCOPE.isNotNull())
                 .orderBy(OUTFLOWS.CONFIRMED_AT.desc())
                 .limit(1)
@@ -182,7 +183,7 @@ public final class Outflows {
      */
     public static void doubtCallersLosses(LockedPayment payment) {
         for (Outflow loss : payment.books().outflows()) {
-            if (loss.source() == Outflow.Source.CALLER && loss.counts()) {
+            if (loss.isCallersLoss() && loss.counts()) {
                 LockedOutflow outflow = LockedOutflow.lock(payment.sql, loss.id());
                 outflow.hint(
                         outflow.outflow().status().hinted(ReportedRefund.Status.FAILED, false, true, outflow.now()));

@@ -14,6 +14,10 @@ final class OutsideEvents {
 
     /** {@code moved}: whether the two rows name different payments. */
     static void publish(DSLContext sql, OutflowsRecord before, OutflowsRecord after, boolean moved, Instant now) {
+        if (Outflows.of(after).isHistory()) {
+            // The caller has told us of it.
+            return;
+        }
         boolean wasOutside = isPublished(before);
         boolean isOutside = isPublished(after);
         if (wasOutside && (!isOutside || moved)) {

@@ -7,7 +7,7 @@ import dev.refundfence.provider.PaymentQuery;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A caller's captured payment. It never changes once registered.
+ * A caller's captured payment, as it is registered now.
  *
  * @param scope the caller
  * @param paymentId the caller's own id; same form as an operation key

@@ -161,8 +161,11 @@ public final class PaymentReads {
     /** Ends a read whose refunds and disputes are stored already, and schedules the next one if any is needed. */
     public void conclude(Claim claim, PaymentRead read, ProviderContract contract) {
         transactions.write(sql -> {
-            LockedPayment payment = Objects.requireNonNull(
-                    LockedPayment.lock(sql, claim.payment().at()));
+            LockedPayment payment = LockedPayment.lock(sql, claim.payment().at());
+            if (payment == null) {
+                // Its caller has corrected its id meanwhile.
+                return false;
+            }
             if (read instanceof PaymentRead.Shown shown && shown.refunds() != PaymentRead.Refunds.EXPLAINED) {
                 countUnlisted(payment, shown.hint());
             } else if (read instanceof PaymentRead.Shown && payment.row.getReadVersion() == claim.version()) {

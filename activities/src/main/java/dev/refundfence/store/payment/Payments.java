@@ -3,20 +3,15 @@ package dev.refundfence.store.payment;
 import static dev.refundfence.schema.Tables.PAYMENTS;
 
 import dev.refundfence.core.Scope;
-import dev.refundfence.refund.PaymentRefusal;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
-import dev.refundfence.sql.DuplicateKeyException;
-import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.payment.Payments.StoredPayment;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import org.jooq.DSLContext;
 
-/** Registers payments, once each: what was captured never changes afterwards. Thread-safe. */
+/** Reads registered payments, without a lock. Thread-safe. */
 public final class Payments {
 
     private final Transactions transactions;
@@ -60,50 +55,11 @@ public final class Payments {
         }
     }
 
-    /** The result of registering a payment. */
-    public sealed interface RegisterAnswer {
-
-        /** Stored now. */
-        record Registered(StoredPayment payment) implements RegisterAnswer {}
-
-        /** The same payment was already registered. */
-        record Same(StoredPayment payment) implements RegisterAnswer {}
-
-        /** Nothing was stored or changed. {@code message} names the field and the fix, for the caller. */
-        record Refused(PaymentRefusal code, String message) implements RegisterAnswer {}
-    }
-
-    /** Stores the payment, or returns what is already stored under its id. Idempotent. */
-    public RegisterAnswer register(Payment payment) {
-        try {
-            return transactions.write(sql -> insert(sql, payment));
-        } catch (DuplicateKeyException taken) {
-            StoredPayment stored = find(payment.scope(), payment.paymentId()).orElse(null);
-            if (stored != null && stored.payment().equals(payment)) {
-                return new RegisterAnswer.Same(stored);
-            }
-            return new RegisterAnswer.Refused(
-                    PaymentRefusal.PAYMENT_CONFLICT,
-                    stored == null ? registeredAlready(payment) : idTaken(stored.payment()));
-        }
-    }
-
-    private static String idTaken(Payment stored) {
-        return "payment_id stands for another payment: " + stored.captured() + ", taken with "
-                + stored.at().provider() + " as " + stored.at().providerPaymentId();
-    }
-
-    /** Names the payment's other id only if the payment belongs to the same caller. */
-    private String registeredAlready(Payment payment) {
+    /** The payment that is registered at that place, by whichever caller; empty if none is. */
+    public Optional<StoredPayment> find(Payment.At at) {
         return transactions
-                .read(sql -> sql.select(PAYMENTS.PAYMENT_ID)
-                        .from(PAYMENTS)
-                        .where(PAYMENTS.SCOPE.eq(payment.scope().value()))
-                        .and(Balances.is(PAYMENTS, payment.at()))
-                        .fetchOptional(PAYMENTS.PAYMENT_ID))
-                .map(id -> "provider_payment_id is registered already, as payment_id " + id
-                        + "; one payment has one balance: ask for refunds of that one")
-                .orElse("provider_payment_id is registered by another caller; only its owner can refund a payment");
+                .read(sql -> sql.fetchOptional(PAYMENTS, Balances.is(PAYMENTS, at)))
+                .map(StoredPayment::of);
     }
 
     /** The payment with its current balance; empty if this caller has no such payment. */
@@ -127,29 +83,5 @@ public final class Payments {
                     .map(books::entry)
                     .toList();
         });
-    }
-
-    private static RegisterAnswer insert(DSLContext sql, Payment payment) {
-        LockedPayment.takeFirstLock(sql);
-        sql.insertInto(PAYMENTS)
-                .set(PAYMENTS.SCOPE, payment.scope().value())
-                .set(PAYMENTS.PAYMENT_ID, payment.paymentId())
-                .set(PAYMENTS.PROVIDER, payment.at().provider())
-                .set(PAYMENTS.PROVIDER_ACCOUNT, payment.at().account())
-                .set(PAYMENTS.PROVIDER_PAYMENT_ID, payment.at().providerPaymentId())
-                .set(PAYMENTS.CURRENCY, payment.captured().currency())
-                .set(PAYMENTS.CAPTURED_MINOR, payment.captured().minor())
-                .set(PAYMENTS.CREATED_AT, DatabaseClock.NOW)
-                .execute();
-        Payment.At at = payment.at();
-        boolean changed = Outflows.adopt(sql, at);
-        changed |= PaymentReads.adopt(sql, at);
-        changed |= Disputes.applyEarlier(sql, at);
-        if (!changed) {
-            return new RegisterAnswer.Registered(new StoredPayment(payment, 0, 0, 0, 0, false));
-        }
-        LockedPayment stored = Objects.requireNonNull(LockedPayment.lock(sql, at));
-        stored.write();
-        return new RegisterAnswer.Registered(StoredPayment.of(stored.row));
     }
 }

@@ -85,6 +85,8 @@ record AbsentRefunds(Transactions transactions, Content account) {
                 .where(which, bookedAt.isNotNull(), OUTFLOWS.KIND.eq(Outflow.Kind.REFUND.word()))
                 // No file can name a refund that has no id at its provider.
                 .and(OUTFLOWS.REFERENCE.ne(DSL.concat(DSL.inline(ShownRefund.LOCAL), REFUND_JOBS.PROVIDER_KEY)))
+                // The date of an earlier refund is only its caller's word.
+                .and(OUTFLOWS.SOURCE.ne(Outflow.Source.HISTORY.word()))
                 .and(REFUND_JOBS.PROVIDER.eq(account.provider()))
                 .and(REFUND_JOBS.PROVIDER_ACCOUNT.eq(account.account()))
                 .andNotExists(DSL.selectOne()

@@ -56,7 +56,7 @@ class DisputesAndOrphansTest {
         for (String step : steps.split(" ", -1)) {
             switch (step) {
                 case "register" ->
-                    store.payments.register(new Payment(
+                    store.paymentIntake.register(new Payment(
                             StoreFixture.SHOP,
                             id,
                             new Payment.At(LEDGER.provider(), LEDGER.account(), id),

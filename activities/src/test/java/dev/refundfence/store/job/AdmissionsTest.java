@@ -462,7 +462,7 @@ class AdmissionsTest {
     /** Accepts refunds with the keys {@code name-0}, {@code name-1} and so on, and returns their ids. */
     private List<Long> accept(String caller, String name, int count, boolean bulk) {
         Scope scope = new Scope(caller);
-        store.payments.register(
+        store.paymentIntake.register(
                 new Payment(scope, name, new Payment.At(LEDGER, ACCOUNT, name), new Money(10_000, "EUR")));
         return IntStream.range(0, count)
                 .mapToObj(n -> new RefundRequest(

@@ -2,7 +2,11 @@ package dev.refundfence.store.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.core.EarlierRefund;
+import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Worded;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund;
@@ -16,7 +20,9 @@ import dev.refundfence.rules.Decision.Why;
 import dev.refundfence.rules.RefundTransitions;
 import dev.refundfence.store.Reports;
 import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.intake.History;
 import dev.refundfence.store.operations.BookAudit;
+import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.ProposalDetails;
@@ -82,6 +88,7 @@ class TransitionsTest {
         return switch (row.cause()) {
             case ACCEPTED -> store.accepted();
             case REFUSED -> refused();
+            case DECLARED -> declared();
             case CLAIMED -> store.held().jobId();
             case TAKEN_OVER -> store.takenOver(store.held()).jobId();
             case COMPLETED -> completed(store.sending());
@@ -103,6 +110,20 @@ class TransitionsTest {
             case ALREADY_PAID -> alreadyPaid(in(row.from()));
             case RETURNED -> store.returned(store.closedAsSucceeded().jobId());
         };
+    }
+
+    private static long declared() {
+        var payment = new Payment(
+                StoreFixture.SHOP,
+                "with-a-past",
+                new Payment.At(StoreFixture.LEDGER, StoreFixture.ACCOUNT, "debit-with-a-past"),
+                new Money(5_000, "EUR"));
+        var earlier = new EarlierRefund(1_500, null, null, "old-key");
+        store.paymentIntake.register(
+                payment, new History(List.of(earlier), StoreFixture.contract(StoreFixture.LEDGER), null));
+        return store.transactions.read(
+                sql -> Jobs.find(sql, new RefundKey(StoreFixture.SHOP, new OperationKey("old-key")))
+                        .getId());
     }
 
     private static long cancelledInReview() {

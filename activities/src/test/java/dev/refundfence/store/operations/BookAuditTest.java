@@ -7,9 +7,9 @@ import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.rules.Decision;
 import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.intake.RegisterAnswer;
 import dev.refundfence.store.operations.BookAudit.BookDifference;
 import dev.refundfence.store.payment.Payment;
-import dev.refundfence.store.payment.Payments.RegisterAnswer;
 import dev.refundfence.store.payment.Payments.StoredPayment;
 import java.util.ArrayList;
 import java.util.List;
@@ -119,9 +119,10 @@ class BookAuditTest {
     @Test
     void payment_is_registered_once_and_never_changes() {
         Payment payment = payment("pay-books", 10_000);
-        assertThat(store.payments.register(payment)).isInstanceOf(RegisterAnswer.Registered.class);
-        assertThat(store.payments.register(payment)).isInstanceOf(RegisterAnswer.Same.class);
-        assertThat(store.payments.register(payment("pay-books", 10_001))).isInstanceOf(RegisterAnswer.Refused.class);
+        assertThat(store.paymentIntake.register(payment)).isInstanceOf(RegisterAnswer.Registered.class);
+        assertThat(store.paymentIntake.register(payment)).isInstanceOf(RegisterAnswer.Same.class);
+        assertThat(store.paymentIntake.register(payment("pay-books", 10_001)))
+                .isInstanceOf(RegisterAnswer.Refused.class);
         StoredPayment stored =
                 store.payments.find(StoreFixture.SHOP, "pay-books").orElseThrow();
         assertThat(stored.payment()).isEqualTo(payment);

@@ -213,7 +213,7 @@ class DisputesTest {
     private Object take(Transactions transactions, String id, String step) {
         Payment.At at = new Payment.At(StoreFixture.LEDGER, StoreFixture.ACCOUNT, id);
         if (step.equals("register")) {
-            return store.payments.register(new Payment(StoreFixture.SHOP, id, at, new Money(100, "EUR")));
+            return store.paymentIntake.register(new Payment(StoreFixture.SHOP, id, at, new Money(100, "EUR")));
         }
         String[] parts = step.split(":", -1);
         return new EvidenceInbox(transactions)

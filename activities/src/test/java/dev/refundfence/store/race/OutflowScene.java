@@ -26,10 +26,10 @@ import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.inbox.OutflowLookUps;
 import dev.refundfence.store.intake.DailyLimits;
+import dev.refundfence.store.intake.PaymentIntake;
 import dev.refundfence.store.job.FencedWrites;
 import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.payment.Payment;
-import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
@@ -137,7 +137,7 @@ final class OutflowScene {
     String take(Step step, Transactions over) {
         return switch (step) {
             case REGISTER ->
-                RaceStep.word(new Payments(over)
+                RaceStep.word(new PaymentIntake(over)
                         .register(new Payment(
                                 SHOP, payment, new Payment.At(LEDGER, ACCOUNT, payment), new Money(10_000, "EUR"))));
             case NEW_REFUND ->

@@ -1,6 +1,8 @@
 package dev.refundfence.workflow.contract;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.refundfence.core.EarlierRefund;
+import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.PaymentRequest;
 import dev.refundfence.refund.RefundRequest;
@@ -9,8 +11,11 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -47,28 +52,44 @@ public final class OrderSigner {
         key = new SecretKeySpec(bytes, ALGORITHM);
     }
 
-    /** The signature that requests this refund. Reason, metadata and {@code bulk} are not covered. */
+    /** The signature that requests this refund, with the payment that it carries. Reason, metadata and {@code bulk} are not covered. */
     public String refund(RefundRequest request) {
-        return sign(
+        List<String> fields = new ArrayList<>(List.of(
                 "refund",
                 request.key().scope().value(),
                 request.key().operationKey().value(),
                 request.paymentId(),
                 "" + request.amount().minor(),
-                request.amount().currency());
+                request.amount().currency()));
+        if (request.payment() != null) {
+            fields.add(payment(request.payment()));
+        }
+        return sign(fields.toArray(String[]::new));
     }
 
     /** The signature that registers this payment. */
     public String payment(PaymentRequest request) {
-        return sign(
+        Money captured = request.captured();
+        List<String> fields = new ArrayList<>(List.of(
                 "payment",
                 request.scope().value(),
                 request.paymentId(),
                 request.at().provider(),
-                Objects.requireNonNullElse(request.at().account(), ""),
+                Objects.toString(request.at().account(), ""),
                 request.at().providerPaymentId(),
-                "" + request.captured().minor(),
-                request.captured().currency());
+                captured == null ? "" : "" + captured.minor(),
+                captured == null ? "" : captured.currency()));
+        for (EarlierRefund earlier : request.earlierRefunds()) {
+            Collections.addAll(
+                    fields,
+                    "" + earlier.amountMinor(),
+                    earlier.refundedAt() == null
+                            ? ""
+                            : "" + earlier.refundedAt().getEpochSecond(),
+                    Objects.toString(earlier.providerRefundId(), ""),
+                    Objects.toString(earlier.operationKey(), ""));
+        }
+        return sign(fields.toArray(String[]::new));
     }
 
     /** The signature that cancels this refund. */

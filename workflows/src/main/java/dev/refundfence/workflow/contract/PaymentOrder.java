@@ -1,6 +1,8 @@
 package dev.refundfence.workflow.contract;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import dev.refundfence.core.EarlierRefund;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,8 +13,9 @@ import org.jspecify.annotations.Nullable;
  * @param provider the provider's name, as the refund workers are configured for it
  * @param providerAccount the merchant account that it was taken with; null for the one that is configured now, which then stays
  * @param providerPaymentId the provider's id of the payment
- * @param capturedMinor integer minor units, more than zero
+ * @param capturedMinor integer minor units, more than zero; null, like {@code currency}, if the provider is to be asked
  * @param currency upper-case ISO 4217 code
+ * @param earlierRefunds what other systems have refunded of it; null means nothing
  * @param signature see {@link OrderSigner}; {@link TemporalRefundClient} adds it; null if unsigned
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -22,11 +25,12 @@ public record PaymentOrder(
         String provider,
         @Nullable String providerAccount,
         String providerPaymentId,
-        long capturedMinor,
-        String currency,
+        @Nullable Long capturedMinor,
+        @Nullable String currency,
+        @Nullable List<EarlierRefund> earlierRefunds,
         @Nullable String signature) {
 
-    /** Not signed yet. */
+    /** Without earlier refunds, and not signed yet. */
     public PaymentOrder(
             String scope,
             String paymentId,
@@ -35,12 +39,20 @@ public record PaymentOrder(
             String providerPaymentId,
             long capturedMinor,
             String currency) {
-        this(scope, paymentId, provider, providerAccount, providerPaymentId, capturedMinor, currency, null);
+        this(scope, paymentId, provider, providerAccount, providerPaymentId, capturedMinor, currency, null, null);
     }
 
     /** A copy with that signature; null for none. */
     public PaymentOrder signed(@Nullable String signature) {
         return new PaymentOrder(
-                scope, paymentId, provider, providerAccount, providerPaymentId, capturedMinor, currency, signature);
+                scope,
+                paymentId,
+                provider,
+                providerAccount,
+                providerPaymentId,
+                capturedMinor,
+                currency,
+                earlierRefunds,
+                signature);
     }
 }

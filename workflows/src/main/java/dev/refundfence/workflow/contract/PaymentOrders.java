@@ -1,10 +1,16 @@
 package dev.refundfence.workflow.contract;
 
+import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.Scope;
-import dev.refundfence.refund.PaymentRefusal;
 import dev.refundfence.refund.PaymentRequest;
+import dev.refundfence.refund.RefusalCode;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +20,13 @@ public final class PaymentOrders {
     // The lengths are the columns' widths. Only characters that are safe in logs and terminals are allowed.
     private static final Pattern PROVIDER = Pattern.compile("[a-z0-9-]{1,32}");
     private static final Pattern ACCOUNT = Pattern.compile("[\\x21-\\x7e]{1,128}");
-    private static final Pattern PROVIDER_PAYMENT_ID = Pattern.compile("[\\x21-\\x7e]{1,255}");
+    private static final Pattern PROVIDERS_ID = Pattern.compile("[\\x21-\\x7e]{1,255}");
+
+    /** The most earlier refunds of one payment. The payment stays locked while they are stored. */
+    public static final int MOST_EARLIER_REFUNDS = 500;
+
+    // Older than any payment that a provider still refunds, and so a mistake such as a zero or a wrong unit.
+    private static final Instant EARLIEST_REFUND = Instant.parse("2000-01-01T00:00:00Z");
 
     private PaymentOrders() {}
 
@@ -25,7 +37,7 @@ public final class PaymentOrders {
     public record Parsed(PaymentRequest request) implements ParseResult {}
 
     /** Malformed. {@code message} names the field and the fix. */
-    public record Refused(PaymentRefusal code, String message) implements ParseResult {}
+    public record Refused(RefusalCode code, String message) implements ParseResult {}
 
     /** Checks the fields in the documented order and returns the first error. Never throws. */
     public static ParseResult parse(PaymentOrder order) {
@@ -33,7 +45,25 @@ public final class PaymentOrders {
         if (fault == null) {
             fault = moneyFault(order);
         }
+        if (fault == null && order.earlierRefunds() != null) {
+            fault = historyFault(order.earlierRefunds());
+        }
         return fault != null ? fault : new Parsed(request(order));
+    }
+
+    /** The order that a request came from, not signed. */
+    public static PaymentOrder of(PaymentRequest request) {
+        Money captured = request.captured();
+        return new PaymentOrder(
+                request.scope().value(),
+                request.paymentId(),
+                request.at().provider(),
+                request.at().account(),
+                request.at().providerPaymentId(),
+                captured == null ? null : captured.minor(),
+                captured == null ? null : captured.currency(),
+                request.earlierRefunds(),
+                null);
     }
 
     private static PaymentRequest request(PaymentOrder order) {
@@ -41,7 +71,10 @@ public final class PaymentOrders {
                 new Scope(order.scope()),
                 order.paymentId(),
                 new PaymentRequest.At(order.provider(), order.providerAccount(), order.providerPaymentId()),
-                new Money(order.capturedMinor(), order.currency()));
+                order.capturedMinor() == null || order.currency() == null
+                        ? null
+                        : new Money(order.capturedMinor(), order.currency()),
+                Objects.requireNonNullElse(order.earlierRefunds(), List.of()));
     }
 
     private static @Nullable Refused bodyFault(PaymentOrder order) {
@@ -59,27 +92,73 @@ public final class PaymentOrders {
             return body("provider_account must be 1 to 128 visible ASCII characters, or be left out");
         }
         if (isMissing(order.providerPaymentId())
-                || !PROVIDER_PAYMENT_ID.matcher(order.providerPaymentId()).matches()) {
+                || !PROVIDERS_ID.matcher(order.providerPaymentId()).matches()) {
             return body("provider_payment_id must be 1 to 255 visible ASCII characters");
         }
         return null;
     }
 
     private static @Nullable Refused moneyFault(PaymentOrder order) {
-        if (isMissing(order.currency()) || !Money.isCurrency(order.currency())) {
+        if (order.capturedMinor() == null || order.currency() == null) {
+            return order.capturedMinor() == null && order.currency() == null
+                    ? null
+                    : body("captured_minor and currency must be given together, or both be left to the provider");
+        }
+        if (!Money.isCurrency(order.currency())) {
             return new Refused(
-                    PaymentRefusal.CURRENCY_INVALID, "currency must be an upper-case ISO 4217 code, such as EUR");
+                    RefusalCode.CURRENCY_INVALID, "currency must be an upper-case ISO 4217 code, such as EUR");
         }
         if (order.capturedMinor() <= 0 || order.capturedMinor() > Money.MAX_MINOR) {
             return new Refused(
-                    PaymentRefusal.AMOUNT_INVALID,
+                    RefusalCode.AMOUNT_INVALID,
                     "captured_minor must be 1 to " + Money.MAX_MINOR + " minor units; it is " + order.capturedMinor());
         }
         return null;
     }
 
+    private static @Nullable Refused historyFault(List<EarlierRefund> refunds) {
+        if (refunds.size() > MOST_EARLIER_REFUNDS) {
+            return body(
+                    "earlier_refunds must have at most " + MOST_EARLIER_REFUNDS + " entries; it has " + refunds.size());
+        }
+        Set<String> keys = new HashSet<>();
+        Set<String> ids = new HashSet<>();
+        for (int i = 0; i < refunds.size(); i++) {
+            String fault = isMissing(refunds.get(i)) ? " must be an object" : fault(refunds.get(i), keys, ids);
+            if (fault != null) {
+                return body("earlier_refunds[" + i + "]" + fault);
+            }
+        }
+        return null;
+    }
+
+    /** Adds the refund's key and id to those of the entries before it. */
+    private static @Nullable String fault(EarlierRefund refund, Set<String> keys, Set<String> ids) {
+        String key = refund.operationKey();
+        String id = refund.providerRefundId();
+        if (refund.amountMinor() <= 0 || refund.amountMinor() > Money.MAX_MINOR) {
+            return ".amount_minor must be 1 to " + Money.MAX_MINOR + " minor units; it is " + refund.amountMinor();
+        }
+        if (refund.refundedAt() != null && refund.refundedAt().isBefore(EARLIEST_REFUND)) {
+            return ".refunded_at must be after the year 1999, or be left out";
+        }
+        if (key != null && !OperationKey.isValid(key)) {
+            return ".operation_key must be " + OperationKey.RULE + ", or be left out";
+        }
+        // Our own names of refunds without an id have a colon, and no provider's id has.
+        if (id != null && (!PROVIDERS_ID.matcher(id).matches() || id.contains(":"))) {
+            return ".provider_refund_id must be 1 to 255 visible ASCII characters without a colon, or be left out";
+        }
+        if (key != null && !keys.add(key)) {
+            return ".operation_key stands in an entry before it too; name each refund once";
+        }
+        return id != null && !ids.add(id)
+                ? ".provider_refund_id stands in an entry before it too; name each refund once"
+                : null;
+    }
+
     private static Refused body(String message) {
-        return new Refused(PaymentRefusal.BODY_INVALID, message);
+        return new Refused(RefusalCode.BODY_INVALID, message);
     }
 
     // An order is read from JSON, so any field can be null despite its declared type.

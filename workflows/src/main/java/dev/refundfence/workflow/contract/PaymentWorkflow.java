@@ -1,7 +1,7 @@
 package dev.refundfence.workflow.contract;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import dev.refundfence.refund.PaymentRefusal;
+import dev.refundfence.refund.RefusalCode;
 import io.temporal.activity.ActivityInterface;
 import io.temporal.activity.ActivityMethod;
 import io.temporal.workflow.WorkflowInterface;
@@ -55,7 +55,7 @@ public interface PaymentWorkflow {
         }
 
         /** Not stored. {@code message} names the field and the fix. */
-        public static RegisterResult refused(PaymentRefusal code, String message) {
+        public static RegisterResult refused(RefusalCode code, String message) {
             return new RegisterResult(REFUSED, code.word(), message);
         }
     }

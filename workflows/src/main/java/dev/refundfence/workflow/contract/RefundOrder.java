@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param reason the caller's free text; null if none
  * @param metadata the caller's labels; null means none
  * @param bulk whether the refund is one of many that can wait, so that single refunds overtake it
+ * @param payment the payment, to be registered first; null if it is registered already. It has this order's scope and payment id, and no
+ *     signature of its own
  * @param signature see {@link OrderSigner}; {@link TemporalRefundClient} adds it; null if unsigned
  * @param encryptedText reason and metadata on their way through Temporal; {@link TemporalRefundClient} sets it; else null
  */
@@ -29,6 +31,7 @@ public record RefundOrder(
         @Nullable String reason,
         @Nullable Map<String, String> metadata,
         boolean bulk,
+        @Nullable PaymentOrder payment,
         @Nullable String signature,
         @Nullable String encryptedText) {
 
@@ -41,7 +44,7 @@ public record RefundOrder(
             String currency,
             @Nullable String reason,
             @Nullable Map<String, String> metadata) {
-        this(scope, operationKey, paymentId, amountMinor, currency, reason, metadata, false, null, null);
+        this(scope, operationKey, paymentId, amountMinor, currency, reason, metadata, false, null, null, null);
     }
 
     /** A copy with that value of {@link #bulk}. */
@@ -55,6 +58,23 @@ public record RefundOrder(
                 reason,
                 metadata,
                 bulk,
+                payment,
+                signature,
+                encryptedText);
+    }
+
+    /** A copy that carries that payment; null for none. */
+    public RefundOrder withPayment(@Nullable PaymentOrder payment) {
+        return new RefundOrder(
+                scope,
+                operationKey,
+                paymentId,
+                amountMinor,
+                currency,
+                reason,
+                metadata,
+                bulk,
+                payment,
                 signature,
                 encryptedText);
     }
@@ -70,6 +90,7 @@ public record RefundOrder(
                 reason,
                 metadata,
                 bulk,
+                payment,
                 signature,
                 encryptedText);
     }
@@ -85,6 +106,7 @@ public record RefundOrder(
                 reason,
                 metadata,
                 bulk,
+                payment,
                 signature,
                 encryptedText);
     }

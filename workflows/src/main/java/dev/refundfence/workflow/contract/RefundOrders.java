@@ -5,6 +5,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Scope;
+import dev.refundfence.refund.PaymentRequest;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundRequest.Extras;
 import dev.refundfence.refund.RefusalCode;
@@ -37,7 +38,20 @@ public final class RefundOrders {
         if (fault == null) {
             fault = bodyFault(order);
         }
-        return fault != null ? fault : new Parsed(request(order));
+        if (fault != null) {
+            return fault;
+        }
+        PaymentOrder payment = order.payment();
+        if (payment == null) {
+            return new Parsed(request(order, null));
+        }
+        if (!order.scope().equals(payment.scope()) || !order.paymentId().equals(payment.paymentId())) {
+            return bodyInvalid("payment must have the scope and the payment_id of its refund");
+        }
+        PaymentOrders.ParseResult parsed = PaymentOrders.parse(payment);
+        return parsed instanceof PaymentOrders.Refused wrong
+                ? new Refused(wrong.code(), "payment: " + wrong.message())
+                : new Parsed(request(order, ((PaymentOrders.Parsed) parsed).request()));
     }
 
     /** The order that a request came from. */
@@ -51,7 +65,8 @@ public final class RefundOrders {
                         request.amount().currency(),
                         extras.reason(),
                         extras.metadata())
-                .withBulk(extras.bulk());
+                .withBulk(extras.bulk())
+                .withPayment(request.payment() == null ? null : PaymentOrders.of(request.payment()));
     }
 
     /** The key of an order made by {@link RefundOrder#stored}; null for any other order, and for a malformed key. */
@@ -74,12 +89,13 @@ public final class RefundOrders {
                 : new Money(order.amountMinor(), order.currency()).toString();
     }
 
-    private static RefundRequest request(RefundOrder order) {
+    private static RefundRequest request(RefundOrder order, @Nullable PaymentRequest payment) {
         return new RefundRequest(
                 key(order),
                 order.paymentId(),
                 new Money(order.amountMinor(), order.currency()),
-                new Extras(order.reason(), order.metadata() == null ? Map.of() : order.metadata(), order.bulk()));
+                new Extras(order.reason(), order.metadata() == null ? Map.of() : order.metadata(), order.bulk()),
+                payment);
     }
 
     private static RefundKey key(RefundOrder order) {

@@ -14,7 +14,6 @@ import dev.refundfence.refund.CallReport;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.PaymentRefusal;
 import dev.refundfence.refund.Permits;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
@@ -145,7 +144,7 @@ class RefundDataConverterTest {
                         new RefundView("ready", null, 3, null, "re_1"),
                         new CancelResult(CancelResult.IN_PROGRESS, null, 1500),
                         new PaymentOrder("shop", "pay-1", "ledger", null, "wallet-1/debit-1", 5000, "EUR"),
-                        RegisterResult.refused(PaymentRefusal.PAYMENT_CONFLICT, "another payment"))
+                        RegisterResult.refused(RefusalCode.PAYMENT_CONFLICT, "another payment"))
                 .forEach(value ->
                         assertThat(roundTrip(value, from, to, value.getClass())).isEqualTo(value));
     }

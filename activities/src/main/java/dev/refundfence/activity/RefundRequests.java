@@ -1,0 +1,63 @@
+package dev.refundfence.activity;
+
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.store.intake.RefundIntake;
+import dev.refundfence.store.intake.RegisterAnswer;
+import dev.refundfence.store.payment.Payments;
+import dev.refundfence.store.payment.Payments.StoredPayment;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes a request for a refund, from whoever and by whichever way: registers the payment that it carries, and has {@link RefundIntake}
+ * accept it. Idempotent. Thread-safe.
+ */
+public record RefundRequests(RefundIntake intake, Payments payments, Registrations registrations) {
+
+    /** A copy for a refund's own workflow, which needs no start. */
+    RefundRequests inItsWorkflow() {
+        return new RefundRequests(intake.inItsWorkflow(), payments, registrations);
+    }
+
+    /**
+     * As {@link RefundIntake#accept(RefundRequest, String)}. A carried payment stays registered even if its refund is refused. The refund
+     * gets the id that the payment has here: see {@link Registrations#findOrRegister}.
+     */
+    public AcceptAnswer accept(RefundRequest request, @Nullable String operator) {
+        if (request.payment() == null) {
+            return acceptRegistered(request, operator);
+        }
+        return switch (registrations.findOrRegister(request.payment())) {
+            case RegisterAnswer.Registered(StoredPayment stored) -> acceptRegistered(of(stored, request), operator);
+            case RegisterAnswer.Same(StoredPayment stored) -> acceptRegistered(of(stored, request), operator);
+            case RegisterAnswer.Refused(RefusalCode code, String message) ->
+                intake.refuse(request, operator, new AcceptAnswer.Refused(code, "payment: " + message));
+        };
+    }
+
+    private static RefundRequest of(StoredPayment stored, RefundRequest request) {
+        return new RefundRequest(request.key(), stored.payment().paymentId(), request.amount(), request.extras());
+    }
+
+    private AcceptAnswer acceptRegistered(RefundRequest request, @Nullable String operator) {
+        AcceptAnswer.Accepted usual = operator == null ? intake.tryToAccept(request, sql -> {}) : null;
+        if (usual != null) {
+            return usual;
+        }
+        // Example: 40.00 are registered, the shop captures 60.00 more, and asks for those. That refusal would be for
+        // good,
+        // so the provider is asked first.
+        StoredPayment stored =
+                payments.find(request.key().scope(), request.paymentId()).orElse(null);
+        if (stored != null
+                && request.amount().minor() > stored.refundableMinor()
+                && registrations.mayHaveGrown(stored.payment())
+                && !intake.has(request.key())
+                && registrations.refreshCapture(stored.payment()) instanceof RegisterAnswer.Refused unread
+                && unread.code() == RefusalCode.PROVIDER_UNAVAILABLE) {
+            return intake.refuse(request, operator, new AcceptAnswer.Refused(unread.code(), unread.message()));
+        }
+        return intake.accept(request, operator);
+    }
+}

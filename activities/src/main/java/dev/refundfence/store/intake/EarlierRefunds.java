@@ -1,0 +1,323 @@
+package dev.refundfence.store.intake;
+
+import static dev.refundfence.schema.Tables.REFUND_JOBS;
+
+import dev.refundfence.core.EarlierRefund;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Scope;
+import dev.refundfence.provider.AccountTerms;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderGateway.PaymentResult;
+import dev.refundfence.provider.RefundedTotal;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ShownRefund;
+import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.rules.Cause;
+import dev.refundfence.rules.DifferenceRules;
+import dev.refundfence.rules.HistoryMatching;
+import dev.refundfence.rules.HistoryMatching.Known;
+import dev.refundfence.rules.Outflow;
+import dev.refundfence.rules.OutflowStatus;
+import dev.refundfence.rules.PaymentBooks;
+import dev.refundfence.schema.tables.records.OutflowsRecord;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.evidence.Origin;
+import dev.refundfence.store.intake.RegisterAnswer.RefusedException;
+import dev.refundfence.store.job.Jobs;
+import dev.refundfence.store.job.Lane;
+import dev.refundfence.store.job.Transitions;
+import dev.refundfence.store.payment.LockedOutflow;
+import dev.refundfence.store.payment.LockedPayment;
+import dev.refundfence.store.payment.Outflows;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Puts the earlier refunds that a caller declares into its payment's books (docs/explanation/outflows.md, History). Each is an outflow.
+ * What else it becomes depends on its key:
+ *
+ * <ul>
+ *   <li>With a new key it is stored as a succeeded refund, so that a request under this key is a repeat.
+ *   <li>With the key of a refund that was asked for here, both systems have got that request. The outflow is assigned to that refund,
+ *       which is then not sent, or is a case if it was.
+ *   <li>Without a key it names no debt. It is {@linkplain Outflow#isHistory history} if nobody has asked for a refund of the payment
+ *       yet. Otherwise it may have paid such a request, and counts like any refund that was made outside.
+ * </ul>
+ *
+ * <p>A declaration takes no money out of the books. After a {@link RefusedException} the transaction must be rolled back.
+ */
+final class EarlierRefunds {
+
+    /** Covers a caller that gives its local time as UTC. */
+    private static final Duration CLOCK_MARGIN = Duration.ofDays(1);
+
+    private final LockedPayment payment;
+    private final History history;
+    private final PaymentRead.@Nullable Shown read;
+    private final @Nullable RefundedTotal total;
+    private final Map<String, ReportedRefund> listed = new HashMap<>();
+    private final Map<String, Known> known;
+    private final boolean nothingWasAsked;
+
+    private EarlierRefunds(LockedPayment payment, History history) {
+        PaymentResult shown = history.shown();
+        this.payment = payment;
+        this.history = history;
+        this.read = shown == null ? null : (PaymentRead.Shown) shown.read();
+        this.total = read == null ? null : read.total();
+        this.known = inBooks(payment, read != null);
+        this.nothingWasAsked = payment.allBooks().hasOnlyHistory();
+        if (shown != null) {
+            shown.refunds().stream()
+                    .filter(entry -> entry.refund() != null)
+                    .forEach(entry -> addListed(Objects.requireNonNull(entry.refund()), ownKey(entry)));
+        }
+        if (total != null) {
+            total.listed().forEach((id, minor) -> addListed(succeeded(id, minor, null), null));
+        }
+    }
+
+    /** Returns whether the books have changed. */
+    static boolean declare(LockedPayment payment, History history) {
+        payment.recount();
+        return new EarlierRefunds(payment, history).declareAll();
+    }
+
+    /** Whether the payment's books have each of these refunds under its key, as its caller has declared it or we have made it. */
+    static boolean areDeclared(LockedPayment payment, List<EarlierRefund> refunds) {
+        String currency = payment.row.getCurrency();
+        Map<Integer, Known> matches =
+                HistoryMatching.match(refunds, currency, inBooks(payment, false).values());
+        return IntStream.range(0, refunds.size()).allMatch(i -> {
+            Known match = matches.get(i);
+            String key = refunds.get(i).operationKey();
+            return match != null
+                    && new Money(refunds.get(i).amountMinor(), currency).equals(match.amount())
+                    && (key == null ? match.isExpected() : key.equals(match.operationKey()));
+        });
+    }
+
+    private static Map<String, Known> inBooks(LockedPayment payment, boolean isRead) {
+        PaymentBooks books = payment.allBooks();
+        Map<String, Known> known = new HashMap<>();
+        for (Outflow outflow : books.outflows()) {
+            if (outflow.kind() == Outflow.Kind.REFUND) {
+                known.put(
+                        outflow.reference(),
+                        new Known(
+                                outflow.reference(),
+                                outflow.source() != Outflow.Source.TOTAL
+                                        && !outflow.reference().startsWith(ShownRefund.LOCAL),
+                                outflow.amount(),
+                                outflow.counts(),
+                                outflow.madeBy(),
+                                books.entry(outflow).operationKey(),
+                                isRead || outflow.isHistory() || outflow.source() == Outflow.Source.CALLER));
+            }
+        }
+        return known;
+    }
+
+    private void addListed(ReportedRefund refund, @Nullable String ownKey) {
+        String id = refund.providerRefundId();
+        Known stored = known.get(id);
+        listed.put(id, refund);
+        known.put(
+                id,
+                new Known(
+                        id,
+                        true,
+                        refund.amount(),
+                        refund.status() != ReportedRefund.Status.FAILED,
+                        refund.madeBy(),
+                        stored == null || stored.operationKey() == null ? ownKey : stored.operationKey(),
+                        true));
+    }
+
+    /** The operation key of our own refund that this entry is; null if it is none. Its send may be too new to have an outflow. */
+    private @Nullable String ownKey(ProviderEvent entry) {
+        return entry.about().providerKey() == null
+                ? null
+                : payment.sql.fetchValue(
+                        REFUND_JOBS.OPERATION_KEY,
+                        DSL.and(
+                                REFUND_JOBS.PROVIDER.eq(payment.row.getProvider()),
+                                REFUND_JOBS.PROVIDER_ACCOUNT.eq(payment.row.getProviderAccount()),
+                                REFUND_JOBS.PROVIDER_KEY.eq(entry.about().providerKey()),
+                                REFUND_JOBS.SCOPE.eq(payment.row.getScope())));
+    }
+
+    private boolean declareAll() {
+        // The total cannot tell our own send from a declared refund.
+        if (payment.allBooks().isTurnTaken()) {
+            throw new RefusedException(
+                    RefusalCode.PROVIDER_UNAVAILABLE,
+                    "earlier_refunds: a refund of this payment is being sent; repeat this request when it has ended");
+        }
+        long before = DifferenceRules.booked(payment.allBooks());
+        Map<Integer, Known> matches =
+                HistoryMatching.match(history.declared(), payment.row.getCurrency(), known.values());
+        boolean changed = false;
+        for (int i = 0; i < history.declared().size(); i++) {
+            changed |= declare("earlier_refunds[" + i + "]", history.declared().get(i), matches.get(i));
+        }
+        long after = DifferenceRules.booked(payment.allBooks());
+        if (after > before && after > payment.row.getCapturedMinor()) {
+            throw invalid("earlier_refunds: with them " + money(after) + " would be refunded of "
+                    + money(payment.row.getCapturedMinor()) + "; check their amounts, or raise captured_minor");
+        }
+        if (after > before && total != null && after > total.minor()) {
+            throw invalid("earlier_refunds: with them " + money(after) + " would be refunded, but the provider shows "
+                    + money(total.minor()) + "; name only refunds that it has made");
+        }
+        return changed;
+    }
+
+    /** {@code match} is null if neither our records nor the provider's list have this refund. */
+    private boolean declare(String field, EarlierRefund refund, @Nullable Known match) {
+        String key = refund.operationKey();
+        RefundJobsRecord asked = key == null ? null : Jobs.find(payment.sql, refundKey(key));
+        requireFit(field, refund, match, asked);
+        if (match != null && match.operationKey() != null) {
+            return false;
+        }
+        boolean isHistory = key == null ? nothingWasAsked : asked == null;
+        String reference = match == null ? newReference(refund) : match.reference();
+        Origin origin = payment.origin(
+                Outflow.Source.CALLER, Origin.Grade.PROOF, history.contract().isFailureFinal());
+        LockedOutflow outflow = LockedOutflow.lockOrAdd(payment.sql, origin, Outflow.Kind.REFUND, reference);
+        if (isOfAnotherPayment(outflow.row())) {
+            throw invalid(field + ".provider_refund_id: it is a refund of another payment; check both ids");
+        }
+        OutflowStatus status = outflow.outflow().status();
+        if (listed.containsKey(reference)) {
+            outflow.learn(listed.get(reference), origin, null);
+        } else if (status.proven() == null && !status.overruled()) {
+            outflow.learn(succeeded(reference, refund.amountMinor(), refund.refundedAt()), origin, null);
+        }
+        if (!outflow.outflow().isConfirmed() || outflow.row().getScope() == null) {
+            throw invalid(field + ": the provider or operators say that this refund has paid nothing; leave it out");
+        }
+        boolean isNews = key != null || (isHistory && !outflow.outflow().isHistory());
+        if (isHistory) {
+            outflow.markAsHistory();
+        }
+        if (asked != null) {
+            outflow.assignTo(asked);
+        } else if (key != null) {
+            storeAsSucceeded(key, refund, outflow);
+        }
+        return outflow.save() || isNews;
+    }
+
+    private void requireFit(
+            String field, EarlierRefund refund, @Nullable Known match, @Nullable RefundJobsRecord asked) {
+        Instant at = refund.refundedAt();
+        Money amount = money(refund.amountMinor());
+        AccountTerms account = history.contract().account();
+        if (at != null && at.isAfter(payment.lockedAt.plus(CLOCK_MARGIN))) {
+            throw invalid(field + ".refunded_at is in the future; give the time at which the refund was made");
+        }
+        if (account.onlyRefunder() && (at == null || at.isAfter(account.onlyRefunderSince()))) {
+            throw invalid(field
+                    + ".refunded_at must be given, and be before the provider's setting only-refunder-since; set that"
+                    + " to a time after the last refund of any other system");
+        }
+        if (asked != null && !asked.getPaymentId().equals(payment.row.getPaymentId())) {
+            throw invalid(field + ".operation_key names a refund of payment " + asked.getPaymentId()
+                    + "; each key has one payment");
+        }
+        if (asked != null && asked.getAmountMinor() != refund.amountMinor() && wasDeclared(asked)) {
+            throw invalid(field + ".amount_minor: this key was declared with " + Jobs.amount(asked)
+                    + ", which cannot change");
+        }
+        if (match == null && isListComplete()) {
+            throw invalid(field + ": the provider lists no such refund of " + amount
+                    + " for this payment; check its id, amount and"
+                    + " date, or repeat this request when the provider has made it");
+        }
+        if (match != null && match.amount() != null && !match.amount().equals(amount)) {
+            throw invalid(field + ".amount_minor: refund " + match.reference() + " has " + match.amount() + ", not "
+                    + amount);
+        }
+        if (match != null
+                && match.operationKey() != null
+                && refund.operationKey() != null
+                && !match.operationKey().equals(refund.operationKey())) {
+            throw invalid(
+                    field + ".operation_key: refund " + match.reference() + " has the key " + match.operationKey());
+        }
+    }
+
+    private boolean wasDeclared(RefundJobsRecord job) {
+        PaymentBooks books = payment.allBooks();
+        return books.paying(books.refund(job.getId())).stream().anyMatch(Outflow::isHistory);
+    }
+
+    /** Otherwise the caller's word counts: the provider cannot be asked, shows only a total, or lists less than its total. */
+    private boolean isListComplete() {
+        return total == null
+                ? read != null && read.refunds() == PaymentRead.Refunds.EXPLAINED
+                : !total.listed().isEmpty();
+    }
+
+    private boolean isOfAnotherPayment(OutflowsRecord row) {
+        List<String> ids = Outflows.paymentIds(row);
+        return row.getScope() == null
+                ? !ids.isEmpty()
+                        && !ids.contains(payment.row.getProviderPaymentId())
+                        && !listed.containsKey(row.getReference())
+                : !row.getScope().equals(payment.row.getScope())
+                        || !row.getPaymentId().equals(payment.row.getPaymentId());
+    }
+
+    private void storeAsSucceeded(String key, EarlierRefund refund, LockedOutflow outflow) {
+        var request = new RefundRequest(
+                refundKey(key), payment.row.getPaymentId(), money(refund.amountMinor()), RefundRequest.Extras.NONE);
+        Instant at = Objects.requireNonNullElse(outflow.outflow().madeBy(), payment.lockedAt);
+        RefundJobsRecord row = RefundIntake.newRow(request, payment, history.contract());
+        row.setState(RefundState.SUCCEEDED.word());
+        row.setLane(Lane.NO_CALL.word());
+        row.setProviderRefundId(outflow.row().getReference());
+        row.setMovedMinor(refund.amountMinor());
+        row.setFirstSentAt(at);
+        row.setClosedAt(at);
+        Transitions.insert(payment, row, Cause.DECLARED);
+        outflow.pay(row);
+        outflow.bookAs(row, at);
+    }
+
+    private static String newReference(EarlierRefund refund) {
+        return Objects.requireNonNullElseGet(refund.providerRefundId(), () -> ShownRefund.LOCAL + UUID.randomUUID());
+    }
+
+    private ReportedRefund succeeded(String id, long minor, @Nullable Instant madeBy) {
+        return new ReportedRefund(
+                id, List.of(payment.row.getProviderPaymentId()), money(minor), ReportedRefund.Status.SUCCEEDED, madeBy);
+    }
+
+    private RefundKey refundKey(String key) {
+        return new RefundKey(new Scope(payment.row.getScope()), new OperationKey(key));
+    }
+
+    private Money money(long minor) {
+        return new Money(minor, payment.row.getCurrency());
+    }
+
+    private static RefusedException invalid(String message) {
+        return new RefusedException(RefusalCode.HISTORY_INVALID, message);
+    }
+}

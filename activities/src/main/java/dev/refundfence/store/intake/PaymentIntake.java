@@ -1,0 +1,273 @@
+package dev.refundfence.store.intake;
+
+import static dev.refundfence.schema.Tables.REFUND_JOBS;
+
+import dev.refundfence.core.EarlierRefund;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.rules.Outflow;
+import dev.refundfence.rules.PaymentBooks;
+import dev.refundfence.sql.DuplicateKeyException;
+import dev.refundfence.store.database.OperatorActions;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.intake.RegisterAnswer.RefusedException;
+import dev.refundfence.store.job.EvidenceRule;
+import dev.refundfence.store.job.Holds;
+import dev.refundfence.store.job.LockedRefund;
+import dev.refundfence.store.job.LostCommits;
+import dev.refundfence.store.payment.Balances;
+import dev.refundfence.store.payment.LockedPayment;
+import dev.refundfence.store.payment.Payment;
+import dev.refundfence.store.payment.Payments;
+import dev.refundfence.store.payment.Payments.StoredPayment;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores callers' payments: registers them, raises what was captured, declares their earlier refunds and corrects them. Each of these is one
+ * transaction, and is idempotent, also after a {@link CommitUnknownException}. Thread-safe.
+ */
+public final class PaymentIntake {
+
+    /**
+     * The reviews of an unsent refund that a change of its payment can end. {@code captured_less} and {@code captured_more} are not among
+     * them: a shop that gave the payment in the wrong unit has probably given the refund in that unit too.
+     */
+    private static final List<String> CURABLE_REVIEWS = Stream.of(
+                    ReviewReason.REFUNDED_OUTSIDE,
+                    ReviewReason.EXCEEDS_REFUNDABLE,
+                    ReviewReason.REFUSED_FOR_NOW,
+                    ReviewReason.NOT_CAPTURED,
+                    ReviewReason.PAYMENT_UNSUPPORTED)
+            .map(ReviewReason::word)
+            .toList();
+
+    private final Transactions transactions;
+    private final Payments payments;
+
+    public PaymentIntake(Transactions transactions) {
+        this.transactions = transactions;
+        this.payments = new Payments(transactions);
+    }
+
+    /** As {@link #register(Payment, History)}, without earlier refunds. */
+    public RegisterAnswer register(Payment payment) {
+        return register(payment, null);
+    }
+
+    /**
+     * Stores the payment, or brings the stored one up to date. For example, a payment of 40.00 that is registered again with 100.00 grows,
+     * and a late repeat of the 40.00 then changes nothing.
+     *
+     * @param history null if the payment has no earlier refunds
+     */
+    public RegisterAnswer register(Payment payment, @Nullable History history) {
+        return RegisterAnswer.of(() -> {
+            try {
+                return write(sql -> new RegisterAnswer.Registered(insert(sql, payment, history)));
+            } catch (DuplicateKeyException taken) {
+                requireNoConflict(payment);
+                if (payments.find(payment.at()).isEmpty()) {
+                    throw taken;
+                }
+                return write(sql -> new RegisterAnswer.Same(update(lock(sql, payment), payment, history)));
+            }
+        });
+    }
+
+    private RegisterAnswer write(Function<DSLContext, RegisterAnswer> work) {
+        try {
+            return transactions.write(work);
+        } catch (DuplicateKeyException taken) {
+            // Another payment has got one of the earlier refunds while this one was stored.
+            if (taken.isOn("uk_refund_jobs_provider_refund_id") || taken.isOn("uk_refund_jobs_scope_operation_key")) {
+                throw new RefusedException(
+                        RefusalCode.HISTORY_INVALID,
+                        "earlier_refunds: an operation_key or a provider_refund_id belongs to another refund; check both");
+            }
+            throw taken;
+        }
+    }
+
+    private static StoredPayment insert(DSLContext sql, Payment payment, @Nullable History history) {
+        StoredPayment stored = LockedPayment.insert(sql, payment);
+        return history == null ? stored : update(lock(sql, payment), payment, history);
+    }
+
+    private static StoredPayment update(LockedPayment locked, Payment payment, @Nullable History history) {
+        requireSame(Balances.payment(locked.row), payment);
+        boolean changed = payment.captured().minor() > locked.row.getCapturedMinor();
+        if (changed) {
+            locked.registerAs(payment);
+        }
+        changed |= history != null && EarlierRefunds.declare(locked, history);
+        if (changed) {
+            reopenReviews(locked);
+        }
+        return locked.stored();
+    }
+
+    /** Whether the stored payment has all of these refunds already, so that its provider need not be asked about them again. */
+    public boolean knows(Payment stored, List<EarlierRefund> refunds) {
+        return refunds.isEmpty() || transactions.read(sql -> EarlierRefunds.areDeclared(lock(sql, stored), refunds));
+    }
+
+    /** Throws a {@link RefusedException} if one of the payment's two ids is registered for another payment. */
+    public void requireNoConflict(Payment payment) {
+        payments.find(payment.scope(), payment.paymentId()).ifPresent(stored -> requireSame(stored.payment(), payment));
+        requireOwner(payment);
+    }
+
+    private static void requireSame(Payment stored, Payment payment) {
+        if (!isSameButForTheAmount(stored, payment)) {
+            throw conflict("payment_id stands for another payment: " + describe(stored)
+                    + "; if that was a mistake, send a correction");
+        }
+    }
+
+    private static boolean isSameButForTheAmount(Payment one, Payment other) {
+        return one.at().equals(other.at())
+                && one.captured().currency().equals(other.captured().currency());
+    }
+
+    /** The same for its id at the provider alone. The refusal names the other payment only to its own caller. */
+    public void requireOwner(Payment payment) {
+        Payment owner = payments.find(payment.at()).map(StoredPayment::payment).orElse(payment);
+        if (!owner.scope().equals(payment.scope())) {
+            throw conflict("provider_payment_id is registered by another caller; only its owner can refund a payment");
+        }
+        if (!owner.paymentId().equals(payment.paymentId())) {
+            throw conflict("provider_payment_id is registered already, as payment_id " + owner.paymentId()
+                    + "; one payment has one balance: register further captures and ask for refunds under that id");
+        }
+    }
+
+    /** Replaces a registration that was wrong, and records that in the audit log. Only the amount can change once a refund was sent. */
+    public RegisterAnswer correct(Payment right) {
+        return RegisterAnswer.of(() -> {
+            try {
+                return transactions.write(sql -> new RegisterAnswer.Same(correct(lock(sql, right), right)));
+            } catch (DuplicateKeyException taken) {
+                requireOwner(right);
+                throw taken;
+            }
+        });
+    }
+
+    private static StoredPayment correct(LockedPayment locked, Payment right) {
+        Payment wrong = Balances.payment(locked.row);
+        if (wrong.equals(right)) {
+            return locked.stored();
+        }
+        boolean onlyTheAmount = isSameButForTheAmount(wrong, right);
+        if (!onlyTheAmount) {
+            requireNothingSent(locked);
+            requireNothingLeftBehind(locked.allBooks(), wrong, right);
+        }
+        locked.registerAs(right);
+        long missing = locked.row.getExcessMinor() - locked.allBooks().unsent();
+        if (onlyTheAmount
+                && missing > 0
+                && right.captured().minor() < wrong.captured().minor()) {
+            throw new RefusedException(
+                    RefusalCode.AMOUNT_INVALID,
+                    "captured_minor must cover what has left the payment or is being sent; it is " + missing
+                            + " too low");
+        }
+        reopenReviews(locked);
+        // An approval names the provider's id of the payment, and a dispute belongs to that id.
+        refunds(locked, REFUND_JOBS.CLOSED_AT.isNull()).forEach(Holds::update);
+        OperatorActions.record(
+                locked.sql,
+                new OperatorActions.Action(
+                        "caller " + right.scope(),
+                        OperatorActions.Kind.CORRECT_PAYMENT,
+                        new OperatorActions.About(right.scope().value(), null, right.paymentId(), right.captured()),
+                        "was " + describe(wrong),
+                        null));
+        return locked.stored();
+    }
+
+    private static void requireNothingSent(LockedPayment locked) {
+        if (locked.allBooks().hasSent()) {
+            throw conflict(
+                    "a refund of this payment was sent, so only captured_minor can be corrected; register the right"
+                            + " payment under another payment_id");
+        }
+        if (LostCommits.mayHaveLostRequest(locked.sql, locked.lockedAt)
+                || refunds(locked, REFUND_JOBS.CLOSED_AT.isNull())
+                        .anyMatch(refund -> refund.facts().trust().mayHaveLostSend())) {
+            throw conflict(
+                    "a failover of the database may have lost a send of this payment, so for now only captured_minor can be"
+                            + " corrected; try again later");
+        }
+    }
+
+    /**
+     * No provider would report a transfer or a caller's word again, so the old id must not become free without that money. An open refund
+     * names its provider and its currency, and can follow only a change of the id.
+     */
+    private static void requireNothingLeftBehind(PaymentBooks books, Payment wrong, Payment right) {
+        Set<Outflow.Source> ownWord = Set.of(Outflow.Source.HISTORY, Outflow.Source.CALLER, Outflow.Source.OPERATOR);
+        if (!wrong.at().equals(right.at())
+                && books.outflows().stream()
+                        .anyMatch(outflow -> outflow.counts() && ownWord.contains(outflow.source()))) {
+            throw conflict(
+                    "earlier refunds, a lost dispute or a transfer are recorded for this provider_payment_id; register the"
+                            + " right payment under another payment_id");
+        }
+        boolean onlyTheId = wrong.at().provider().equals(right.at().provider())
+                && wrong.at().account().equals(right.at().account())
+                && wrong.captured().currency().equals(right.captured().currency());
+        if (!onlyTheId && books.sums().reserved() > 0) {
+            throw conflict(
+                    "the payment has an open refund at the old provider or in the old currency; cancel it, or have"
+                            + " operators end its review, and repeat this correction");
+        }
+    }
+
+    private static void reopenReviews(LockedPayment locked) {
+        locked.write();
+        refunds(locked, REFUND_JOBS.FIRST_SENT_AT.isNull().and(REFUND_JOBS.REVIEW_REASON.in(CURABLE_REVIEWS)))
+                .forEach(refund -> EvidenceRule.judgeAgain(refund, "its caller has changed the payment"));
+    }
+
+    private static Stream<LockedRefund> refunds(LockedPayment locked, Condition which) {
+        return locked
+                .sql
+                .select(REFUND_JOBS.ID)
+                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
+                .where(
+                        REFUND_JOBS.SCOPE.eq(locked.row.getScope()),
+                        REFUND_JOBS.PAYMENT_ID.eq(locked.row.getPaymentId()),
+                        which)
+                .fetch(REFUND_JOBS.ID)
+                .stream()
+                .map(id -> LockedRefund.lock(locked.sql, id));
+    }
+
+    private static LockedPayment lock(DSLContext sql, Payment payment) {
+        LockedPayment locked = LockedPayment.lock(sql, payment.scope().value(), payment.paymentId());
+        if (locked == null) {
+            throw new RefusedException(
+                    RefusalCode.PAYMENT_UNKNOWN,
+                    "payment_id: scope " + payment.scope() + " has no payment " + payment.paymentId()
+                            + "; register it first");
+        }
+        return locked;
+    }
+
+    private static String describe(Payment payment) {
+        return payment.captured() + ", taken with " + payment.at().provider() + " as "
+                + payment.at().providerPaymentId();
+    }
+
+    private static RefusedException conflict(String message) {
+        return new RefusedException(RefusalCode.PAYMENT_CONFLICT, message);
+    }
+}

@@ -1,0 +1,39 @@
+package dev.refundfence.store.intake;
+
+import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.store.payment.Payments.StoredPayment;
+import java.util.function.Supplier;
+
+/** The result of registering or correcting a payment. */
+public sealed interface RegisterAnswer {
+
+    /** Stored now. */
+    record Registered(StoredPayment payment) implements RegisterAnswer {}
+
+    /** The payment was already registered. It has been brought up to date with whatever was new in the request. */
+    record Same(StoredPayment payment) implements RegisterAnswer {}
+
+    /** Nothing was stored or changed. {@code message} names the field and the fix, for the caller. */
+    record Refused(RefusalCode code, String message) implements RegisterAnswer {}
+
+    /** Ends a registration from any depth, and rolls its transaction back. {@link #of} turns it into the answer. */
+    final class RefusedException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        private final RefusalCode code;
+
+        public RefusedException(RefusalCode code, String message) {
+            super(message);
+            this.code = code;
+        }
+    }
+
+    /** What {@code registration} returns, or the refusal that it throws. */
+    static RegisterAnswer of(Supplier<RegisterAnswer> registration) {
+        try {
+            return registration.get();
+        } catch (RefusedException refused) {
+            return new Refused(refused.code, String.valueOf(refused.getMessage()));
+        }
+    }
+}
