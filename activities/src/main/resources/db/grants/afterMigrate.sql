@@ -10,6 +10,10 @@ GRANT SELECT, INSERT, UPDATE (state, next_action, attempt, claim_id, lease_until
     not_before, cleared_epoch, cancel_requested, updated_at, closed_at) ON `${schema}`.refund_jobs TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.refund_attempts TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.refund_transitions TO ${accounts};
+GRANT SELECT, INSERT, UPDATE (sha256, state, pause, note, line_count, checked_lines, accepted_lines, cancelled_lines, runner, runner_until,
+    totals, needs_approval, digest, approved_by, started_at, epoch, on_trial, trial_until, changed_by, changed_at, ended_at), DELETE ON `${schema}`.batches TO ${accounts};
+GRANT SELECT, INSERT, DELETE ON `${schema}`.batch_lines TO ${accounts};
+GRANT SELECT, INSERT, UPDATE (verdict, code, message) ON `${schema}`.batch_verdicts TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.provider_observations TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (lines_done, progress_at, stored_at, compared_at) ON `${schema}`.settlement_files TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.settlement_lines TO ${accounts};

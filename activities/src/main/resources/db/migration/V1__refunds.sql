@@ -35,6 +35,13 @@ CREATE TABLE refund_jobs (
     requested_by       VARCHAR(128) NULL,
     -- Its request said that it is one of many, so single refunds go ahead of it.
     bulk               BOOLEAN      NOT NULL DEFAULT FALSE,
+    -- The batch whose line it is, and when that batch was uploaded; null for a single refund.
+    batch_id           BIGINT       NULL,
+    uploaded_at        DATETIME(6)  NULL,
+    -- If an approver has approved that batch: the digest of what is sent (Holds), and the id of the payment's newest refund
+    -- when the line was checked, or 0. A single refund has both in review_resolutions.
+    approved_digest    CHAR(64)     NULL,
+    newest_checked     BIGINT       NULL,
 
     -- The fence. Another claim may take the refund over after lease_until.
     state              VARCHAR(16)  NOT NULL,
@@ -61,6 +68,9 @@ CREATE TABLE refund_jobs (
     -- When the dispatcher takes the refund next; null if the dispatcher has nothing to do for it.
     due_at             DATETIME(6) /* [jooq ignore start] */
         GENERATED ALWAYS AS (COALESCE(wake_at, lease_until, next_run_at)) STORED /* [jooq ignore stop] */,
+    -- The batch in whose own queue it waits for a send; 0 in every other queue, so that a finished batch has no queue.
+    queue_batch_id     BIGINT /* [jooq ignore start] */
+        GENERATED ALWAYS AS (IF(lane = 'bulk', COALESCE(batch_id, 0), 0)) STORED /* [jooq ignore stop] */,
 
     -- What happened. A resend under the same provider key repeats sent_request byte for byte.
     first_sent_at      DATETIME(6)  NULL,
@@ -88,6 +98,9 @@ CREATE TABLE refund_jobs (
     -- It has succeeded or was never sent, and nobody has heard that it is unpaid. A plain payment reads such refunds as a sum.
     summed             BOOLEAN /* [jooq ignore start] */ GENERATED ALWAYS AS (
         NOT refused AND NOT ended_unpaid AND (closed_at IS NOT NULL OR first_sent_at IS NULL)) STORED /* [jooq ignore stop] */,
+    -- What a batch's progress counts: waits_for while the refund is open, and then its state. Null for a single refund.
+    batch_status       VARCHAR(72) /* [jooq ignore start] */ GENERATED ALWAYS AS (
+        IF(batch_id IS NULL, NULL, IF(closed_at IS NULL, waits_for, state))) STORED /* [jooq ignore stop] */,
     CONSTRAINT pk_refund_jobs PRIMARY KEY (id),
     CONSTRAINT uk_refund_jobs_scope_operation_key UNIQUE (scope, operation_key),
     CONSTRAINT uk_refund_jobs_provider_key UNIQUE (provider_key, provider, provider_account),
@@ -109,8 +122,11 @@ CREATE TABLE refund_jobs (
 
 -- The refunds of all providers in one state, such as those in review.
 CREATE INDEX ix_refund_jobs_state ON refund_jobs (state, created_at);
--- The dispatcher's queues: one for each lane and caller of an account.
-CREATE INDEX ix_refund_jobs_queue ON refund_jobs (provider, provider_account, lane, scope, due_at);
+-- The dispatcher's queues: one for each lane, caller and batch of an account.
+CREATE INDEX ix_refund_jobs_queue ON refund_jobs (provider, provider_account, lane, scope, queue_batch_id, due_at);
+-- A batch's refunds in searches, and its progress.
+CREATE INDEX ix_refund_jobs_batch_created ON refund_jobs (batch_id, created_at);
+CREATE INDEX ix_refund_jobs_batch ON refund_jobs (batch_id, batch_status, closed_at);
 -- A payment's refunds, and among them those that its books read one by one.
 CREATE INDEX ix_refund_jobs_payment ON refund_jobs (scope, payment_id, summed);
 -- A caller's own lists.
@@ -349,6 +365,110 @@ CREATE TABLE dispute_reports (
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 CREATE INDEX ix_dispute_reports_dispute ON dispute_reports (dispute_id);
+
+
+-- Batches -----------------------------------------------------------------------------------------------------------
+
+-- One uploaded file of refunds (docs/explanation/batches.md). Every change of a batch or of its lines locks this row first.
+CREATE TABLE batches (
+    id              BIGINT       NOT NULL AUTO_INCREMENT,
+    scope           VARCHAR(64)  NOT NULL,
+    name            VARCHAR(200) NOT NULL,
+    -- The operator who uploaded it; null if its caller did.
+    uploaded_by     VARCHAR(128) NULL,
+    -- The file's first row as a JSON array, and what else is needed to write the result in the file's own format.
+    header          MEDIUMTEXT   NOT NULL,
+    format          VARCHAR(64)  NOT NULL,
+    -- Of the file's bytes. Null during the upload, and again after a cancel, so that the same file may start a new batch.
+    sha256          CHAR(64)     NULL,
+    state           VARCHAR(16)  NOT NULL,
+    pause           VARCHAR(16)  NULL,
+    -- Why it is paused, cancelled or rejected.
+    note            VARCHAR(500) NULL,
+
+    -- How many lines are stored, and how far the check, the acceptance and the cancel have come.
+    line_count      INT          NOT NULL DEFAULT 0,
+    checked_lines   INT          NOT NULL DEFAULT 0,
+    accepted_lines  INT          NOT NULL DEFAULT 0,
+    cancelled_lines INT          NOT NULL DEFAULT 0,
+    -- The instance that works on the lines. This only avoids duplicate work: the three cursors are the fence.
+    runner          CHAR(36)     NULL,
+    runner_until    DATETIME(6)  NULL,
+
+    -- The result of the check: the sums as a JSON array, and the digest that an approval must repeat.
+    totals          MEDIUMTEXT   NOT NULL,
+    needs_approval  BOOLEAN      NOT NULL,
+    digest          CHAR(64)     NULL,
+    -- Null if its caller has started it.
+    approved_by     VARCHAR(128) NULL,
+    started_at      DATETIME(6)  NULL,
+    -- The epoch of database_identity at the start, or at an operator's last resume. A later loss of commits stops the batch.
+    epoch           BIGINT       NOT NULL DEFAULT 0,
+    -- While its first refunds have no result, the dispatcher takes only the refunds that were due by trial_until.
+    on_trial        BOOLEAN      NOT NULL DEFAULT TRUE,
+    trial_until     DATETIME(6)  NULL,
+
+    created_at      DATETIME(6)  NOT NULL,
+    -- The last change of state; during the upload, the last stored chunk.
+    changed_by      VARCHAR(128) NOT NULL,
+    changed_at      DATETIME(6)  NOT NULL,
+    -- Null while the runner has work to do for it.
+    ended_at        DATETIME(6)  NULL,
+    CONSTRAINT pk_batches PRIMARY KEY (id),
+    CONSTRAINT uk_batches_content UNIQUE (scope, sha256),
+    CONSTRAINT ck_batches_state CHECK (state IN
+        ('uploading', 'checking', 'checked', 'running', 'paused', 'finished', 'cancelled', 'rejected')),
+    CONSTRAINT ck_batches_pause CHECK ((state = 'paused') = (pause IS NOT NULL)),
+    CONSTRAINT ck_batches_approval CHECK (started_at IS NULL OR approved_by IS NOT NULL OR NOT needs_approval),
+    CONSTRAINT ck_batches_four_eyes CHECK (approved_by <> uploaded_by)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+CREATE INDEX ix_batches_open ON batches (ended_at, state);
+CREATE INDEX ix_batches_scope ON batches (scope, id);
+
+-- A line as it was uploaded. line counts from 1 without gaps; file_line is the number that a spreadsheet shows.
+-- Only the lines of an upload that did not become a batch are deleted.
+CREATE TABLE batch_lines (
+    batch_id      BIGINT       NOT NULL,
+    line          INT          NOT NULL,
+    file_line     BIGINT       NOT NULL,
+    cells         MEDIUMTEXT   NOT NULL,
+    operation_key VARCHAR(128) NULL,
+    -- Equal for two lines that ask for the same refund.
+    fingerprint   CHAR(32)     NOT NULL,
+    -- Either what the line asks for, as JSON, or why it cannot be read.
+    request       MEDIUMTEXT   NULL,
+    fault_code    VARCHAR(32)  NULL,
+    fault         VARCHAR(500) NULL,
+    CONSTRAINT pk_batch_lines PRIMARY KEY (batch_id, line)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+CREATE INDEX ix_batch_lines_key ON batch_lines (batch_id, operation_key, fingerprint, line);
+
+-- What the check made of a line. The acceptance can still refuse the line, but never changes its payment or its amount.
+CREATE TABLE batch_verdicts (
+    batch_id            BIGINT       NOT NULL,
+    line                INT          NOT NULL,
+    verdict             VARCHAR(16)  NOT NULL,
+    code                VARCHAR(32)  NULL,
+    message             VARCHAR(500) NULL,
+    -- The payment as it is registered, or will be; null if the check did not get that far.
+    payment_id          VARCHAR(128) NULL,
+    provider            VARCHAR(32)  NULL,
+    provider_account    VARCHAR(128) NULL,
+    provider_payment_id VARCHAR(255) NULL,
+    captured_minor      BIGINT       NULL,
+    currency            CHAR(3)      NULL,
+    amount_minor        BIGINT       NULL,
+    -- The id of the payment's newest refund at the check, or 0.
+    newest_checked      BIGINT       NULL,
+    CONSTRAINT pk_batch_verdicts PRIMARY KEY (batch_id, line)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+CREATE INDEX ix_batch_verdicts_verdict ON batch_verdicts (batch_id, verdict, line);
+-- The earlier lines of the same payment, by either of its ids.
+CREATE INDEX ix_batch_verdicts_payment ON batch_verdicts (batch_id, payment_id);
+CREATE INDEX ix_batch_verdicts_provider_payment ON batch_verdicts (batch_id, provider_payment_id);
 
 
 -- Evidence ----------------------------------------------------------------------------------------------------------
@@ -626,7 +746,7 @@ CREATE TABLE outbox_events (
     event_id       CHAR(36)     NOT NULL,
     -- The caller whose receiver gets it.
     scope          VARCHAR(64)  NOT NULL,
-    -- The refund; for an event about an outflow, the negative of that row's id.
+    -- The refund; for an event about an outflow, the negative of that row's id; 0 for an event about a batch.
     job_id         BIGINT       NOT NULL,
     type           VARCHAR(64)  NOT NULL,
     payload        JSON         NOT NULL,

@@ -13,6 +13,9 @@ import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.sql.SeenNonces;
+import dev.refundfence.store.batch.BatchReports;
+import dev.refundfence.store.batch.BatchUploads;
+import dev.refundfence.store.batch.Batches;
 import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.database.Transactions;
@@ -74,6 +77,9 @@ import org.springframework.context.annotation.Import;
     Registrations.class,
     RefundRequests.class,
     Cancellations.class,
+    Batches.class,
+    BatchUploads.class,
+    BatchReports.class,
     DisputeInbox.class,
     LowBalances.class,
     EvidenceInbox.class,

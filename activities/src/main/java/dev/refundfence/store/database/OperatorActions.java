@@ -39,6 +39,12 @@ public final class OperatorActions {
         SET_RATE_LIMIT,
         /** Said that the balance at a provider is topped up. */
         REPORT_TOP_UP,
+        UPLOAD_BATCH,
+        APPROVE_BATCH,
+        PAUSE_BATCH,
+        RESUME_BATCH,
+        /** Cancelled a batch, or rejected it before its approval. */
+        CANCEL_BATCH,
         IMPORT_SETTLEMENT,
         EXPLAIN_DIFFERENCE,
         /** Had a dead event sent again. */

@@ -8,9 +8,12 @@ import java.sql.Statement;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jooq.DSLContext;
 import org.jooq.Field;
@@ -40,6 +43,44 @@ public final class PlainSql {
         } catch (SQLException e) {
             throw new DataAccessException(text, e);
         }
+    }
+
+    /** Reads every row; {@code reader} must not move on. */
+    public static <T> List<T> list(DSLContext sql, String text, Rows<T> reader, @Nullable Object... values) {
+        List<T> all = new ArrayList<>();
+        query(
+                sql,
+                text,
+                rows -> {
+                    do {
+                        all.add(reader.read(rows));
+                    } while (rows.next());
+                    return all;
+                },
+                values);
+        return all;
+    }
+
+    /** That many parameters, separated by commas. */
+    public static String parameters(int count) {
+        return String.join(", ", Collections.nCopies(count, "?"));
+    }
+
+    /** Inserts rows of one table in one statement, with the columns that were set in any of them. */
+    public static void insertAll(DSLContext sql, List<? extends TableRecord<?>> rows) {
+        if (rows.isEmpty()) {
+            return;
+        }
+        TableRecord<?> first = rows.getFirst();
+        int[] columns = IntStream.range(0, first.size())
+                .filter(i -> rows.stream().anyMatch(row -> row.touched(i)))
+                .toArray();
+        String names = IntStream.of(columns).mapToObj(i -> first.field(i).getName()).collect(Collectors.joining(", "));
+        String tuples = String.join(", ", Collections.nCopies(rows.size(), "(" + parameters(columns.length) + ")"));
+        execute(
+                sql,
+                "INSERT INTO " + first.getTable().getName() + " (" + names + ") VALUES " + tuples,
+                rows.stream().flatMap(row -> IntStream.of(columns).mapToObj(row::get)).toArray());
     }
 
     /** Returns the number of matched rows. */

@@ -17,10 +17,14 @@ import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.PlainSql;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +47,21 @@ public final class Jobs {
 
     public static @Nullable RefundJobsRecord find(DSLContext sql, RefundKey key) {
         return sql.fetchOne(REFUND_JOBS, is(key));
+    }
+
+    /** The caller's refunds under any of these operation keys, by key. */
+    public static Map<String, RefundJobsRecord> findAll(DSLContext sql, String scope, List<String> keys) {
+        Map<String, RefundJobsRecord> found = new HashMap<>();
+        if (!keys.isEmpty()) {
+            PlainSql.list(
+                            sql,
+                            "SELECT " + PlainSql.columns(REFUND_JOBS) + " FROM refund_jobs FORCE INDEX (uk_refund_jobs_scope_operation_key)"
+                                    + " WHERE scope = ? AND operation_key IN (" + PlainSql.parameters(keys.size()) + ")",
+                            row -> PlainSql.fill(new RefundJobsRecord(), row, 0),
+                            Stream.concat(Stream.of(scope), keys.stream()).toArray())
+                    .forEach(row -> found.put(row.getOperationKey(), row));
+        }
+        return found;
     }
 
     /** Takes a returned refund off the operators' list. Returns whether it was on that list. */

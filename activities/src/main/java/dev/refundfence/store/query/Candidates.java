@@ -60,11 +60,16 @@ record Candidates(List<Range> ranges, Field<Instant> time, Field<Long> id, Condi
 
     /** {@code wanted}: the whole filter as a condition. */
     static Candidates of(RefundFilter filter, @Nullable SearchText text, Condition wanted) {
-        if (!filter.ids().equals(RefundFilter.Ids.ANY)) {
-            return byRequest(filter, List.of(new Range(index(filter.ids()), wanted)), SCATTERED);
+        RefundFilter.Ids ids = filter.ids();
+        if (ids.paymentId() != null || ids.providerRefundId() != null || ids.bankReference() != null) {
+            return byRequest(filter, List.of(new Range(index(ids), wanted)), SCATTERED);
         }
         if (text != null) {
             return byRequest(filter, text.ranges(), SCATTERED);
+        }
+        if (ids.batchId() != null) {
+            Range ofBatch = new Range("ix_refund_jobs_batch_created", REFUND_JOBS.BATCH_ID.eq(ids.batchId()));
+            return byRequest(filter, List.of(ofBatch), ADJACENT);
         }
         if (filter.givenBack()) {
             Range booked = new Range(OUTFLOWS.forceIndex("ix_outflows_booked"), OUTFLOWS.BOOKED_AT.isNotNull());

@@ -33,7 +33,13 @@ public record RefundFilter(
     public record Ids(
             @Nullable String paymentId,
             @Nullable String providerRefundId,
-            @Nullable String bankReference) {
+            @Nullable String bankReference,
+            @Nullable Long batchId) {
+        /** For refunds of any batch or none. */
+        public Ids(@Nullable String paymentId, @Nullable String providerRefundId, @Nullable String bankReference) {
+            this(paymentId, providerRefundId, bankReference, null);
+        }
+
         public static final Ids ANY = new Ids(null, null, null);
     }
 

@@ -129,6 +129,7 @@ public final class RefundSearch {
                     bankReference == null
                             ? DSL.noCondition()
                             : REFUND_JOBS.ID.in(sql.fetchValues(SearchText.withBankReference(bankReference))),
+                    filter.ids().batchId() == null ? DSL.noCondition() : REFUND_JOBS.BATCH_ID.eq(filter.ids().batchId()),
                     filter.givenBack() ? REFUND_JOBS.MOVED_MINOR.isNotNull() : DSL.noCondition(),
                     within(
                             filter.givenBack() ? REFUND_JOBS.CLOSED_AT : REFUND_JOBS.CREATED_AT,

@@ -1,0 +1,74 @@
+package dev.refundfence.store.batch;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.refund.PaymentRequest;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** One line of an uploaded file, as its parser has read it. Immutable. */
+public sealed interface BatchLine {
+    /** The line's number as a spreadsheet shows it; the header is line 1. */
+    long number();
+
+    /** The line's cells as they were uploaded, for the result file. */
+    List<String> cells();
+
+    /** A well-formed line. */
+    record Parsed(long number, List<String> cells, Request request) implements BatchLine {}
+
+    /**
+     * A line that cannot be read. Only this line is refused.
+     *
+     * @param key null unless the key itself is valid. Another line with the same key is refused too
+     * @param code a stable word of at most 32 characters, by which the desk translates the fault
+     * @param message names the column and the fix
+     */
+    record Faulty(long number, List<String> cells, @Nullable OperationKey key, String code, String message) implements BatchLine {}
+
+    /**
+     * What a line asks for.
+     *
+     * @param paymentId the caller's id of the payment; for a carried payment without one, the provider's id
+     * @param amountMinor null for all that is left of the payment
+     * @param currency upper-case ISO 4217 code; may be null only without an amount
+     * @param payment the payment with this {@code paymentId}, without earlier refunds; null if the line does not carry it
+     * @param reason at most 500 characters; null if none
+     */
+    record Request(
+            OperationKey key,
+            String paymentId,
+            @Nullable Long amountMinor,
+            @Nullable String currency,
+            @Nullable PaymentRequest payment,
+            @Nullable String reason,
+            Map<String, String> metadata) {
+        /** Throws an {@link IllegalArgumentException} that names the field, for a value that could not be stored. */
+        public Request {
+            metadata = Map.copyOf(metadata);
+            require(OperationKey.isValid(paymentId), "payment_id must be " + OperationKey.RULE);
+            require(
+                    currency == null ? amountMinor == null : Money.isCurrency(currency),
+                    "currency must be an upper-case ISO 4217 code, such as EUR");
+            require(reason == null || reason.length() <= 500, "reason must have at most 500 characters");
+            if (payment != null) {
+                Money captured = payment.captured();
+                require(payment.paymentId().equals(paymentId), "payment_id must be that of the carried payment");
+                require(payment.earlierRefunds().isEmpty(), "earlier_refunds must be registered before the upload");
+                require(
+                        payment.at().providerPaymentId().length() <= 255,
+                        "provider_payment_id must have at most 255 characters");
+                require(
+                        captured == null || (captured.minor() > 0 && captured.minor() <= Money.MAX_MINOR),
+                        "captured_minor must be more than zero and at most " + Money.MAX_MINOR);
+            }
+        }
+
+        private static void require(boolean holds, String message) {
+            if (!holds) {
+                throw new IllegalArgumentException(message);
+            }
+        }
+    }
+}

@@ -1,0 +1,284 @@
+package dev.refundfence.store.batch;
+
+import static dev.refundfence.schema.Tables.BATCHES;
+import static dev.refundfence.schema.Tables.BATCH_VERDICTS;
+import static dev.refundfence.schema.Tables.REFUND_JOBS;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Worded;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.schema.tables.records.BatchVerdictsRecord;
+import dev.refundfence.schema.tables.records.BatchesRecord;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.job.Jobs;
+import dev.refundfence.store.job.WaitingRefunds;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.Records;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads what a batch will do and has done, without a lock. Counts come from indexes alone, and lines come a page at a time. Each method
+ * takes the id of a batch that {@link Batches#find} has found. Times are the database's, in UTC. Thread-safe.
+ */
+public record BatchReports(Transactions transactions) {
+    private static final int PAGE = 1_000;
+    private static final Duration RATE_WINDOW = Duration.ofMinutes(1);
+    private static final List<String> CLOSED = Stream.of(RefundState.values())
+            .filter(RefundState::isClosed)
+            .map(RefundState::word)
+            .toList();
+
+    /**
+     * The payable lines of one provider and currency, as they were checked.
+     *
+     * @param balanceMinor what the merchant had available there at the end of the check; null if the provider does not show that
+     * @param seconds how long sending them takes if they get the provider's whole rate limit
+     */
+    public record Total(String provider, int lines, Money amount, @Nullable Long balanceMinor, double seconds) {}
+
+    /**
+     * What the check has found; incomplete while the batch is being checked.
+     *
+     * @param lines how many lines have each verdict; has every verdict
+     * @param duration the least time that sending takes at the providers' rate limits
+     */
+    public record Preview(Batch batch, List<Total> totals, Map<Verdict, Integer> lines, Duration duration) {}
+
+    /**
+     * How far a batch has come.
+     *
+     * @param lines how many lines have each outcome; has every outcome, and sums to the batch's lines
+     * @param needsPerson the lines of {@code NEEDS_PERSON} by cause, the most frequent first
+     * @param expectedEnd when no line will be waiting, at the last minute's pace; null unless the batch is running and lines wait
+     */
+    public record Progress(
+            Batch batch,
+            Map<LineResult.Outcome, Integer> lines,
+            List<Group> needsPerson,
+            Instant now,
+            @Nullable Instant expectedEnd) {}
+
+    /** {@code cause}: the refunds' {@code waits_for}, such as {@code review_insufficient_balance}; see {@link WaitingRefunds}. */
+    public record Group(String cause, int lines) {}
+
+    /** How many of the batch's refunds had been paid by that time, and how many had ended in another way. */
+    public record Point(Instant at, int paid, int unpaid) {}
+
+    /** What the approver must see. */
+    public Preview preview(long id) {
+        return transactions.read(sql -> {
+            BatchesRecord row = row(sql, id);
+            Map<Verdict, Integer> lines = verdicts(sql, id);
+            return new Preview(Batch.of(row), BatchRows.totals(row), lines, duration(row));
+        });
+    }
+
+    /** The batch's lines by outcome. */
+    public Progress progress(long id) {
+        return transactions.read(sql -> progress(sql, row(sql, id)));
+    }
+
+    static Progress progress(DSLContext sql, BatchesRecord row) {
+        Map<LineResult.Outcome, Integer> lines = new EnumMap<>(LineResult.Outcome.class);
+        Stream.of(LineResult.Outcome.values()).forEach(outcome -> lines.put(outcome, 0));
+        List<Group> groups = sql.select(REFUND_JOBS.BATCH_STATUS, DSL.count())
+                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_batch"))
+                .where(REFUND_JOBS.BATCH_ID.eq(row.getId()))
+                .groupBy(REFUND_JOBS.BATCH_STATUS)
+                .fetch(Records.mapping(Group::new));
+        groups.forEach(group -> lines.merge(LineResult.Outcome.of(group.cause()), group.lines(), Integer::sum));
+        verdicts(sql, row.getId()).forEach((verdict, count) -> {
+            if (!verdict.pays()) {
+                lines.merge(outcome(verdict), count, Integer::sum);
+            }
+        });
+        int unaccepted =
+                row.getLineCount() - lines.values().stream().mapToInt(Integer::intValue).sum();
+        lines.merge(outcomeOfUnaccepted(row), unaccepted, Integer::sum);
+        List<Group> needsPerson = groups.stream()
+                .filter(group -> LineResult.Outcome.of(group.cause()) == LineResult.Outcome.NEEDS_PERSON)
+                .sorted(Comparator.comparingInt(Group::lines).reversed())
+                .toList();
+        Instant now = DatabaseClock.read(sql);
+        int waiting = lines.getOrDefault(LineResult.Outcome.WAITING, 0);
+        boolean moves = waiting > 0 && BatchRows.state(row) == Batch.State.RUNNING;
+        return new Progress(Batch.of(row), lines, needsPerson, now, moves ? expectedEnd(sql, row, waiting, now) : null);
+    }
+
+    // The pace of the first few results, or of the first seconds after a pause, says little, so the rate limit stands in for it.
+    private static Instant expectedEnd(DSLContext sql, BatchesRecord row, int waiting, Instant now) {
+        Instant since = Collections.max(List.of(row.getChangedAt(), now.minus(RATE_WINDOW)));
+        int ended = sql.fetchCount(
+                REFUND_JOBS.forceIndex("ix_refund_jobs_batch"), closed(row.getId()), REFUND_JOBS.CLOSED_AT.gt(since));
+        int payable = BatchRows.totals(row).stream().mapToInt(Total::lines).sum();
+        Duration each = ended > BatchRows.TRIAL_LINES
+                ? Duration.between(since, now).dividedBy(ended)
+                : duration(row).dividedBy(Math.max(1, payable));
+        return now.plus(each.multipliedBy(waiting));
+    }
+
+    /** At most {@code steps} + 1 evenly spaced points from the batch's start until now or its end; empty before the start. */
+    public List<Point> series(long id, int steps) {
+        return transactions.read(sql -> {
+            BatchesRecord row = row(sql, id);
+            Instant start = row.getStartedAt();
+            if (start == null) {
+                return List.of();
+            }
+            Instant end = row.getEndedAt() == null ? DatabaseClock.read(sql) : row.getEndedAt();
+            long micros = Math.max(0, ChronoUnit.MICROS.between(start, end)) / steps + 1;
+            int[] paid = new int[steps];
+            int[] unpaid = new int[steps];
+            Field<Long> step = DSL.field(
+                            "TIMESTAMPDIFF(MICROSECOND, {0}, closed_at) DIV {1}",
+                            Long.class, DSL.val(start, REFUND_JOBS.CLOSED_AT), DSL.inline(micros))
+                    .as("step");
+            sql.select(REFUND_JOBS.BATCH_STATUS, step, DSL.count())
+                    .from(REFUND_JOBS.forceIndex("ix_refund_jobs_batch"))
+                    .where(closed(id))
+                    .groupBy(REFUND_JOBS.BATCH_STATUS, step)
+                    .forEach(group -> {
+                        int[] counts = LineResult.Outcome.of(group.value1()) == LineResult.Outcome.PAID ? paid : unpaid;
+                        counts[Math.clamp(group.value2(), 0, steps - 1)] += group.value3();
+                    });
+            List<Point> points = new ArrayList<>(List.of(new Point(start, 0, 0)));
+            for (int i = 0; i < steps; i++) {
+                Point last = points.getLast();
+                points.add(new Point(
+                        last.at().plus(micros, ChronoUnit.MICROS), last.paid() + paid[i], last.unpaid() + unpaid[i]));
+            }
+            return points;
+        });
+    }
+
+    /** The keys of at most {@code limit} refunds of a {@link Group}, the oldest first, so that they can be decided together. */
+    public List<RefundKey> refundsOf(long id, String cause, int limit) {
+        return transactions.read(sql -> sql.selectFrom(REFUND_JOBS.forceIndex("ix_refund_jobs_batch"))
+                .where(REFUND_JOBS.BATCH_ID.eq(id), REFUND_JOBS.BATCH_STATUS.eq(cause), REFUND_JOBS.CLOSED_AT.isNull())
+                .orderBy(REFUND_JOBS.ID)
+                .limit(limit)
+                .fetch(Jobs::key));
+    }
+
+    /** Passes every checked line to {@code action}, in the file's order. No transaction is open while {@code action} runs. */
+    public void forEachLine(long id, Consumer<LineResult> action) {
+        for (List<LineResult> page = lines(id, null, 0, PAGE);
+                !page.isEmpty();
+                page = lines(id, null, page.getLast().line(), PAGE)) {
+            page.forEach(action);
+        }
+    }
+
+    /**
+     * At most {@code limit} checked lines, in the file's order.
+     *
+     * @param verdict null for all
+     * @param afterLine the {@link LineResult#line} of the previous page's last line; 0 for the first page
+     */
+    public List<LineResult> lines(long id, @Nullable Verdict verdict, int afterLine, int limit) {
+        return transactions.read(sql -> {
+            BatchesRecord batch = row(sql, id);
+            List<CheckedLine> lines = CheckedLine.page(sql, id, verdict, afterLine, limit);
+            Map<String, RefundJobsRecord> refunds = Jobs.findAll(
+                    sql, batch.getScope(), lines.stream().flatMap(line -> Stream.ofNullable(line.key())).toList());
+            return lines.stream()
+                    .map(line -> result(batch, line, line.verdict() == Verdict.REFUSED ? null : refunds.get(line.key())))
+                    .toList();
+        });
+    }
+
+    private static LineResult result(BatchesRecord batch, CheckedLine line, @Nullable RefundJobsRecord refund) {
+        BatchVerdictsRecord checked = line.checked();
+        LineResult.Outcome outcome;
+        if (!line.verdict().pays()) {
+            outcome = outcome(line.verdict());
+        } else if (refund != null && batch.getId().equals(refund.getBatchId())) {
+            outcome = LineResult.Outcome.of(refund.getBatchStatus());
+        } else {
+            outcome = outcomeOfUnaccepted(batch);
+        }
+        String code = checked.getCode();
+        String message = checked.getMessage();
+        if (refund != null) {
+            code = refund.getFailureCode() == null ? refund.getReviewReason() : refund.getFailureCode();
+        }
+        if (refund != null && line.verdict() == Verdict.KNOWN) {
+            message = refund.getClosedAt() != null && refund.getEndedUnpaid() && !refund.getState().equals(RefundState.SUCCEEDED.word())
+                    ? "operation_key: its refund is " + refund.getState() + " and stays so; if it is still owed, use a new key"
+                    : "operation_key: it was asked for before, and is not paid again";
+        }
+        return new LineResult(
+                checked.getLine(),
+                line.uploaded().getFileLine(),
+                List.of(BatchRows.parse(line.uploaded().getCells(), String[].class)),
+                line.key(),
+                checked.getPaymentId(),
+                checked.getAmountMinor() == null ? null : line.amount(),
+                line.verdict(),
+                outcome,
+                code,
+                message,
+                refund == null ? null : RefundState.of(refund.getState()),
+                refund == null ? null : refund.getProviderRefundId());
+    }
+
+    private static LineResult.Outcome outcome(Verdict unpayable) {
+        return unpayable == Verdict.REFUSED ? LineResult.Outcome.REFUSED : LineResult.Outcome.SKIPPED;
+    }
+
+    private static LineResult.Outcome outcomeOfUnaccepted(BatchesRecord row) {
+        if (BatchRows.state(row) == Batch.State.REJECTED) {
+            return LineResult.Outcome.REFUSED;
+        }
+        return row.getCancelledLines().equals(row.getLineCount())
+                ? LineResult.Outcome.CANCELLED
+                : LineResult.Outcome.WAITING;
+    }
+
+    private static Condition closed(long id) {
+        return REFUND_JOBS.BATCH_ID.eq(id).and(REFUND_JOBS.BATCH_STATUS.in(CLOSED));
+    }
+
+    static Map<Verdict, Integer> verdicts(DSLContext sql, long id) {
+        Map<Verdict, Integer> lines = new EnumMap<>(Verdict.class);
+        Stream.of(Verdict.values()).forEach(verdict -> lines.put(verdict, 0));
+        sql.select(BATCH_VERDICTS.VERDICT, DSL.count())
+                .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_verdict"))
+                .where(BATCH_VERDICTS.BATCH_ID.eq(id))
+                .groupBy(BATCH_VERDICTS.VERDICT)
+                .forEach(group -> lines.put(Worded.parse(Verdict.class, group.value1()), group.value2()));
+        return lines;
+    }
+
+    // Providers are served side by side.
+    private static Duration duration(BatchesRecord row) {
+        double seconds = BatchRows.totals(row).stream()
+                .collect(Collectors.toMap(Total::provider, Total::seconds, Double::sum))
+                .values()
+                .stream()
+                .reduce(0.0, Math::max);
+        return Duration.ofSeconds((long) Math.ceil(seconds));
+    }
+
+    private static BatchesRecord row(DSLContext sql, long id) {
+        return sql.fetchSingle(BATCHES, BATCHES.ID.eq(id));
+    }
+}

@@ -1,0 +1,81 @@
+package dev.refundfence.store.batch;
+
+import static dev.refundfence.schema.Tables.BATCHES;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.refundfence.core.Bounded;
+import dev.refundfence.core.Worded;
+import dev.refundfence.schema.tables.records.BatchesRecord;
+import dev.refundfence.store.database.DatabaseClock;
+import java.util.List;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
+
+/** Reads and changes a row of {@code batches}, in the caller's transaction. */
+final class BatchRows {
+    /** How many refunds of a batch are sent before their results decide whether the others follow. */
+    static final int TRIAL_LINES = 10;
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final int TEXT_LENGTH = 500;
+
+    private BatchRows() {}
+
+    /** Null if there is no such batch. No transaction that holds a payment may wait for this lock. */
+    static @Nullable BatchesRecord lock(DSLContext sql, long id) {
+        return sql.selectFrom(BATCHES).where(BATCHES.ID.eq(id)).forUpdate().fetchOne();
+    }
+
+    static Batch.State state(BatchesRecord row) {
+        return Worded.parse(Batch.State.class, row.getState());
+    }
+
+    static Batch.@Nullable Pause pause(BatchesRecord row) {
+        return row.getPause() == null ? null : Worded.parse(Batch.Pause.class, row.getPause());
+    }
+
+    /** Whether its refunds may be sent. */
+    static boolean sends(BatchesRecord row) {
+        return state(row) == Batch.State.RUNNING || pause(row) == Batch.Pause.DAILY_LIMIT;
+    }
+
+    /** Changes the state of a locked row, and writes all its changed columns. */
+    static void enter(DSLContext sql, BatchesRecord row, Batch.State state, String actor, @Nullable String note) {
+        row.setState(state.word());
+        if (state != Batch.State.PAUSED) {
+            row.setPause(null);
+        }
+        row.setNote(bounded(note));
+        row.setChangedBy(actor);
+        row.setChangedAt(DatabaseClock.read(sql));
+        row.update();
+    }
+
+    static void enterPause(DSLContext sql, BatchesRecord row, Batch.Pause pause, String actor, @Nullable String note) {
+        row.setPause(pause.word());
+        enter(sql, row, Batch.State.PAUSED, actor, note);
+    }
+
+    /** Cuts a text to the length of a note, a fault or a message. */
+    static @Nullable String bounded(@Nullable String text) {
+        return Bounded.orNull(text, TEXT_LENGTH);
+    }
+
+    static List<BatchReports.Total> totals(BatchesRecord row) {
+        return List.of(parse(row.getTotals(), BatchReports.Total[].class));
+    }
+
+    static String json(Object value) {
+        return JSON.valueToTree(value).toString();
+    }
+
+    static <T> T parse(String json, Class<T> type) {
+        try {
+            return JSON.readValue(json, type);
+        } catch (JsonProcessingException e) {
+            // The parser's exception is left out, because it quotes the line, which may hold personal data.
+            throw new IllegalStateException("a batch's stored " + type.getSimpleName() + " is unreadable");
+        }
+    }
+}

@@ -1,0 +1,216 @@
+package dev.refundfence.store.batch;
+
+import static dev.refundfence.schema.Tables.BATCHES;
+import static dev.refundfence.schema.Tables.BATCH_LINES;
+
+import dev.refundfence.core.Bounded;
+import dev.refundfence.core.Scope;
+import dev.refundfence.core.Sha256;
+import dev.refundfence.schema.tables.records.BatchLinesRecord;
+import dev.refundfence.schema.tables.records.BatchesRecord;
+import dev.refundfence.sql.DuplicateKeyException;
+import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.OperatorActions;
+import dev.refundfence.store.database.PlainSql;
+import dev.refundfence.store.database.Transactions;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores uploaded files as batches, a chunk of lines at a time, so that memory does not grow with the file. Nothing is checked or paid
+ * before the last line is stored. Thread-safe.
+ */
+public record BatchUploads(Transactions transactions) {
+    /** The most lines that a file may have, without its header. */
+    public static final int MOST_LINES = 1_000_000;
+
+    /** The most characters that the cells of one line may have together. */
+    public static final int LONGEST_LINE = 8_000;
+
+    private static final int CHUNK = 500;
+    private static final int NAME_LENGTH = 200;
+    private static final Duration ABANDONED_AFTER = Duration.ofHours(1);
+
+    /**
+     * What is known of a file before its lines.
+     *
+     * @param operator who uploads it, after the caller of this class has checked the role; null if the caller {@code scope} does
+     * @param header the cells of the first row; empty if that row is damaged
+     * @param format at most 64 characters that the parser wants back for the result, such as the separator
+     */
+    public record File(Scope scope, @Nullable String operator, String name, List<String> header, String format) {}
+
+    /** {@code isNew} is false if the caller already has a batch of the same bytes. A damaged file gives a rejected batch. */
+    public record Uploaded(Batch batch, boolean isNew) {}
+
+    /** Thrown by a parser's iterator for a damaged, truncated or oversized file, which is then rejected whole. */
+    public static final class DamagedFileException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        /** {@code line}: as a spreadsheet shows it. {@code message} names the fix, and quotes no cell. */
+        public DamagedFileException(long line, String message) {
+            super("line " + line + ": " + message);
+        }
+    }
+
+    /**
+     * Stores the lines, and leaves the batch to be checked in the background. Any exception of {@code lines} other than a {@link
+     * DamagedFileException} is passed on, like the store's own. Such an upload never becomes a batch, and can simply be repeated.
+     *
+     * @param sha256 asked once, after the last line: the SHA-256 of the file's bytes, in lower-case hex
+     */
+    public Uploaded upload(File file, Iterator<BatchLine> lines, Supplier<String> sha256) {
+        long id = transactions.write(sql -> insert(sql, file));
+        int stored = 0;
+        try {
+            if (!lines.hasNext()) {
+                throw new DamagedFileException(2, "the file has no line below its header");
+            }
+            while (lines.hasNext()) {
+                List<BatchLinesRecord> chunk = new ArrayList<>();
+                while (chunk.size() < CHUNK && lines.hasNext()) {
+                    chunk.add(row(file.scope(), id, stored + chunk.size() + 1, lines.next()));
+                }
+                stored = append(id, stored, chunk);
+            }
+        } catch (DamagedFileException damaged) {
+            return end(id, stored, Batch.State.REJECTED, null, damaged.getMessage());
+        }
+        String content = sha256.get();
+        try {
+            return end(id, stored, Batch.State.CHECKING, content, null);
+        } catch (DuplicateKeyException same) {
+            return transactions
+                    .read(sql -> sql.fetchOptional(
+                            BATCHES, BATCHES.SCOPE.eq(file.scope().value()), BATCHES.SHA256.eq(content)))
+                    .map(first -> new Uploaded(Batch.of(first), false))
+                    .orElseThrow(() -> same);
+        }
+    }
+
+    private static long insert(DSLContext sql, File file) {
+        Instant now = DatabaseClock.read(sql);
+        BatchesRecord row = sql.newRecord(BATCHES);
+        row.setScope(file.scope().value());
+        row.setName(Bounded.text(file.name(), NAME_LENGTH));
+        row.setUploadedBy(file.operator());
+        row.setHeader(BatchRows.json(file.header()));
+        row.setFormat(file.format());
+        row.setState(Batch.State.UPLOADING.word());
+        row.setTotals("[]");
+        row.setNeedsApproval(file.operator() != null);
+        row.setCreatedAt(now);
+        row.setChangedBy(new Batches.Actor(file.scope(), file.operator()).name());
+        row.setChangedAt(now);
+        row.insert();
+        return row.getId();
+    }
+
+    private static BatchLinesRecord row(Scope scope, long id, int position, BatchLine line) {
+        if (position > MOST_LINES) {
+            throw new DamagedFileException(line.number(), "a file may have " + MOST_LINES + " lines; split it");
+        }
+        if (line.cells().stream().mapToLong(cell -> cell.length() + 1L).sum() > LONGEST_LINE) {
+            throw new DamagedFileException(line.number(), "a line may have " + LONGEST_LINE + " characters");
+        }
+        var row = new BatchLinesRecord();
+        row.setBatchId(id);
+        row.setLine(position);
+        row.setFileLine(line.number());
+        row.setCells(BatchRows.json(line.cells()));
+        switch (line) {
+            case BatchLine.Parsed parsed -> {
+                BatchLine.Request request = parsed.request();
+                if (request.payment() != null && !request.payment().scope().equals(scope)) {
+                    throw new IllegalArgumentException("a line carries a payment of another caller");
+                }
+                row.setOperationKey(request.key().value());
+                row.setRequest(BatchRows.json(request));
+                row.setFingerprint(fingerprint(request));
+            }
+            case BatchLine.Faulty faulty -> {
+                row.setOperationKey(faulty.key() == null ? null : faulty.key().value());
+                row.setFaultCode(faulty.code());
+                row.setFault(BatchRows.bounded(faulty.message()));
+                row.setFingerprint("");
+            }
+        }
+        return row;
+    }
+
+    // Reason and metadata are left out, as they are of a single request's hash.
+    private static String fingerprint(BatchLine.Request request) {
+        List<@Nullable Object> values =
+                Arrays.asList(request.paymentId(), request.amountMinor(), request.currency(), request.payment());
+        return Sha256.hex(BatchRows.json(values)).substring(0, 32);
+    }
+
+    /** Returns how many lines are stored now. */
+    private int append(long id, int stored, List<BatchLinesRecord> chunk) {
+        return transactions.writeBookkeeping(sql -> {
+            BatchesRecord row = lockUpload(sql, id, stored);
+            PlainSql.insertAll(sql, chunk);
+            row.setLineCount(stored + chunk.size());
+            row.setChangedAt(DatabaseClock.read(sql));
+            row.update();
+            return row.getLineCount();
+        });
+    }
+
+    private Uploaded end(long id, int stored, Batch.State state, @Nullable String sha256, @Nullable String note) {
+        return transactions.write(sql -> {
+            BatchesRecord row = lockUpload(sql, id, stored);
+            row.setSha256(sha256);
+            BatchRows.enter(sql, row, state, row.getChangedBy(), note);
+            if (sha256 != null && row.getUploadedBy() != null) {
+                Batches.audit(sql, row, row.getUploadedBy(), OperatorActions.Kind.UPLOAD_BATCH, null);
+            }
+            return new Uploaded(Batch.of(row), true);
+        });
+    }
+
+    // A failover may have lost a chunk, or the runner may have begun to delete an upload that stalled.
+    private static BatchesRecord lockUpload(DSLContext sql, long id, int stored) {
+        BatchesRecord row = BatchRows.lock(sql, id);
+        if (row == null || BatchRows.state(row) != Batch.State.UPLOADING || row.getLineCount() != stored) {
+            throw new IllegalStateException("upload " + id + " has lost lines and pays nothing; upload the file again");
+        }
+        return row;
+    }
+
+    /** Deletes a chunk of a rejected, repeated or interrupted upload. Returns whether lines are left to delete. */
+    boolean discard(long id) {
+        return transactions.writeBookkeeping(sql -> {
+            BatchesRecord row = BatchRows.lock(sql, id);
+            Instant now = DatabaseClock.read(sql);
+            if (row == null || !isDiscarded(row, now)) {
+                return false;
+            }
+            int left = Math.max(0, row.getLineCount() - CHUNK);
+            sql.deleteFrom(BATCH_LINES)
+                    .where(BATCH_LINES.BATCH_ID.eq(id), BATCH_LINES.LINE.gt(left))
+                    .execute();
+            if (left == 0 && BatchRows.state(row) == Batch.State.UPLOADING) {
+                row.delete();
+            } else {
+                row.setLineCount(left);
+                row.setEndedAt(left == 0 ? now : null);
+                row.update();
+            }
+            return left > 0;
+        });
+    }
+
+    static boolean isDiscarded(BatchesRecord row, Instant now) {
+        return BatchRows.state(row) == Batch.State.REJECTED
+                || (BatchRows.state(row) == Batch.State.UPLOADING
+                        && row.getChangedAt().plus(ABANDONED_AFTER).isBefore(now));
+    }
+}

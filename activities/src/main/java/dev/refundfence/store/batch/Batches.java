@@ -1,0 +1,250 @@
+package dev.refundfence.store.batch;
+
+import static dev.refundfence.schema.Tables.BATCHES;
+import static dev.refundfence.schema.Tables.DATABASE_IDENTITY;
+
+import dev.refundfence.core.Scope;
+import dev.refundfence.core.Worded;
+import dev.refundfence.schema.tables.records.BatchesRecord;
+import dev.refundfence.sql.CommitUnknownException;
+import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.OperatorActions;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.review.Staff;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds batches, and carries out what people and callers decide about them. Each command is one write to the batch's row, however many
+ * lines it has, and is idempotent, also after a {@link CommitUnknownException}. Thread-safe.
+ */
+public record Batches(Transactions transactions, Staff staff) {
+    private static final Condition IS_UPLOADED = BATCHES.STATE.ne(Batch.State.UPLOADING.word());
+
+    /** Who gives a command: an operator, or else a caller, who finds only its own batches. */
+    public record Actor(@Nullable Scope scope, @Nullable String operator) {
+        /** The caller itself. */
+        public static Actor caller(Scope scope) {
+            return new Actor(scope, null);
+        }
+
+        /** An operator, by the name that the audit log records. */
+        public static Actor operator(String name) {
+            return new Actor(null, name);
+        }
+
+        String name() {
+            return operator == null ? "caller " + scope : operator;
+        }
+    }
+
+    /** The result of a command. */
+    public sealed interface Answer {
+        /** The command has taken effect, now or earlier. */
+        record Done(Batch batch) implements Answer {}
+
+        /** Nothing was changed. {@code message} names the fix, in English. */
+        record Refused(Obstacle obstacle, String message) implements Answer {}
+    }
+
+    /** Why a command is refused. */
+    public enum Obstacle implements Worded {
+        /** There is no such batch, or it is another caller's. */
+        NOT_FOUND,
+        /** The operator lacks the role, or only an operator may do this. */
+        NOT_ALLOWED,
+        /** The approver has uploaded the batch. */
+        OWN_BATCH,
+        /** A caller wants to start a batch that needs an approver. */
+        APPROVAL_REQUIRED,
+        /** The digest is not that of the batch's preview. */
+        DIGEST_DIFFERS,
+        /** The batch's state does not allow the command. */
+        WRONG_STATE
+    }
+
+    /** Empty if there is no such batch. Compare its scope before showing it to a caller. */
+    public Optional<Batch> find(long id) {
+        return transactions
+                .read(sql -> sql.fetchOptional(BATCHES, BATCHES.ID.eq(id), IS_UPLOADED))
+                .map(Batch::of);
+    }
+
+    /**
+     * At most {@code limit} batches, the newest first.
+     *
+     * @param scope null for all callers
+     * @param beforeId the id of the previous page's last batch; null for the first page
+     */
+    public List<Batch> list(@Nullable Scope scope, @Nullable Long beforeId, int limit) {
+        return list(
+                DSL.and(
+                        scope == null ? DSL.noCondition() : BATCHES.SCOPE.eq(scope.value()),
+                        beforeId == null ? DSL.noCondition() : BATCHES.ID.lt(beforeId)),
+                limit);
+    }
+
+    /** At most {@code limit} batches of all callers that have not ended, the newest first. These may wait for a person. */
+    public List<Batch> open(int limit) {
+        return list(BATCHES.ENDED_AT.isNull(), limit);
+    }
+
+    private List<Batch> list(Condition which, int limit) {
+        return transactions.read(sql -> sql.selectFrom(BATCHES)
+                .where(which, IS_UPLOADED)
+                .orderBy(BATCHES.ID.desc())
+                .limit(limit)
+                .fetch(Batch::of));
+    }
+
+    /**
+     * Starts a checked batch. An operator approves it, and must be an approver who has not uploaded it. A caller can start only a batch
+     * that needs no approval.
+     *
+     * @param digest the {@link Batch#digest} of the preview that the actor has seen
+     */
+    public Answer start(long id, Actor actor, String digest) {
+        return command(id, actor, (sql, row) -> {
+            String operator = actor.operator();
+            if (operator != null && !staff.has(operator, Staff.Role.APPROVER)) {
+                return refuse(Obstacle.NOT_ALLOWED, "approving a batch needs the role approver");
+            }
+            if (operator != null && operator.equalsIgnoreCase(row.getUploadedBy())) {
+                return refuse(Obstacle.OWN_BATCH, "you have uploaded this batch; another operator must approve it");
+            }
+            if (row.getDigest() == null || BatchRows.state(row) == Batch.State.CANCELLED) {
+                return wrongState(row, "started");
+            }
+            if (!row.getDigest().equals(digest)) {
+                return refuse(Obstacle.DIGEST_DIFFERS, "digest: it is not that of this batch; read the preview again");
+            }
+            if (row.getStartedAt() != null) {
+                return null;
+            }
+            if (operator == null && row.getNeedsApproval()) {
+                return refuse(Obstacle.APPROVAL_REQUIRED, "an operator with the role approver must approve this batch");
+            }
+            row.setApprovedBy(operator);
+            row.setStartedAt(DatabaseClock.read(sql));
+            row.setEpoch(epoch(sql));
+            BatchRows.enter(sql, row, Batch.State.RUNNING, actor.name(), null);
+            audit(sql, row, operator, OperatorActions.Kind.APPROVE_BATCH, null);
+            return null;
+        });
+    }
+
+    /** Stops every send of a started batch that has not begun. Refunds that may have been sent go on. {@code reason} may be null. */
+    public Answer pause(long id, Actor actor, @Nullable String reason) {
+        return command(id, actor, (sql, row) -> {
+            if (!isUnderWay(row)) {
+                return wrongState(row, "paused");
+            }
+            Batch.Pause pause = actor.operator() == null ? Batch.Pause.CALLER : Batch.Pause.OPERATOR;
+            // A caller must not turn a pause that only operators can end into its own.
+            if (BatchRows.pause(row) != pause && (actor.operator() != null || !needsOperator(row))) {
+                BatchRows.enterPause(sql, row, pause, actor.name(), reason);
+                audit(sql, row, actor.operator(), OperatorActions.Kind.PAUSE_BATCH, reason);
+            }
+            return null;
+        });
+    }
+
+    /** Ends a pause. The batch pauses again if the balance is still too low, or the daily limit is still met. */
+    public Answer resume(long id, Actor actor) {
+        return command(id, actor, (sql, row) -> {
+            if (BatchRows.state(row) != Batch.State.PAUSED) {
+                return isUnderWay(row) ? null : wrongState(row, "resumed");
+            }
+            if (actor.operator() != null) {
+                row.setEpoch(epoch(sql));
+            } else if (needsOperator(row)) {
+                return refuse(Obstacle.NOT_ALLOWED, "only an operator can end this pause");
+            }
+            BatchRows.enter(sql, row, Batch.State.RUNNING, actor.name(), null);
+            audit(sql, row, actor.operator(), OperatorActions.Kind.RESUME_BATCH, null);
+            return null;
+        });
+    }
+
+    /**
+     * Cancels every line whose send has not begun; before the approval, this rejects the batch. No such line is sent after this has
+     * returned, and the runner closes their refunds in the background. {@code reason} may be null.
+     */
+    public Answer cancel(long id, Actor actor, @Nullable String reason) {
+        return command(id, actor, (sql, row) -> switch (BatchRows.state(row)) {
+            case UPLOADING, FINISHED, REJECTED -> wrongState(row, "cancelled");
+            case CANCELLED -> null;
+            case CHECKING, CHECKED, RUNNING, PAUSED -> {
+                row.setSha256(null);
+                row.setCancelledLines(row.getStartedAt() == null ? row.getLineCount() : 0);
+                BatchRows.enter(sql, row, Batch.State.CANCELLED, actor.name(), reason);
+                audit(sql, row, actor.operator(), OperatorActions.Kind.CANCEL_BATCH, reason);
+                yield null;
+            }
+        });
+    }
+
+    private interface Command {
+        /** Null unless the command is refused, in which case it has written nothing. */
+        @Nullable
+        Answer apply(DSLContext sql, BatchesRecord row);
+    }
+
+    // A repeat commits too: the first COMMIT may have gone unconfirmed, and so have no witness.
+    private Answer command(long id, Actor actor, Command command) {
+        if (actor.operator() != null && !staff.mayReject(actor.operator())) {
+            return refuse(Obstacle.NOT_ALLOWED, "changing a batch needs the role reviewer or approver");
+        }
+        return transactions.write(sql -> {
+            BatchesRecord row = BatchRows.lock(sql, id);
+            if (row == null || (actor.operator() == null && !new Scope(row.getScope()).equals(actor.scope()))) {
+                return refuse(Obstacle.NOT_FOUND, "there is no batch " + id);
+            }
+            Answer refusal = command.apply(sql, row);
+            return refusal == null ? new Answer.Done(Batch.of(row)) : refusal;
+        });
+    }
+
+    private static boolean isUnderWay(BatchesRecord row) {
+        return BatchRows.state(row) == Batch.State.RUNNING || BatchRows.state(row) == Batch.State.PAUSED;
+    }
+
+    private static boolean needsOperator(BatchesRecord row) {
+        Batch.Pause pause = BatchRows.pause(row);
+        return pause == Batch.Pause.OPERATOR
+                || pause == Batch.Pause.FAILOVER
+                || (pause == Batch.Pause.FAILING_ALIKE && row.getUploadedBy() != null);
+    }
+
+    private static long epoch(DSLContext sql) {
+        return sql.select(DATABASE_IDENTITY.EPOCH)
+                .from(DATABASE_IDENTITY)
+                .fetchOptional(DATABASE_IDENTITY.EPOCH)
+                .orElse(0L);
+    }
+
+    private static Answer wrongState(BatchesRecord row, String wanted) {
+        return refuse(Obstacle.WRONG_STATE, "the batch is " + row.getState() + ", so it cannot be " + wanted);
+    }
+
+    private static Answer refuse(Obstacle obstacle, String message) {
+        return new Answer.Refused(obstacle, message);
+    }
+
+    /** Records nothing for a caller, whose {@code operator} is null. */
+    static void audit(
+            DSLContext sql, BatchesRecord row, @Nullable String operator, OperatorActions.Kind kind, @Nullable String reason) {
+        if (operator != null) {
+            String detail = "batch " + row.getId() + " of " + row.getScope() + ", " + row.getLineCount() + " lines"
+                    + BatchRows.totals(row).stream()
+                            .map(total -> ", " + total.amount() + " at " + total.provider())
+                            .collect(Collectors.joining());
+            OperatorActions.record(sql, new OperatorActions.Action(operator, kind, null, detail, reason));
+        }
+    }
+}

@@ -1,0 +1,78 @@
+package dev.refundfence.store.batch;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.Worded;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.rules.Hold;
+import dev.refundfence.store.job.WaitingRefunds;
+import dev.refundfence.store.job.Waits;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A checked line with what has become of it. Immutable.
+ *
+ * @param line its position among the batch's lines, from 1; the cursor of a page
+ * @param number its number as a spreadsheet shows it
+ * @param key null if the line has no valid key
+ * @param paymentId the id under which its payment is registered, or will be; null if that is unknown
+ * @param amount with "all that is left" resolved; null if that is unknown
+ * @param code for a refused line a {@link RefusalCode}'s word, the code of its {@link BatchLine.Faulty}, {@link #KEY_REPEATED} or {@link #KEY_CONFLICT};
+ *     otherwise its refund's failure code or review reason; null if there is none
+ * @param message for a refused line the field and the fix, in English; otherwise an explanation or null
+ * @param state of the refund under its key; null for a refused line, and while there is no such refund
+ */
+public record LineResult(
+        int line,
+        long number,
+        List<String> cells,
+        @Nullable String key,
+        @Nullable String paymentId,
+        @Nullable Money amount,
+        Verdict verdict,
+        Outcome outcome,
+        @Nullable String code,
+        @Nullable String message,
+        @Nullable RefundState state,
+        @Nullable String providerRefundId) {
+    /** The code of a line whose key stands in the file again, with other values. */
+    public static final String KEY_REPEATED = "key_repeated";
+
+    /** The code of a line whose key already names a refund of another payment or amount. */
+    public static final String KEY_CONFLICT = "operation_key_conflict";
+
+    /** Each line has exactly one outcome. */
+    public enum Outcome implements Worded {
+        /** This batch has paid it. */
+        PAID,
+        /** Not accepted yet, queued, or under way. */
+        WAITING,
+        /** Its refund is in review, or waits for an approval or a top-up. */
+        NEEDS_PERSON,
+        /** The provider did not pay it, or the money came back. */
+        FAILED,
+        /** It was never sent, and this batch will not send it. */
+        CANCELLED,
+        /** The check or the acceptance refused it. */
+        REFUSED,
+        /** Its verdict is {@code KNOWN} or {@code DUPLICATE}; the line's {@code state} says whether that other refund is paid. */
+        SKIPPED;
+
+        /** For a value of {@code refund_jobs.batch_status}. */
+        static Outcome of(String status) {
+            return switch (status) {
+                case "succeeded" -> PAID;
+                case "failed", "returned" -> FAILED;
+                case "cancelled" -> CANCELLED;
+                default ->
+                    status.startsWith(WaitingRefunds.REVIEW)
+                                    || status.equals(WaitingRefunds.TOP_UP)
+                                    || status.equals(Waits.cause(Hold.APPROVAL))
+                                    || status.equals(Waits.cause(Hold.WEBHOOK_GAP))
+                            ? NEEDS_PERSON
+                            : WAITING;
+            };
+        }
+    }
+}
