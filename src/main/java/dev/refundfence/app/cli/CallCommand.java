@@ -2,7 +2,6 @@ package dev.refundfence.app.cli;
 
 import dev.refundfence.app.cli.call.Call;
 import dev.refundfence.app.cli.call.Reply;
-import dev.refundfence.app.cli.submit.InputFile;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Locale;
@@ -72,6 +71,6 @@ final class CallCommand implements Callable<Integer> {
             return "";
         }
         boolean isFile = body.equals("-") || body.startsWith("@");
-        return isFile ? InputFile.of(body.replaceFirst("^@", ""), System.in).text() : body;
+        return isFile ? InputFile.of(body.replaceFirst("^@", "")).text() : body;
     }
 }

@@ -1,5 +1,10 @@
 package dev.refundfence.app.cli;
 
+import org.springframework.http.HttpHeaders;
+import org.jspecify.annotations.Nullable;
+import java.net.URI;
+import dev.refundfence.signature.Signable;
+import dev.refundfence.app.cli.call.Call;
 import dev.refundfence.app.cli.call.Connection;
 import dev.refundfence.app.cli.call.SignedRequests;
 import dev.refundfence.signature.Signer;
@@ -37,7 +42,16 @@ record ClientLogin(String url, String scope, String secret) {
     }
 
     Connection connection() {
-        return new Connection(url, new SignedRequests(new Signer(scope, SigningSecret.of(secret))));
+        return new Connection(url, new SignedRequests(signer()));
+    }
+
+    /** Signs a call whose body is not in memory. {@code sha256}: of that body; null for none. */
+    void sign(Call call, byte @Nullable [] sha256, HttpHeaders headers) {
+        signer().sign(Signable.ofHash(call.method(), URI.create(url + call.path()), sha256, call.key())).forEach(headers::set);
+    }
+
+    private Signer signer() {
+        return new Signer(scope, SigningSecret.of(secret));
     }
 
     /** Omits the secret. */

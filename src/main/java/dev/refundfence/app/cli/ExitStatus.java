@@ -14,5 +14,8 @@ public final class ExitStatus {
     /** A required service is unavailable. */
     public static final int SERVICE_MISSING = 3;
 
+    /** The work goes on after a person has acted. */
+    public static final int WAITS = 4;
+
     private ExitStatus() {}
 }

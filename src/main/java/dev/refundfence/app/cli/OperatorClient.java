@@ -19,10 +19,7 @@ final class OperatorClient {
 
     OperatorClient(OperatorLogin login) {
         this.login = login;
-        connection = new Connection(login.url(), (request, body, next) -> {
-            logIn(request.getHeaders());
-            return next.execute(request, body);
-        });
+        connection = login.connection();
     }
 
     static OperatorClient ofEnvironment() {
@@ -43,20 +40,16 @@ final class OperatorClient {
 
     /** Posts a CSV file of any size. */
     Reply upload(String path, Path csv) {
-        return connection.sendSlowly(new Call("POST", BASE_PATH + path, null, ""), csv, this::logIn);
+        return connection.upload(new Call("POST", BASE_PATH + path, null, ""), csv, login::addTo, sent -> {});
     }
 
     /** For a response that takes minutes to make. */
     Reply getSlowly(String path) {
-        return connection.sendSlowly(Call.get(BASE_PATH + path), null, this::logIn);
+        return connection.download(Call.get(BASE_PATH + path), login::addTo, null);
     }
 
     JsonNode successOf(Reply reply) {
         return connection.requireSuccess(reply).json();
-    }
-
-    private void logIn(HttpHeaders headers) {
-        headers.set(HttpHeaders.AUTHORIZATION, login.authorization());
     }
 
     private JsonNode send(String method, String path, Map<String, Object> body) {

@@ -1,5 +1,6 @@
 package dev.refundfence.app.cli;
 
+import dev.refundfence.app.cli.call.Connection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
@@ -50,6 +51,17 @@ record OperatorLogin(String url, String name, String authorization) {
     private static OperatorLogin withPassword(String url, String name, String password) {
         return new OperatorLogin(
                 url, name, "Basic " + HttpHeaders.encodeBasicAuth(name, password, StandardCharsets.UTF_8));
+    }
+
+    Connection connection() {
+        return new Connection(url, (request, body, next) -> {
+            addTo(request.getHeaders());
+            return next.execute(request, body);
+        });
+    }
+
+    void addTo(HttpHeaders headers) {
+        headers.set(HttpHeaders.AUTHORIZATION, authorization);
     }
 
     /** Omits the credentials. */

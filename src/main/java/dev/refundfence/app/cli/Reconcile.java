@@ -3,7 +3,6 @@ package dev.refundfence.app.cli;
 import dev.refundfence.app.cli.call.Call;
 import dev.refundfence.app.cli.call.RefusedException;
 import dev.refundfence.app.cli.call.Reply;
-import dev.refundfence.app.cli.submit.InputFile;
 import dev.refundfence.app.operator.OperatorProblem;
 import dev.refundfence.app.settlement.Settlements;
 import dev.refundfence.app.settlement.StatementText;
@@ -43,7 +42,7 @@ final class Reconcile extends PrintingCommand {
     private static final int POLLS_PER_LINE = 5;
 
     // Smaller files need no word of progress.
-    private static final long MANY_LINES = 10_000;
+    private static final long LARGE_FILE_BYTES = 1_000_000;
 
     @Parameters(index = "0", paramLabel = "PROVIDER", description = "The provider's name in the configuration.")
     private String provider;
@@ -75,13 +74,13 @@ final class Reconcile extends PrintingCommand {
     @Override
     public Integer call() throws IOException, InterruptedException {
         checkOptions();
-        InputFile input = InputFile.of(file, System.in);
-        boolean isLarge = input.fingerprint().lineEnds() > MANY_LINES;
+        InputFile input = InputFile.of(file);
+        boolean isLarge = input.size() > LARGE_FILE_BYTES;
         OperatorClient api = OperatorClient.ofEnvironment();
         if (isLarge) {
             // A refusal that comes while a large body is being sent would be lost.
             api.get("/providers/" + Call.part(provider));
-            say("checking " + input.fingerprint().lineEnds() + " lines");
+            say("checking " + input.size() / 1_000_000 + " MB");
         }
         String path = await(api, bring(api, input));
         if (isLarge) {
@@ -110,11 +109,10 @@ final class Reconcile extends PrintingCommand {
     }
 
     private JsonNode bring(OperatorClient api, InputFile input) {
-        String name = file.equals("-") ? "standard input" : "" + Path.of(file).getFileName();
         return checked(
                 api,
                 api.upload(
-                        "/settlements/" + Call.part(provider) + "?force=" + force + Call.parameter("name", name)
+                        "/settlements/" + Call.part(provider) + "?force=" + force + Call.parameter("name", input.name())
                                 + (refunds == null ? "" : "&refunds=" + refunds),
                         input.path()));
     }

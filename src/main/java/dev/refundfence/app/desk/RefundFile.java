@@ -1,5 +1,6 @@
 package dev.refundfence.app.desk;
 
+import dev.refundfence.app.text.Amounts;
 import static dev.refundfence.app.desk.Words.say;
 import static dev.refundfence.app.operator.RefundRequestService.MOST_LINES;
 
@@ -102,7 +103,7 @@ final class RefundFile {
             }
             Money typed = inMinor
                     ? new Money(row.whole("amount_minor"), currency)
-                    : TypedAmount.orNull(row.text("amount"), currency);
+                    : Amounts.parse(row.text("amount"), currency);
             if (typed == null) {
                 return refused(row, TypedAmount.rule(currency));
             }

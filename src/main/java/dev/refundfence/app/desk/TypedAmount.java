@@ -1,5 +1,6 @@
 package dev.refundfence.app.desk;
 
+import dev.refundfence.app.text.Amounts;
 import static dev.refundfence.app.desk.Words.say;
 
 import dev.refundfence.core.Money;
@@ -9,40 +10,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads an amount as {@link Money#typed} does, except in TWD: in Taiwan a comma only separates thousands, and a keyboard may type full-width digits. */
+/** Reads an amount of a form, and explains a wrong one in the reader's language. */
 final class TypedAmount {
 
     static final String TAIWAN_DOLLAR = "TWD";
-
-    private static final Pattern IN_TAIWAN =
-            Pattern.compile("(?:NT\\$)?((?:\\d+|[1-9]\\d{0,2}(?:,\\d{3}){1,3})(?:\\.\\d+)?)");
 
     private TypedAmount() {}
 
     /** Throws {@link IllegalArgumentException} with the {@link #rule}. */
     static Money read(String text, String currency) {
-        Money amount = orNull(text, currency);
+        Money amount = Amounts.parse(text, currency);
         if (amount == null) {
             throw new IllegalArgumentException(rule(currency));
         }
         return amount;
-    }
-
-    static @Nullable Money orNull(String text, String currency) {
-        String plain = text;
-        if (currency.equals(TAIWAN_DOLLAR)) {
-            Matcher typed = IN_TAIWAN.matcher(Normalizer.normalize(text, Normalizer.Form.NFKC));
-            // Normalising would make a digit of a superscript too.
-            plain = typed.matches()
-                            && text.chars().noneMatch(letter -> Character.getType(letter) == Character.OTHER_NUMBER)
-                    ? typed.group(1).replace(",", "")
-                    : "";
-        }
-        try {
-            return Money.typed(plain, currency);
-        } catch (IllegalArgumentException unclear) {
-            return null;
-        }
     }
 
     /** What an amount must look like, in the reader's language. */

@@ -34,8 +34,8 @@ public final class Bulkhead implements ServletRequestListener {
         WRITE(Databases.WRITE_CONNECTIONS * 2 / 3, "requests that write"),
         /** A session holds a connection while the issuer is asked for its roles. A slow issuer must not take those of the callers. */
         SIGN_ON(2, "checks of roles"),
-        /** A settlement file that is checked or stored; an instance has room for two. */
-        FILE(1, "settlement file");
+        /** An uploaded file that is checked or stored. */
+        FILE(1, "file");
 
         private final int share;
         private final String noun;
@@ -89,7 +89,7 @@ public final class Bulkhead implements ServletRequestListener {
     /** The answer to a sender whose share is in use. */
     public enum Refusal implements ProblemCode {
         /**
-         * The sender has too many requests in progress, or an operator's previous settlement file is not done. Nothing
+         * The sender has too many requests in progress, or its previous file is not stored yet. Nothing
          * was done, so wait as {@code Retry-After} says and send it again.
          */
         TOO_MANY_AT_ONCE;

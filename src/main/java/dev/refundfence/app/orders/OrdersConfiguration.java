@@ -1,5 +1,6 @@
 package dev.refundfence.app.orders;
 
+import dev.refundfence.app.batch.BatchProblem;
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.http.ErrorPage;
@@ -78,8 +79,7 @@ class OrdersConfiguration implements WebMvcConfigurer {
     SignedApiDocument ordersDocument(@Value("${server.servlet.context-path:}") String subPath) {
         return new SignedApiDocument(
                 "Refunds",
-                Stream.<ProblemCode>concat(Stream.of(OrderProblem.values()), Stream.of(Bulkhead.Refusal.values()))
-                        .toList(),
+                Stream.<ProblemCode[]>of(OrderProblem.values(), BatchProblem.values(), Bulkhead.Refusal.values()).flatMap(Stream::of).toList(),
                 document -> CallersDocument.complete(document, subPath));
     }
 }

@@ -109,13 +109,15 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
                 .sessionManagement(session -> session.sessionCreationPolicy(SessionCreationPolicy.STATELESS))
                 .authorizeHttpRequests(requests -> requests.requestMatchers(
                                 HttpMethod.POST,
-                                "/operator/v1/low-balances/*/topped-up",
+                                "/operator/v1/batches/*/start",
+"/operator/v1/low-balances/*/topped-up",
                                 "/operator/v1/resolutions/*/approve",
                                 "/operator/v1/resolutions/approve")
                         .hasAuthority("approver")
                         .requestMatchers(
                                 HttpMethod.POST,
-                                "/operator/v1/refunds",
+                                "/operator/v1/batches",
+"/operator/v1/refunds",
                                 "/operator/v1/reviews/**",
                                 "/operator/v1/payments/*/*/resolutions",
                                 "/operator/v1/webhook-gaps/*/accept",
@@ -123,7 +125,8 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
                         .hasAuthority("reviewer")
                         .requestMatchers(
                                 HttpMethod.POST,
-                                "/operator/v1/resolutions/*/reject",
+                                "/operator/v1/batches/*/*",
+"/operator/v1/resolutions/*/reject",
                                 "/operator/v1/events/redrive",
                                 "/operator/v1/orphans/dismiss",
                                 "/operator/v1/refunds/*/*/unwedge")

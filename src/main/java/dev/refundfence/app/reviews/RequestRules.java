@@ -49,12 +49,12 @@ public final class RequestRules {
      * preflight.
      */
     static @Nullable Problem changesAreNoForms(HttpServletRequest request) {
-        boolean isFile = request.getServletPath().matches("/operator/v1/settlements/[^/]+")
-                && SettlementController.isCsv(request);
+        boolean isFile = request.getServletPath().matches("/operator/v1/(settlements/[^/]+|batches)")
+                && RequestReader.isCsv(request.getContentType());
         return request.getMethod().equals("GET") || isFile || RequestReader.isJson(request.getContentType())
                 ? null
                 : RequestProblem.MEDIA_TYPE_UNSUPPORTED.with(
-                        "send Content-Type: application/json, or text/csv for a settlement file");
+                        "send Content-Type: application/json, or text/csv for a file");
     }
 
     /** The sender's IP address, by which failed logins are limited. */

@@ -58,19 +58,12 @@ class SettlementController {
             HttpServletRequest request,
             Principal operator)
             throws IOException {
-        if (!isCsv(request)) {
-            throw new ProblemException(
-                    RequestProblem.MEDIA_TYPE_UNSUPPORTED, "send the file itself, with Content-Type: text/csv");
-        }
+        RequestReader.requireCsv(request);
         var label =
                 new Settlements.Label(name, force, refunds == null ? null : OperatorPage.number("refunds", refunds));
         SettlementFile file = settlements.bring(provider, request.getInputStream(), label, operator.getName());
         return ResponseEntity.status(file.state().equals(SettlementFile.DONE) ? HttpStatus.OK : HttpStatus.ACCEPTED)
                 .body(OperatorJson.write(file));
-    }
-
-    static boolean isCsv(HttpServletRequest request) {
-        return String.valueOf(request.getContentType()).matches("(?i)text/csv *(;.*)?");
     }
 
     /**

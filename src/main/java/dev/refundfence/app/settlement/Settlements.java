@@ -1,5 +1,6 @@
 package dev.refundfence.app.settlement;
 
+import dev.refundfence.app.upload.Upload;
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.operator.OperatorProblem;
 import dev.refundfence.app.settings.RefundsProperties;

@@ -29,27 +29,14 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The documented intake without a database. It accepts only fresh signatures, stores each key once, and injects faults.
+ * The documented intake without a database. It accepts only fresh signatures, and stores each key once.
  */
 final class FakeIntake implements AutoCloseable {
 
     static final String CLIENT = "shop";
     static final String SECRET = "a secret for tests, longer than 32 bytes";
 
-    /** Larger amounts exceed every payment. */
-    static final long MOST_REFUNDABLE = 1000;
-
     private static final JsonMapper JSON = JsonMapper.shared();
-
-    /** A fault that replaces the response to a request. */
-    interface Fault {
-        void strike(HttpExchange exchange, Answer taken) throws IOException;
-    }
-
-    /** Produces the normal response. Calling it stores the request. */
-    interface Answer {
-        Reply get();
-    }
 
     record Reply(int status, Map<String, Object> body) {}
 
@@ -59,10 +46,6 @@ final class FakeIntake implements AutoCloseable {
             new SignatureVerifier(Map.of(CLIENT, List.of(SigningSecret.of(SECRET))), Duration.ofMinutes(5));
     private final Set<String> nonces = ConcurrentHashMap.newKeySet();
     private final Map<String, JsonNode> taken = new ConcurrentHashMap<>();
-    private final Map<String, Map<String, Object>> ends = new ConcurrentHashMap<>();
-    private final Queue<Fault> faults = new ConcurrentLinkedQueue<>();
-    private final Map<String, Fault> faultsByKey = new ConcurrentHashMap<>();
-    private final List<String> asked = new CopyOnWriteArrayList<>();
 
     private FakeIntake(HttpServer server) {
         this.server = server;
@@ -77,70 +60,6 @@ final class FakeIntake implements AutoCloseable {
 
     String url() {
         return "http://127.0.0.1:" + server.getAddress().getPort();
-    }
-
-    /** No fault; a placeholder before later faults. */
-    static Fault none() {
-        return (exchange, answer) -> say(exchange, answer.get());
-    }
-
-    /** Passes the address and credentials to a child process. */
-    Map<String, String> variables() {
-        return Map.of("REFUNDS_URL", url(), "REFUNDS_CLIENT", CLIENT, "REFUNDS_SECRET", SECRET);
-    }
-
-    /** Stores the request and closes the connection without a response. */
-    static Fault cutAfterItWasTaken() {
-        return (exchange, answer) -> {
-            answer.get();
-            exchange.close();
-        };
-    }
-
-    static Fault says(int status, String code) {
-        return (exchange, answer) -> say(exchange, problem(status, code));
-    }
-
-    /** Like {@link #says}, with a Retry-After in seconds. */
-    static Fault says(int status, String code, int retryAfter) {
-        return (exchange, answer) -> {
-            exchange.getResponseHeaders().set("Retry-After", "" + retryAfter);
-            say(exchange, problem(status, code));
-        };
-    }
-
-    /** Signals that the request has arrived, and responds when released. */
-    static Fault holds(CountDownLatch held, CountDownLatch letGo) {
-        return (exchange, answer) -> {
-            Reply reply = answer.get();
-            held.countDown();
-            try {
-                letGo.await(1, TimeUnit.MINUTES);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
-            say(exchange, reply);
-        };
-    }
-
-    /** Applies these faults to the next write requests, one each. */
-    void failsWith(Fault... next) {
-        faults.addAll(List.of(next));
-    }
-
-    /** Applies the fault to every request with that key. */
-    void alwaysFails(String key, Fault fault) {
-        faultsByKey.put(key, fault);
-    }
-
-    /** The number of keys stored. */
-    int taken() {
-        return taken.size();
-    }
-
-    /** The requested keys in order, including repeats. */
-    List<String> asked() {
-        return asked;
     }
 
     private void answer(HttpExchange exchange) throws IOException {
@@ -170,25 +89,8 @@ final class FakeIntake implements AutoCloseable {
             say(exchange, look(path, exchange.getRequestURI().getQuery()));
             return;
         }
-        boolean isPayment = path.startsWith("/v1/payments/");
-        String name = isPayment ? path.substring("/v1/payments/".length()) : "" + key;
-        asked.add(name);
-        Answer answer = () -> take(isPayment, name, JSON.readTree(body));
-        Fault next = Objects.requireNonNullElse(faults.poll(), none());
-        faultsByKey.getOrDefault(name, next).strike(exchange, answer);
-    }
-
-    private Reply take(boolean isPayment, String name, JsonNode body) {
-        if (body.path("amount_minor").asLong() > MOST_REFUNDABLE) {
-            return problem(422, "exceeds_refundable");
-        }
-        JsonNode before = taken.putIfAbsent(name, body);
-        if (before != null && !before.equals(body)) {
-            return isPayment ? problem(409, "payment_conflict") : problem(422, "operation_key_conflict");
-        }
-        return new Reply(
-                before == null ? 201 : 200,
-                Map.of(isPayment ? "payment_id" : "operation_key", name, "state", "ready", "replayed", before != null));
+        boolean isRepeat = taken.putIfAbsent(key, JSON.readTree(body)) != null;
+        say(exchange, new Reply(isRepeat ? 200 : 201, Map.of("operation_key", key, "state", "ready", "replayed", isRepeat)));
     }
 
     /** One refund by its key, a history, or a list in pages of two. */
@@ -217,13 +119,7 @@ final class FakeIntake implements AutoCloseable {
     private Map<String, Object> refund(String key) {
         Map<String, Object> refund = new HashMap<>(Map.of("operation_key", key, "state", "ready"));
         taken.get(key).forEachEntry(refund::put);
-        refund.putAll(ends.getOrDefault(key, Map.of()));
         return refund;
-    }
-
-    /** From now on the refund is shown with these fields. */
-    void ends(String key, Map<String, Object> fields) {
-        ends.put(key, fields);
     }
 
     private static Reply problem(int status, String code) {

@@ -1,6 +1,6 @@
 package dev.refundfence.demo;
 
-import dev.refundfence.app.cli.submit.Bar;
+import dev.refundfence.app.cli.Bar;
 import dev.refundfence.demo.ShopFiles.PaidOrder;
 import dev.refundfence.services.Stack;
 import dev.refundfence.signature.Signer;

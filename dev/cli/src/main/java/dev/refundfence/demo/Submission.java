@@ -1,6 +1,6 @@
 package dev.refundfence.demo;
 
-import dev.refundfence.app.cli.submit.Bar;
+import dev.refundfence.app.cli.Bar;
 import dev.refundfence.client.Acceptance;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.client.NoAnswerException;

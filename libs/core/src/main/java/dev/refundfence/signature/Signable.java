@@ -1,5 +1,6 @@
 package dev.refundfence.signature;
 
+import java.util.Arrays;
 import dev.refundfence.core.Sha256;
 import java.net.URI;
 import java.util.LinkedHashMap;
@@ -26,18 +27,30 @@ public record Signable(
 
     /** A request that will be sent, with the digest of its body; {@code body} is empty for none. */
     public static Signable of(String method, URI address, byte[] body, @Nullable String idempotencyKey) {
+        return ofHash(method, address, body.length == 0 ? null : Sha256.digest(body), idempotencyKey);
+    }
+
+    /** Like {@link #of}, for a body that is not in memory. {@code sha256}: its 32 bytes; null for no body. */
+    public static Signable ofHash(String method, URI address, byte @Nullable [] sha256, @Nullable String idempotencyKey) {
         String path = address.getRawPath();
         return new Signable(
                 method,
                 path == null || path.isEmpty() ? "/" : path,
                 address.getRawQuery(),
-                body.length == 0 ? null : digestOf(body),
+                sha256 == null ? null : contentDigest(sha256),
                 idempotencyKey);
     }
 
-    /** The header {@code Content-Digest} (RFC 9530) of that body, in the only form that the profile accepts: SHA-256. */
-    static String digestOf(byte[] body) {
-        return "sha-256=" + ByteSequenceItem.valueOf(Sha256.digest(body)).serialize();
+    /** Whether a body with this SHA-256 is the one that the request names. A request without the header has no body. */
+    public boolean hasBody(byte[] sha256) {
+        return contentDigest == null
+                ? Arrays.equals(sha256, Sha256.digest(new byte[0]))
+                : contentDigest.equals(contentDigest(sha256));
+    }
+
+    /** The header {@code Content-Digest} (RFC 9530), in the only form that the profile accepts: SHA-256. */
+    private static String contentDigest(byte[] sha256) {
+        return "sha-256=" + ByteSequenceItem.valueOf(sha256).serialize();
     }
 
     /** The covered components by name, in the order of the profile. A header that the request has is always covered. */

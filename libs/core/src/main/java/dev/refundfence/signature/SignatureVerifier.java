@@ -1,5 +1,6 @@
 package dev.refundfence.signature;
 
+import dev.refundfence.core.Sha256;
 import dev.refundfence.signature.Verdict.Refused;
 import dev.refundfence.signature.Verdict.Verified;
 import dev.refundfence.signature.Verdict.Why;
@@ -63,9 +64,10 @@ public final class SignatureVerifier {
     /**
      * Checks, in this order, that the headers are present, the signature is valid, and it has not expired.
      *
-     * @param body the raw body; empty if there is none
+     * @param body the raw body; empty if there is none. Null if it has not been read yet: whoever reads it must then check
+     *     {@link Signable#hasBody} before using it, because the signature covers only the body's digest
      */
-    public Verdict verify(Signable request, Headers headers, byte[] body, Instant now) {
+    public Verdict verify(Signable request, Headers headers, byte @Nullable [] body, Instant now) {
         if (headers.input() == null || headers.signature() == null) {
             return new Refused(
                     Why.SIGNATURE_MISSING, "sign the request: it lacks the header Signature-Input or Signature");
@@ -74,7 +76,7 @@ public final class SignatureVerifier {
         try {
             parsed = ParsedSignature.read(request, headers.input(), headers.signature());
             require(
-                    digestMatches(request, body),
+                    body == null || request.hasBody(Sha256.digest(body)),
                     "Content-Digest must be sha-256=:<base64>: of the raw body, and nothing else");
             require(
                     isSigned(request, parsed),
@@ -101,13 +103,6 @@ public final class SignatureVerifier {
             matches |= MessageDigest.isEqual(secret.sign(base), given);
         }
         return known && matches;
-    }
-
-    // The signature covers only the digest, so the digest must be checked against the body.
-    private static boolean digestMatches(Signable request, byte[] body) {
-        return request.contentDigest() == null
-                ? body.length == 0
-                : request.contentDigest().equals(Signable.digestOf(body));
     }
 
     /**

@@ -83,7 +83,7 @@ class SignatureTest {
                 r -> new Signable(r.method(), r.path(), "a=2&b=%20", r.contentDigest(), r.idempotencyKey()),
                 r -> new Signable(r.method(), r.path(), null, r.contentDigest(), r.idempotencyKey()),
                 r -> new Signable(
-                        r.method(), r.path(), r.query(), Signable.digestOf(new byte[] {1}), r.idempotencyKey()),
+                        r.method(), r.path(), r.query(), Signable.of("POST", URI.create("/"), new byte[] {1}, null).contentDigest(), r.idempotencyKey()),
                 r -> new Signable(r.method(), r.path(), r.query(), r.contentDigest(), "refund-2"),
                 r -> new Signable(r.method(), r.path(), r.query(), r.contentDigest(), null),
                 r -> new Signable(r.method(), r.path(), r.query(), null, r.idempotencyKey()));

@@ -1,5 +1,6 @@
 package dev.refundfence.http;
 
+import jakarta.servlet.http.HttpServletResponse;
 import dev.refundfence.sql.StatementRefusedException;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
@@ -70,7 +71,11 @@ public abstract class ProblemResponses {
     }
 
     @ExceptionHandler
-    ResponseEntity<Problem> unexpected(Exception failure, HttpServletRequest request) {
+    ResponseEntity<Problem> unexpected(Exception failure, HttpServletRequest request, HttpServletResponse response) throws Exception {
+        if (response.isCommitted()) {
+            // The server then cuts the connection, so that half a download does not look complete.
+            throw failure;
+        }
         LOG.error("Unexpected exception at {} {}", request.getMethod(), request.getRequestURI(), failure);
         return respond(
                 RequestProblem.INTERNAL_ERROR.with(

@@ -44,8 +44,8 @@ public final class RequestAuthenticator {
     /** {@code nonce}: still to be taken; null if the request has a key in place of a signature. */
     record Sender(String client, @Nullable RequestNonce nonce) {}
 
-    /** Throws a {@link ProblemException} if it refuses. {@code body} is the raw body, empty if there is none. */
-    Sender authenticate(HttpServletRequest request, byte[] body) {
+    /** Throws a {@link ProblemException} if it refuses. {@code body} is the raw body, empty if there is none, and null for a {@link CsvBody}. */
+    Sender authenticate(HttpServletRequest request, byte @Nullable [] body) {
         String path = request.getRequestURI();
         if (path.length() > Nonces.LONGEST_PATH) {
             throw new ProblemException(RequestProblem.NOT_FOUND, "the path is too long");
@@ -73,7 +73,7 @@ public final class RequestAuthenticator {
         return request.getMethod().equals("GET") || request.getMethod().equals("HEAD");
     }
 
-    private static Signable signable(HttpServletRequest request) {
+    static Signable signable(HttpServletRequest request) {
         return new Signable(
                 request.getMethod(),
                 request.getRequestURI(),

@@ -8,11 +8,11 @@ public enum RequestProblem implements ProblemCode {
     NOT_FOUND(404, "Not found"),
     /** The path takes another method. Use one that the header {@code Allow} names. */
     METHOD_NOT_ALLOWED(405, "Method not allowed"),
-    /** The body is over the limit, which is 64 KiB except for webhooks and settlement files. Send less at a time. */
+    /** The body is over the limit, which is 64 KiB except for webhooks and uploaded files. Send less at a time. */
     BODY_TOO_LARGE(413, "Body too large"),
     /**
      * The body is not declared as JSON. Send {@code Content-Type: application/json}, or {@code text/csv} for a
-     * settlement file.
+     * file.
      */
     MEDIA_TYPE_UNSUPPORTED(415, "Media type not supported"),
     /**

@@ -52,6 +52,19 @@ public final class RequestReader {
                 RequestProblem.BODY_TOO_LARGE, "a body has at most " + maxBytes + " bytes; this one has more");
     }
 
+    /** Refuses a request whose body is not declared as a CSV file. */
+    public static void requireCsv(HttpServletRequest request) {
+        if (!isCsv(request.getContentType())) {
+            throw new ProblemException(
+                    RequestProblem.MEDIA_TYPE_UNSUPPORTED, "send the file itself, with Content-Type: text/csv");
+        }
+    }
+
+    /** Whether a Content-Type, null for none, is text/csv. */
+    public static boolean isCsv(@Nullable String contentType) {
+        return contentType != null && contentType.matches("(?i)text/csv *(;.*)?");
+    }
+
     /** Whether a Content-Type, null for none, is application/json. */
     public static boolean isJson(@Nullable String contentType) {
         if (contentType == null) {

@@ -22,7 +22,7 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 /**
  * Authenticates every request under one path before its controller runs. A controller takes the client's scope as
  * {@code @RequestAttribute(CLIENT)}, the key as {@code @RequestHeader(KEY)}, and the body as Swagger's {@link RequestBody}: Spring's own
- * annotation would parse it leniently, and could not read the bytes again.
+ * annotation would parse it leniently, and could not read the bytes again. A body of the type {@link CsvBody} is left for the controller to read.
  *
  * <p>The order of checks is visible to clients: path and method, size, media type, signature, the client's limits, replay, query, key,
  * body. Cheap and permanent failures come first. A refusal is a {@link ProblemException}. Thread-safe.
@@ -67,9 +67,17 @@ public final class SignedPaths implements WebMvcConfigurer, HandlerInterceptor, 
             return true;
         }
         List<MethodParameter> parameters = List.of(method.getMethodParameters());
-        byte[] body = parameters.stream().anyMatch(this::supportsParameter)
-                ? RequestReader.json(request)
-                : RequestReader.body(request, RequestReader.MAX_BODY_BYTES);
+        Class<?> bodyType = parameters.stream()
+                .filter(this::supportsParameter)
+                .map(MethodParameter::getParameterType)
+                .findFirst()
+                .orElse(null);
+        byte[] body = null;
+        if (bodyType == CsvBody.class) {
+            RequestReader.requireCsv(request);
+        } else {
+            body = bodyType == null ? RequestReader.body(request, RequestReader.MAX_BODY_BYTES) : RequestReader.json(request);
+        }
         RequestAuthenticator.Sender sender = authenticator.authenticate(request, body);
         RequestNonce nonce = sender.nonce();
         request.setAttribute(CLIENT, sender.client());
@@ -78,10 +86,10 @@ public final class SignedPaths implements WebMvcConfigurer, HandlerInterceptor, 
             if (parameters.stream().anyMatch(parameter -> parameter.hasParameterAnnotation(RequestHeader.class))) {
                 checkKey(Collections.list(request.getHeaders(KEY)));
             }
-            for (MethodParameter parameter : parameters) {
-                if (supportsParameter(parameter)) {
-                    request.setAttribute(BODY, StrictJson.read(body, parameter.getParameterType()));
-                }
+            if (body == null) {
+                request.setAttribute(BODY, new CsvBody(request, nonce == null ? null : RequestAuthenticator.signable(request)));
+            } else if (bodyType != null) {
+                request.setAttribute(BODY, StrictJson.read(body, bodyType));
             }
         } catch (ProblemException invalid) {
             take(nonce);

@@ -11,6 +11,7 @@ public final class BoundedReader extends FilterReader {
     public static final int LONGEST_LINE = 256 * 1024;
 
     private long sinceLine;
+    private int last = -1;
 
     /** Closing this closes {@code reader}. */
     public BoundedReader(Reader reader) {
@@ -22,9 +23,15 @@ public final class BoundedReader extends FilterReader {
         sinceLine = 0;
     }
 
+    /** The last character that was read; -1 before the first. */
+    int last() {
+        return last;
+    }
+
     @Override
     public int read() throws IOException {
         int character = super.read();
+        last = character < 0 ? last : character;
         count(1);
         return character;
     }
@@ -32,6 +39,7 @@ public final class BoundedReader extends FilterReader {
     @Override
     public int read(char[] buffer, int offset, int length) throws IOException {
         int characters = super.read(buffer, offset, length);
+        last = characters > 0 ? buffer[offset + characters - 1] : last;
         count(characters);
         return characters;
     }

@@ -92,6 +92,20 @@ public final class CsvFile implements Closeable {
         }
     }
 
+    /** A comma, a semicolon or a tab. */
+    public char delimiter() {
+        return delimiter;
+    }
+
+    /**
+     * The name of the column in which the file ends without a line break or a closing quote, so that this cell may have been cut short.
+     * Empty if the file ends otherwise. Ask after {@link #next} has returned null, with the row before that.
+     */
+    public String unfinishedColumn(CsvRow last) {
+        boolean isUnfinished = parser.getRecordNumber() == last.number() && "\r\n\"".indexOf(reader.last()) < 0;
+        return isUnfinished ? header.getLast() : "";
+    }
+
     private List<String> nextCells() throws IOException {
         try {
             while (records.hasNext()) {

@@ -36,6 +36,16 @@ public final class CsvRow {
         return cells;
     }
 
+    /** Why the row is malformed; null if it is not. */
+    public @Nullable String fault() {
+        return fault;
+    }
+
+    /** Whether its bytes are not in the file's encoding. */
+    public boolean isUndecodable() {
+        return cells.stream().anyMatch(TextFiles::isUndecodable);
+    }
+
     /** Returns the field; empty if the column is missing. */
     public String text(String name) {
         if (fault != null) {

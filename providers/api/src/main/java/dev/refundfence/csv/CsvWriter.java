@@ -18,14 +18,23 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CsvWriter {
 
-    // What starts a formula (OWASP, "CSV Injection"), also in full width. A spreadsheet that expects semicolons or tabs
-    // ignores our quotes, so a cell may also begin after one of those or after a line break.
-    private static final Pattern FORMULA = Pattern.compile("(?:^|(?<=[;\\t\\r\\n]))(?=[\\h\\v\\p{C}\"]*[-=+@－＝＋＠])");
+    // What starts a formula (OWASP, "CSV Injection"), also in full width. A spreadsheet that expects another delimiter
+    // ignores our quotes, so a cell may also begin after such a delimiter or after a line break.
+    private static final String FORMULA = "(?:^|(?<=[%s\\t\\r\\n]))(?=[\\h\\v\\p{C}\"]*[-=+@－＝＋＠])";
 
     private final Writer text;
+    private final CSVFormat format;
+    private final Pattern formula;
 
-    /** Writes a byte order mark, without which Excel guesses another encoding, and the header. */
+    /** Writes a byte order mark, without which Excel guesses another encoding, and the header. Cells are separated by commas. */
     public CsvWriter(OutputStream bytes, String... header) throws IOException {
+        this(bytes, ',', header);
+    }
+
+    /** The same with a {@code delimiter}, which is a comma or a semicolon. */
+    public CsvWriter(OutputStream bytes, char delimiter, String... header) throws IOException {
+        format = CSVFormat.RFC4180.builder().setDelimiter(delimiter).get();
+        formula = Pattern.compile(FORMULA.replace("%s", delimiter == ',' ? ";" : ";,"));
         text = new BufferedWriter(new OutputStreamWriter(bytes, StandardCharsets.UTF_8));
         text.write('\uFEFF');
         row((Object[]) header);
@@ -34,12 +43,12 @@ public final class CsvWriter {
     /** Null is an empty cell. An apostrophe is put before every text that could be taken for a formula. */
     public void row(@Nullable Object... cells) {
         try {
-            CSVFormat.RFC4180.printRecord(
+            format.printRecord(
                     text,
                     Stream.of(cells)
                             .map(cell -> cell == null
                                     ? ""
-                                    : FORMULA.matcher(cell.toString()).replaceAll("'"))
+                                    : formula.matcher(cell.toString()).replaceAll("'"))
                             .toArray());
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);

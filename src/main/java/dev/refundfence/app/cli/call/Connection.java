@@ -1,5 +1,9 @@
 package dev.refundfence.app.cli.call;
 
+import java.util.function.LongConsumer;
+import java.nio.file.StandardCopyOption;
+import java.io.OutputStream;
+import java.io.InputStream;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -74,34 +78,59 @@ public final class Connection {
         if (!call.body().isEmpty()) {
             request.contentType(MediaType.APPLICATION_JSON).body(call.body().getBytes(StandardCharsets.UTF_8));
         }
-        return exchange(call, request);
+        return exchange(call, request, null);
     }
 
     /**
-     * Like {@link #send}, for a request that takes minutes. {@code csv} is streamed as its body; null for none. The
-     * credentials are in {@code headers}, because an interceptor would read the body into memory.
+     * Like {@link #send}, with a CSV file of any size as the body.
+     *
+     * @param credentials sets the headers, because an interceptor would read the body into memory
+     * @param sent is told how many bytes have been sent so far
      */
-    public Reply sendSlowly(Call call, @Nullable Path csv, Consumer<HttpHeaders> headers) {
+    public Reply upload(Call call, Path csv, Consumer<HttpHeaders> credentials, LongConsumer sent) {
+        // With its length, so that the application can tell a connection that broke from the end of the file.
+        RestClient.RequestBodySpec request = slowRequest(call, credentials)
+                .contentType(new MediaType("text", "csv"))
+                .contentLength(csv.toFile().length())
+                .body(into -> copy(csv, into, sent));
+        return exchange(call, request, null);
+    }
+
+    /**
+     * Like {@link #send}, for a response that takes minutes.
+     *
+     * @param file where the body of a success goes, in place of the reply; null to keep it in the reply
+     */
+    public Reply download(Call call, Consumer<HttpHeaders> credentials, @Nullable Path file) {
+        return exchange(call, slowRequest(call, credentials), file);
+    }
+
+    private RestClient.RequestBodySpec slowRequest(Call call, Consumer<HttpHeaders> credentials) {
         JdkClientHttpRequestFactory factory = new JdkClientHttpRequestFactory(client);
         factory.setReadTimeout(SLOW_TIMEOUT);
-        RestClient.RequestBodySpec request = RestClient.builder()
+        return RestClient.builder()
                 .requestFactory(factory)
                 .build()
                 .method(HttpMethod.valueOf(call.method()))
                 .uri(URI.create(url + call.path()))
-                .headers(headers);
-        if (csv != null) {
-            // With its length, so that the application can tell a connection that broke from the end of the file.
-            request.contentType(new MediaType("text", "csv"))
-                    .contentLength(csv.toFile().length())
-                    .body(into -> Files.copy(csv, into));
-        }
-        return exchange(call, request);
+                .headers(credentials);
     }
 
-    private Reply exchange(Call call, RestClient.RequestBodySpec request) {
+    private static void copy(Path file, OutputStream into, LongConsumer sent) throws IOException {
+        try (InputStream bytes = Files.newInputStream(file)) {
+            byte[] chunk = new byte[64 * 1024];
+            long total = 0;
+            for (int length = bytes.read(chunk); length >= 0; length = bytes.read(chunk)) {
+                into.write(chunk, 0, length);
+                total += length;
+                sent.accept(total);
+            }
+        }
+    }
+
+    private Reply exchange(Call call, RestClient.RequestBodySpec request, @Nullable Path file) {
         try {
-            return Objects.requireNonNull(request.exchange((sent, response) -> read(response)));
+            return Objects.requireNonNull(request.exchange((sent, response) -> read(response, file)));
         } catch (ResourceAccessException failure) {
             throw new NoResponseException(explain(call, failure), failure);
         }
@@ -125,7 +154,11 @@ public final class Connection {
         return reply;
     }
 
-    private static Reply read(ClientHttpResponse response) throws IOException {
+    private static Reply read(ClientHttpResponse response, @Nullable Path file) throws IOException {
+        if (file != null && response.getStatusCode().is2xxSuccessful()) {
+            Files.copy(response.getBody(), file, StandardCopyOption.REPLACE_EXISTING);
+            return new Reply(response.getStatusCode().value(), response.getHeaders(), "");
+        }
         String body = new String(response.getBody().readAllBytes(), StandardCharsets.UTF_8);
         return new Reply(response.getStatusCode().value(), response.getHeaders(), body);
     }

@@ -1,4 +1,4 @@
-package dev.refundfence.app.cli.submit;
+package dev.refundfence.app.cli;
 
 import java.util.Locale;
 import me.tongfei.progressbar.DelegatingProgressBarConsumer;

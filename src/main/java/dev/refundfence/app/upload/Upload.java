@@ -1,4 +1,4 @@
-package dev.refundfence.app.settlement;
+package dev.refundfence.app.upload;
 
 import dev.refundfence.core.Sha256;
 import dev.refundfence.csv.CsvFile;
@@ -18,33 +18,33 @@ import java.util.HexFormat;
 import org.springframework.util.StreamUtils;
 
 /**
- * The bytes of a file on disk, to be read more than once. Reports hold customers' names, so the copy is readable only by
+ * The bytes of a file on disk, to be read more than once. Files hold customers' names, so the copy is readable only by
  * its owner, and on Unix has no name that could outlive the process. Not thread-safe.
  */
-final class Upload implements Closeable {
+public final class Upload implements Closeable {
 
     private static final long MOST_BYTES = 1L << 30;
     private static final int CHUNK = 64 * 1024;
 
     private final FileChannel copy;
 
-    Upload() throws IOException {
+    public Upload() throws IOException {
         copy = FileChannel.open(
-                Files.createTempFile("refunds-settlement-", ".tmp"),
+                Files.createTempFile("refunds-upload-", ".tmp"),
                 StandardOpenOption.READ,
                 StandardOpenOption.WRITE,
                 StandardOpenOption.DELETE_ON_CLOSE);
     }
 
     /** Copies the stream to its end, and returns its SHA-256 in hexadecimal digits. */
-    String receive(InputStream bytes) throws IOException {
+    public String receive(InputStream bytes) throws IOException {
         MessageDigest digest = Sha256.newDigest();
         OutputStream into = Channels.newOutputStream(copy);
         byte[] chunk = new byte[CHUNK];
         for (int length = read(bytes, chunk); length >= 0; length = read(bytes, chunk)) {
             if (copy.position() + length > MOST_BYTES) {
                 throw new ProblemException(
-                        RequestProblem.BODY_TOO_LARGE, "a settlement file has at most 1 GiB; download shorter periods");
+                        RequestProblem.BODY_TOO_LARGE, "a file has at most 1 GiB; split it, or download shorter periods");
             }
             digest.update(chunk, 0, length);
             into.write(chunk, 0, length);
@@ -53,7 +53,7 @@ final class Upload implements Closeable {
     }
 
     /** Reads from the first row. Throws {@link IllegalArgumentException} if that cannot be read. */
-    CsvFile csv() throws IOException {
+    public CsvFile csv() throws IOException {
         return new CsvFile(TextFiles.open(StreamUtils.nonClosing(Channels.newInputStream(copy.position(0)))));
     }
 
@@ -68,7 +68,7 @@ final class Upload implements Closeable {
         } catch (IOException broken) {
             throw new ProblemException(
                     RequestProblem.REQUEST_INVALID,
-                    "the file broke off before its end, and nothing was stored; bring it again");
+                    "the file broke off before its end, and nothing was stored; upload it again");
         }
     }
 }

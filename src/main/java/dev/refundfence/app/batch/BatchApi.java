@@ -1,0 +1,188 @@
+package dev.refundfence.app.batch;
+
+import dev.refundfence.app.batch.BatchAnswer.BatchPage;
+import dev.refundfence.app.batch.BatchAnswer.BatchPreview;
+import dev.refundfence.app.batch.BatchAnswer.BatchProgress;
+import dev.refundfence.app.batch.BatchAnswer.LineAnswer;
+import dev.refundfence.app.batch.BatchAnswer.LinePage;
+import dev.refundfence.core.Worded;
+import dev.refundfence.http.ProblemCode;
+import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestProblem;
+import dev.refundfence.store.batch.Batch;
+import dev.refundfence.store.batch.BatchReports;
+import dev.refundfence.store.batch.BatchUploads;
+import dev.refundfence.store.batch.Batches;
+import dev.refundfence.store.batch.Batches.Actor;
+import dev.refundfence.store.batch.LineResult;
+import dev.refundfence.store.batch.Verdict;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.ResponseEntity;
+import org.springframework.stereotype.Component;
+
+/**
+ * The requests about batches that callers and operators have in common. A caller finds only its own batches. Ids and query parameters are
+ * taken as they were sent, and every refusal is a {@link ProblemException}. Thread-safe.
+ */
+@Component
+public final class BatchApi {
+    private static final int USUAL_PAGE = 100;
+    private static final int LONGEST_PAGE = 500;
+
+    private final BatchFiles files;
+    private final Batches batches;
+    private final BatchReports reports;
+
+    BatchApi(BatchFiles files, Batches batches, BatchReports reports) {
+        this.files = files;
+        this.batches = batches;
+        this.reports = reports;
+    }
+
+    /** 201 for a new batch, and 200 if the caller {@code scope} has a batch of the same bytes. */
+    public ResponseEntity<BatchAnswer> upload(Actor actor, String scope, @Nullable String name, InputStream bytes) throws IOException {
+        try {
+            BatchUploads.Uploaded uploaded = files.upload(scope, actor.operator(), name == null ? "" : name, bytes);
+            return ResponseEntity.status(uploaded.isNew() ? HttpStatus.CREATED : HttpStatus.OK).body(describe(actor, uploaded.batch()));
+        } catch (RefusedFileException refused) {
+            throw new ProblemException(refused.code(), "nothing was stored; " + refused.getMessage());
+        }
+    }
+
+    public BatchAnswer show(Actor actor, String id) {
+        return describe(actor, find(actor, id));
+    }
+
+    public BatchPage list(Actor actor, @Nullable String limit, @Nullable String cursor) {
+        int size = size(limit);
+        List<Batch> page = batches.list(actor.scope(), cursor == null ? null : Long.valueOf(position(cursor)), size);
+        return new BatchPage(
+                page.stream().map(batch -> BatchAnswer.of(batch, actor.operator() != null, null, null)).toList(),
+                page.size() < size ? null : "" + page.getLast().id());
+    }
+
+    public LinePage lines(Actor actor, String id, @Nullable String verdict, @Nullable String limit, @Nullable String cursor) {
+        int size = size(limit);
+        List<LineResult> page = reports.lines(
+                find(actor, id).id(), verdict == null ? null : verdict(verdict), cursor == null ? 0 : position(cursor), size);
+        return new LinePage(page.stream().map(LineAnswer::of).toList(), page.size() < size ? null : "" + page.getLast().line());
+    }
+
+    public BatchAnswer start(Actor actor, String id, String digest) {
+        return describe(actor, batches.start(number(id), actor, digest));
+    }
+
+    public BatchAnswer pause(Actor actor, String id, @Nullable String reason) {
+        return describe(actor, batches.pause(number(id), actor, reason));
+    }
+
+    public BatchAnswer resume(Actor actor, String id) {
+        return describe(actor, batches.resume(number(id), actor));
+    }
+
+    public BatchAnswer cancel(Actor actor, String id, @Nullable String reason) {
+        return describe(actor, batches.cancel(number(id), actor, reason));
+    }
+
+    /** Streams the result file. A failure after its first bytes cuts the connection. */
+    public void sendResult(Actor actor, String id, HttpServletResponse response) throws IOException {
+        Batch batch = find(actor, id);
+        if (!BatchFiles.hasResult(batch)) {
+            throw new ProblemException(BatchProblem.WRONG_STATE, "the batch has no result, because its lines are not all checked");
+        }
+        response.setContentType("text/csv;charset=UTF-8");
+        response.setHeader(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"batch-" + batch.id() + ".result.csv\"");
+        try {
+            files.writeResult(batch, response.getOutputStream());
+        } catch (RuntimeException failure) {
+            if (response.isCommitted()) {
+                // The handler of a database's failure would append its problem to the file, and end the response in good order.
+                throw new IOException("the result of batch " + batch.id() + " broke off", failure);
+            }
+            response.reset();
+            throw failure;
+        }
+    }
+
+    private Batch find(Actor actor, String id) {
+        return batches.find(number(id))
+                .filter(batch -> actor.operator() != null || batch.scope().equals(actor.scope()))
+                .orElseThrow(() -> notFound(id));
+    }
+
+    private BatchAnswer describe(Actor actor, Batches.Answer answer) {
+        return switch (answer) {
+            case Batches.Answer.Done done -> describe(actor, done.batch());
+            case Batches.Answer.Refused refused -> throw new ProblemException(code(refused.obstacle()), refused.message());
+        };
+    }
+
+    private BatchAnswer describe(Actor actor, Batch found) {
+        // The state is read together with the counts, so that a batch that has ended shows no waiting line.
+        BatchReports.Progress progress = reports.progress(found.id());
+        Batch batch = progress.batch();
+        return BatchAnswer.of(
+                batch,
+                actor.operator() != null,
+                batch.digest() == null ? null : BatchPreview.of(reports.preview(batch.id())),
+                BatchProgress.of(progress));
+    }
+
+    private static ProblemCode code(Batches.Obstacle obstacle) {
+        return switch (obstacle) {
+            case NOT_FOUND -> RequestProblem.NOT_FOUND;
+            case NOT_ALLOWED -> BatchProblem.NOT_ALLOWED;
+            case OWN_BATCH -> BatchProblem.OWN_BATCH;
+            case APPROVAL_REQUIRED -> BatchProblem.APPROVAL_REQUIRED;
+            case DIGEST_DIFFERS -> BatchProblem.DIGEST_DIFFERS;
+            case WRONG_STATE -> BatchProblem.WRONG_STATE;
+        };
+    }
+
+    private static long number(String id) {
+        if (!id.matches("\\d{1,18}")) {
+            throw notFound(id);
+        }
+        return Long.parseLong(id);
+    }
+
+    private static ProblemException notFound(String id) {
+        return new ProblemException(RequestProblem.NOT_FOUND, "there is no batch " + id);
+    }
+
+    private static int size(@Nullable String limit) {
+        if (limit == null) {
+            return USUAL_PAGE;
+        }
+        int size = limit.matches("\\d{1,9}") ? Integer.parseInt(limit) : 0;
+        if (size < 1 || size > LONGEST_PAGE) {
+            throw invalid("limit must be from 1 to " + LONGEST_PAGE);
+        }
+        return size;
+    }
+
+    private static int position(String cursor) {
+        if (!cursor.matches("\\d{1,9}")) {
+            throw invalid("cursor must be the next_cursor of the page before, or be left out");
+        }
+        return Integer.parseInt(cursor);
+    }
+
+    private static Verdict verdict(String word) {
+        try {
+            return Worded.parse(Verdict.class, word);
+        } catch (IllegalArgumentException unknown) {
+            throw invalid("verdict must be ready, looks_repeated, known, duplicate or refused");
+        }
+    }
+
+    private static ProblemException invalid(String detail) {
+        return new ProblemException(RequestProblem.PARAMETER_INVALID, detail);
+    }
+}

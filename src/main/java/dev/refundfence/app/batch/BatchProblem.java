@@ -1,0 +1,54 @@
+package dev.refundfence.app.batch;
+
+import dev.refundfence.http.ProblemCode;
+
+/** Why a file is refused as a whole (422), or a command to a batch. Codes are stable; titles may change. */
+public enum BatchProblem implements ProblemCode {
+    /** The file is empty, or is not text in UTF-8 or UTF-16. Save it as CSV; Excel calls that "CSV UTF-8". */
+    FILE_UNREADABLE(422, "File unreadable"),
+    /** A column is missing, unknown or repeated. Fix the first row as {@code detail} says. */
+    HEADER_INVALID(422, "Header invalid"),
+    /** The file lists payments, and no refunds. Add the columns {@code operation_key} and {@code amount}. */
+    PAYMENTS_ONLY(422, "Payments without refunds"),
+    /** The file has only its header. Add a line for each refund. */
+    NO_LINES(422, "No lines"),
+    /** A line has too few or too many cells, an unclosed quote, or more than 8,000 characters. Fix the line that {@code detail} names. */
+    LINE_DAMAGED(422, "Line damaged"),
+    /**
+     * The last line has no line break, so the file may be cut off. If it is complete, add a line break, or make {@code currency} the last
+     * column.
+     */
+    FILE_CUT_OFF(422, "File cut off"),
+    /** The file has more than 1,000,000 lines. Split it. */
+    TOO_MANY_LINES(422, "Too many lines"),
+    /** An operator's upload names a caller that is not configured. Fix {@code scope}. */
+    SCOPE_UNKNOWN(422, "Caller unknown"),
+    /** Only an operator, or one with another role, may do this. Ask the person whom {@code detail} names. */
+    NOT_ALLOWED(403, "Not allowed"),
+    /** You have uploaded this batch yourself. Another operator must approve it. */
+    OWN_BATCH(403, "Own batch"),
+    /** The batch needs an approval, so its caller cannot start it. Ask an operator with the role {@code approver}. */
+    APPROVAL_REQUIRED(403, "Approval required"),
+    /** The digest is not that of this batch. Read the preview again, and repeat its {@code digest}. */
+    DIGEST_DIFFERS(409, "Digest differs"),
+    /** The batch's state does not allow this. Read the batch again. */
+    WRONG_STATE(409, "Wrong state");
+
+    private final int status;
+    private final String title;
+
+    BatchProblem(int status, String title) {
+        this.status = status;
+        this.title = title;
+    }
+
+    @Override
+    public int status() {
+        return status;
+    }
+
+    @Override
+    public String title() {
+        return title;
+    }
+}

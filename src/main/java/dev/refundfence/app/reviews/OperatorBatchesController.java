@@ -1,0 +1,158 @@
+package dev.refundfence.app.reviews;
+
+import dev.refundfence.app.batch.BatchAnswer;
+import dev.refundfence.app.batch.BatchApi;
+import dev.refundfence.http.RequestReader;
+import dev.refundfence.store.batch.Batches.Actor;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.security.Principal;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** The batches of all callers. {@link OperatorApiConfiguration} has already authenticated the operator and checked the role. */
+@RestController
+@RequestMapping("/operator/v1/batches")
+class OperatorBatchesController {
+    private final BatchApi api;
+
+    OperatorBatchesController(BatchApi api) {
+        this.api = api;
+    }
+
+    /**
+     * The approval of a batch.
+     *
+     * @param digest The batch's {@code digest}, which came with its preview.
+     */
+    record ApprovalBody(String digest) {}
+
+    /**
+     * A pause or a cancel.
+     *
+     * @param reason Optional. Why, for the audit log.
+     */
+    record StopBody(@Nullable String reason) {}
+
+    /**
+     * Uploads a file of refunds in a caller's name, with {@code Content-Type: text/csv}. Another operator must approve it.
+     *
+     * @param scope The caller that owns the payments.
+     * @param name The file's name, for display.
+     * @return 201 with the batch, or 200 if this caller has a batch of the same bytes.
+     */
+    @PostMapping
+    ResponseEntity<BatchAnswer> upload(
+            @RequestParam(defaultValue = "") String scope,
+            @RequestParam(required = false) @Nullable String name,
+            HttpServletRequest request,
+            Principal operator)
+            throws IOException {
+        RequestReader.requireCsv(request);
+        return api.upload(actor(operator), scope, name, request.getInputStream());
+    }
+
+    /**
+     * Lists the batches of all callers, the newest first.
+     *
+     * @param limit The size of the page, from 1 to 500. The default is 100.
+     * @param cursor The {@code next_cursor} of the page before.
+     * @return 200 with a page of batches.
+     */
+    @GetMapping
+    BatchAnswer.BatchPage list(
+            @RequestParam(required = false) @Nullable String limit,
+            @RequestParam(required = false) @Nullable String cursor,
+            Principal operator) {
+        return api.list(actor(operator), limit, cursor);
+    }
+
+    /**
+     * Shows a batch with its preview and its progress.
+     *
+     * @return 200 with the batch.
+     */
+    @GetMapping("/{id}")
+    BatchAnswer show(@PathVariable String id, Principal operator) {
+        return api.show(actor(operator), id);
+    }
+
+    /**
+     * Lists the checked lines of a batch.
+     *
+     * @param verdict Only lines with this verdict, such as {@code refused} or {@code looks_repeated}.
+     * @param limit The size of the page, from 1 to 500. The default is 100.
+     * @param cursor The {@code next_cursor} of the page before.
+     * @return 200 with a page of lines.
+     */
+    @GetMapping("/{id}/lines")
+    BatchAnswer.LinePage lines(
+            @PathVariable String id,
+            @RequestParam(required = false) @Nullable String verdict,
+            @RequestParam(required = false) @Nullable String limit,
+            @RequestParam(required = false) @Nullable String cursor,
+            Principal operator) {
+        return api.lines(actor(operator), id, verdict, limit, cursor);
+    }
+
+    /**
+     * Approves a checked batch, which starts it. Its uploader cannot do so.
+     *
+     * @return 200 with the batch.
+     */
+    @PostMapping("/{id}/start")
+    BatchAnswer start(@PathVariable String id, HttpServletRequest request, Principal operator) {
+        return api.start(actor(operator), id, RequestReader.readBody(request, ApprovalBody.class).digest());
+    }
+
+    /**
+     * Stops every send that has not begun. The batch's caller cannot end this pause.
+     *
+     * @return 200 with the batch.
+     */
+    @PostMapping("/{id}/pause")
+    BatchAnswer pause(@PathVariable String id, HttpServletRequest request, Principal operator) {
+        return api.pause(actor(operator), id, RequestReader.readBody(request, StopBody.class).reason());
+    }
+
+    /**
+     * Ends a pause.
+     *
+     * @return 200 with the batch.
+     */
+    @PostMapping("/{id}/resume")
+    BatchAnswer resume(@PathVariable String id, Principal operator) {
+        return api.resume(actor(operator), id);
+    }
+
+    /**
+     * Cancels every line whose send has not begun. Before the approval, this rejects the batch.
+     *
+     * @return 200 with the batch.
+     */
+    @PostMapping("/{id}/cancel")
+    BatchAnswer cancel(@PathVariable String id, HttpServletRequest request, Principal operator) {
+        return api.cancel(actor(operator), id, RequestReader.readBody(request, StopBody.class).reason());
+    }
+
+    /**
+     * Downloads the uploaded file with the present outcome on each line, at any time after the check.
+     *
+     * @return 200 with {@code text/csv}.
+     */
+    @GetMapping("/{id}/result")
+    void result(@PathVariable String id, HttpServletResponse response, Principal operator) throws IOException {
+        api.sendResult(actor(operator), id, response);
+    }
+
+    private static Actor actor(Principal operator) {
+        return Actor.operator(operator.getName());
+    }
+}

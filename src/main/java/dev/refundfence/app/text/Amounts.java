@@ -1,0 +1,34 @@
+package dev.refundfence.app.text;
+
+import dev.refundfence.core.Money;
+import java.text.Normalizer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Reads an amount as {@link Money#typed} does, except in TWD: in Taiwan a comma only separates thousands, and a keyboard may type full-width digits. */
+public final class Amounts {
+
+    private static final Pattern IN_TAIWAN =
+            Pattern.compile("(?:NT\\$)?((?:\\d+|[1-9]\\d{0,2}(?:,\\d{3}){1,3})(?:\\.\\d+)?)");
+
+    private Amounts() {}
+
+    /** Null unless the text is clearly one amount above zero, in major units of a known currency. */
+    public static @Nullable Money parse(String text, String currency) {
+        String plain = text;
+        if (currency.equals("TWD")) {
+            Matcher typed = IN_TAIWAN.matcher(Normalizer.normalize(text, Normalizer.Form.NFKC));
+            // Normalising would make a digit of a superscript too.
+            plain = typed.matches()
+                            && text.chars().noneMatch(letter -> Character.getType(letter) == Character.OTHER_NUMBER)
+                    ? typed.group(1).replace(",", "")
+                    : "";
+        }
+        try {
+            return Money.typed(plain, currency);
+        } catch (IllegalArgumentException unclear) {
+            return null;
+        }
+    }
+}
