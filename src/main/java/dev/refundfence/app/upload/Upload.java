@@ -23,7 +23,9 @@ import org.springframework.util.StreamUtils;
  */
 public final class Upload implements Closeable {
 
-    private static final long MOST_BYTES = 1L << 30;
+    /** The largest file: 1 GiB. */
+    public static final long MOST_BYTES = 1L << 30;
+
     private static final int CHUNK = 64 * 1024;
 
     private final FileChannel copy;
