@@ -383,7 +383,7 @@ CREATE TABLE batches (
     sha256          CHAR(64)     NULL,
     state           VARCHAR(16)  NOT NULL,
     pause           VARCHAR(16)  NULL,
-    -- Why it is paused, cancelled or rejected.
+    -- Why it is paused or cancelled.
     note            VARCHAR(500) NULL,
 
     -- How many lines are stored, and how far the check, the acceptance and the cancel have come.
@@ -417,7 +417,7 @@ CREATE TABLE batches (
     CONSTRAINT pk_batches PRIMARY KEY (id),
     CONSTRAINT uk_batches_content UNIQUE (scope, sha256),
     CONSTRAINT ck_batches_state CHECK (state IN
-        ('uploading', 'checking', 'checked', 'running', 'paused', 'finished', 'cancelled', 'rejected')),
+        ('uploading', 'checking', 'checked', 'running', 'paused', 'finished', 'cancelled')),
     CONSTRAINT ck_batches_pause CHECK ((state = 'paused') = (pause IS NOT NULL)),
     CONSTRAINT ck_batches_approval CHECK (started_at IS NULL OR approved_by IS NOT NULL OR NOT needs_approval),
     CONSTRAINT ck_batches_four_eyes CHECK (approved_by <> uploaded_by)

@@ -61,7 +61,7 @@ public final class BatchFiles {
             try (CsvFile csv = open(upload)) {
                 BatchFile lines = new BatchFile(csv, new Scope(scope));
                 var file = new BatchUploads.File(new Scope(scope), operator, name, lines.header(), "" + csv.delimiter());
-                return uploads.upload(file, lines, () -> sha256);
+                return uploads.upload(file, lines, sha256);
             }
         }
     }

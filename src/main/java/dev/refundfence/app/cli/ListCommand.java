@@ -40,6 +40,9 @@ final class ListCommand extends PrintingCommand {
     @Option(names = "--bank-reference", paramLabel = "ARN", description = "Filter by bank reference.")
     private @Nullable String bankReference;
 
+    @Option(names = "--batch", paramLabel = "ID", description = "Filter by batch.")
+    private @Nullable String batch;
+
     @Option(names = "--limit", defaultValue = "50", description = "Maximum number of refunds (${DEFAULT-VALUE}).")
     private int limit;
 
@@ -80,6 +83,7 @@ final class ListCommand extends PrintingCommand {
                 + Call.parameter("payment_id", payment)
                 + Call.parameter("provider", provider)
                 + Call.parameter("provider_refund_id", providerRefundId)
-                + Call.parameter("bank_reference", bankReference);
+                + Call.parameter("bank_reference", bankReference)
+ + Call.parameter("batch_id", batch);
     }
 }

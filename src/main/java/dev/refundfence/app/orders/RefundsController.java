@@ -261,6 +261,7 @@ class RefundsController {
      * @param provider Only refunds at this provider.
      * @param providerRefundId Only the refund that has this id at its provider.
      * @param bankReference Only refunds with this bank reference.
+     * @param batchId Only refunds of this batch.
      * @param limit The size of the page, from 1 to 500. The default is 100.
      * @param cursor The {@code next_cursor} of the page before.
      */
@@ -270,6 +271,7 @@ class RefundsController {
             @Nullable String provider,
             @BindParam("provider_refund_id") @Nullable String providerRefundId,
             @BindParam("bank_reference") @Nullable String bankReference,
+            @BindParam("batch_id") @Nullable String batchId,
             @Nullable String limit,
             @Nullable String cursor) {
 
@@ -288,7 +290,8 @@ class RefundsController {
                     text(
                             bankReference,
                             reference -> reference.matches("\\p{Print}{1,255}"),
-                            "bank_reference must be 1 to 255 printable characters"));
+                            "bank_reference must be 1 to 255 printable characters"),
+ read(batchId, Long::valueOf, "batch_id must be the id of a batch"));
             String at = text(provider, OperationKey::isValid, "provider must be a provider's name");
             return new RefundFilter(
                     null, only == null ? Set.of() : Set.of(only), at, scope, null, false, null, null, ids);

@@ -52,6 +52,8 @@ class AnyRequestTest {
                 shop.url() + "/v3/api-docs",
                 "--checks=" + CHECKS,
                 "--phases=examples,coverage,fuzzing",
+                // It generates no CSV.
+                "--exclude-operation-id=uploadBatch",
                 "--max-examples=100",
                 "--seed=" + SEED,
                 "--no-color"));

@@ -1,5 +1,10 @@
 package dev.refundfence.app.orders;
 
+import dev.refundfence.store.batch.Batches;
+import dev.refundfence.store.batch.BatchReports;
+import dev.refundfence.store.batch.BatchUploads;
+import dev.refundfence.app.batch.BatchFiles;
+import dev.refundfence.app.batch.BatchApi;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.activity.Providers;
 import dev.refundfence.activity.RefundRequests;
@@ -79,7 +84,7 @@ final class IntakeFixture implements AutoCloseable {
                 "org.springframework.boot.security.autoconfigure.actuate.web.servlet.ManagementWebSecurityAutoConfiguration"
             })
     @EnableConfigurationProperties(RefundsProperties.class)
-    @Import({OrdersConfiguration.class, PaymentsController.class, RefundsController.class, Problems.class})
+    @Import({OrdersConfiguration.class, PaymentsController.class, RefundsController.class, BatchesController.class, BatchApi.class, BatchFiles.class, Problems.class})
     static class TestApplication {}
 
     IntakeFixture(DatabaseServer server) {
@@ -112,6 +117,9 @@ final class IntakeFixture implements AutoCloseable {
         put(beans, Cancellations.class, () -> new Cancellations(transactions));
         put(beans, Bulkhead.class, () -> new Bulkhead(Duration.ofSeconds(2)));
         put(beans, DisputeInbox.class, () -> new DisputeInbox(transactions));
+        put(beans, BatchUploads.class, () -> new BatchUploads(transactions));
+        put(beans, BatchReports.class, () -> new BatchReports(transactions));
+        put(beans, Batches.class, () -> new Batches(transactions, StoreFixture.staff(Map.of(), Map.of())));
         put(beans, SeenNonces.class, () -> new SeenNonces(transactions));
     }
 

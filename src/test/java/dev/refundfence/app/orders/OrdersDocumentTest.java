@@ -40,7 +40,7 @@ class OrdersDocumentTest {
                         .map(method -> method.toUpperCase(Locale.ROOT) + " " + path.getKey()))
                 .toList();
 
-        assertThat(documented).hasSize(8).containsExactlyInAnyOrderElementsOf(served());
+        assertThat(documented).hasSize(17).containsExactlyInAnyOrderElementsOf(served());
         assertThat(document.path("paths").findValues("responses"))
                 .allSatisfy(responses -> assertThat(responses.propertyNames()).contains("200", "4XX", "5XX"));
     }
@@ -81,7 +81,8 @@ class OrdersDocumentTest {
         assertThat(served()).allSatisfy(call -> {
             String[] parts = call.replaceAll("[{}]", "").split(" ");
             Response response = OrdersCaller.send(fixture.as(IntakeFixture.SHOP)
-                    .signed(parts[0], parts[1] + "?dry_run", null, parts[0].equals("GET") ? "" : "{}"));
+                    .signed(parts[0], parts[1] + "?dry_run", null, parts[0].equals("GET") ? "" : "{}")
+.setHeader("Content-Type", call.equals("POST /v1/batches") ? "text/csv" : "application/json"));
 
             assertThat(response.brief()).isEqualTo("400 parameter_invalid");
             assertThat(response.text("detail")).contains("'dry_run' is not known");

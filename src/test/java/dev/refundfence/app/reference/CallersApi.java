@@ -1,5 +1,6 @@
 package dev.refundfence.app.reference;
 
+import java.util.stream.Stream;
 import static dev.refundfence.app.reference.Markdown.code;
 import static dev.refundfence.app.reference.Markdown.row;
 import static dev.refundfence.app.reference.Markdown.table;
@@ -40,7 +41,14 @@ final class CallersApi {
         method.getParameters().stream()
                 .filter(parameter -> parameter.isAnnotationPresent("ParameterObject"))
                 .map(parameter -> ApiPage.record(parameter.getTypeAsString(), method))
-                .forEach(query -> parts.add(table(ApiPage.meanings(query), "query parameter", "meaning")));
+                .forEach(fields -> parts.add(table(ApiPage.meanings(fields), "query parameter", "meaning")));
+        List<String> query = method.getParameters().stream()
+                .filter(parameter -> parameter.isAnnotationPresent("RequestParam"))
+                .map(parameter -> row(code(parameter.getNameAsString()), Markdown.param(method, parameter.getNameAsString())))
+                .toList();
+        if (!query.isEmpty()) {
+            parts.add(table(query, "query parameter", "meaning"));
+        }
         operation.path("requestBody").findValuesAsString("$ref").stream()
                 .map(CallersApi::name)
                 .forEach(body -> parts.add(fields(body, "body field", "required")));
@@ -78,8 +86,8 @@ final class CallersApi {
                 statuses.add(reply.getKey() + (when.equals("ok") ? "" : " (" + when + ")"));
             }
         }
-        return String.join(" or ", statuses) + " with "
-                + type(operation.at("/responses/200/content/application~1json/schema"));
+        JsonNode json = operation.at("/responses/200/content/application~1json/schema");
+        return String.join(" or ", statuses) + " with " + (json.isMissingNode() ? code("text/csv") : type(json));
     }
 
     private static String fields(String name, String field, String required) {
@@ -123,7 +131,8 @@ final class CallersApi {
     }
 
     private static RecordDeclaration declaration(String name) {
-        return Sources.containing("package dev.refundfence.app.orders;")
+        return Stream.of("orders", "batch")
+.flatMap(part -> Sources.containing("package dev.refundfence.app." + part + ";"))
                 .flatMap(unit -> unit.findAll(RecordDeclaration.class).stream())
                 .filter(found -> found.getNameAsString().equals(name))
                 .findFirst()

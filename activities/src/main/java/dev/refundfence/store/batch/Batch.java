@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param uploadedBy the operator who uploaded it; null if its caller did
  * @param header the cells of the file's first row, and {@code format}, as the upload gave them
  * @param pause null unless the batch is paused
- * @param note why the batch is paused, cancelled or rejected; null otherwise. It may quote a person, so keep it out of logs
+ * @param note why the batch is paused or cancelled; null otherwise. It may quote a person, so keep it out of logs
  * @param lines how many lines the file has, without its header
  * @param checkedLines how many of those have been checked, and {@code acceptedLines} how many the acceptance has passed
  * @param needsApproval whether an approver must approve it; if not, its caller starts it. Final once the batch is checked
@@ -60,9 +60,7 @@ public record Batch(
         /** Every line has an outcome, which need not be a payment. */
         FINISHED,
         /** No further refund is sent. Those that were already sent go on to their end. */
-        CANCELLED,
-        /** The file is damaged or too large, and pays nothing. */
-        REJECTED
+        CANCELLED
     }
 
     /** Why a batch is paused, with what ends the pause besides a resume. */

@@ -245,9 +245,6 @@ public record BatchReports(Transactions transactions) {
     }
 
     private static LineResult.Outcome outcomeOfUnaccepted(BatchesRecord row) {
-        if (BatchRows.state(row) == Batch.State.REJECTED) {
-            return LineResult.Outcome.REFUSED;
-        }
         return row.getCancelledLines().equals(row.getLineCount())
                 ? LineResult.Outcome.CANCELLED
                 : LineResult.Outcome.WAITING;

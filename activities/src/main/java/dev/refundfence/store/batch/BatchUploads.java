@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.Optional;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -42,57 +42,46 @@ public record BatchUploads(Transactions transactions) {
      * What is known of a file before its lines.
      *
      * @param operator who uploads it, after the caller of this class has checked the role; null if the caller {@code scope} does
-     * @param header the cells of the first row; empty if that row is damaged
+     * @param header the cells of the first row
      * @param format at most 64 characters that the parser wants back for the result, such as the separator
      */
     public record File(Scope scope, @Nullable String operator, String name, List<String> header, String format) {}
 
-    /** {@code isNew} is false if the caller already has a batch of the same bytes. A damaged file gives a rejected batch. */
+    /** {@code isNew} is false if the caller already has a batch of the same bytes. */
     public record Uploaded(Batch batch, boolean isNew) {}
 
-    /** Thrown by a parser's iterator for a damaged, truncated or oversized file, which is then rejected whole. */
-    public static final class DamagedFileException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
-        /** {@code line}: as a spreadsheet shows it. {@code message} names the fix, and quotes no cell. */
-        public DamagedFileException(long line, String message) {
-            super("line " + line + ": " + message);
+    /**
+     * Stores the lines, and leaves the batch to be checked in the background. An exception of {@code lines} is passed on, like the store's
+     * own. Such an upload never becomes a batch, and can simply be repeated.
+     *
+     * @param lines 1 to {@link #MOST_LINES} lines of at most {@link #LONGEST_LINE} characters
+     * @param sha256 of the file's bytes, in lower-case hex
+     */
+    public Uploaded upload(File file, Iterator<BatchLine> lines, String sha256) {
+        Optional<Uploaded> earlier = find(file.scope(), sha256);
+        if (earlier.isPresent()) {
+            return earlier.get();
+        }
+        long id = transactions.write(sql -> insert(sql, file));
+        int stored = 0;
+        while (lines.hasNext()) {
+            List<BatchLinesRecord> chunk = new ArrayList<>();
+            while (chunk.size() < CHUNK && lines.hasNext()) {
+                chunk.add(row(file.scope(), id, stored + chunk.size() + 1, lines.next()));
+            }
+            stored = append(id, stored, chunk);
+        }
+        try {
+            return end(id, stored, sha256);
+        } catch (DuplicateKeyException uploadedMeanwhile) {
+            return find(file.scope(), sha256).orElseThrow(() -> uploadedMeanwhile);
         }
     }
 
-    /**
-     * Stores the lines, and leaves the batch to be checked in the background. Any exception of {@code lines} other than a {@link
-     * DamagedFileException} is passed on, like the store's own. Such an upload never becomes a batch, and can simply be repeated.
-     *
-     * @param sha256 asked once, after the last line: the SHA-256 of the file's bytes, in lower-case hex
-     */
-    public Uploaded upload(File file, Iterator<BatchLine> lines, Supplier<String> sha256) {
-        long id = transactions.write(sql -> insert(sql, file));
-        int stored = 0;
-        try {
-            if (!lines.hasNext()) {
-                throw new DamagedFileException(2, "the file has no line below its header");
-            }
-            while (lines.hasNext()) {
-                List<BatchLinesRecord> chunk = new ArrayList<>();
-                while (chunk.size() < CHUNK && lines.hasNext()) {
-                    chunk.add(row(file.scope(), id, stored + chunk.size() + 1, lines.next()));
-                }
-                stored = append(id, stored, chunk);
-            }
-        } catch (DamagedFileException damaged) {
-            return end(id, stored, Batch.State.REJECTED, null, damaged.getMessage());
-        }
-        String content = sha256.get();
-        try {
-            return end(id, stored, Batch.State.CHECKING, content, null);
-        } catch (DuplicateKeyException same) {
-            return transactions
-                    .read(sql -> sql.fetchOptional(
-                            BATCHES, BATCHES.SCOPE.eq(file.scope().value()), BATCHES.SHA256.eq(content)))
-                    .map(first -> new Uploaded(Batch.of(first), false))
-                    .orElseThrow(() -> same);
-        }
+    private Optional<Uploaded> find(Scope scope, String sha256) {
+        return transactions
+                .read(sql -> sql.fetchOptional(BATCHES, BATCHES.SCOPE.eq(scope.value()), BATCHES.SHA256.eq(sha256)))
+                .map(first -> new Uploaded(Batch.of(first), false));
     }
 
     private static long insert(DSLContext sql, File file) {
@@ -114,12 +103,6 @@ public record BatchUploads(Transactions transactions) {
     }
 
     private static BatchLinesRecord row(Scope scope, long id, int position, BatchLine line) {
-        if (position > MOST_LINES) {
-            throw new DamagedFileException(line.number(), "a file may have " + MOST_LINES + " lines; split it");
-        }
-        if (line.cells().stream().mapToLong(cell -> cell.length() + 1L).sum() > LONGEST_LINE) {
-            throw new DamagedFileException(line.number(), "a line may have " + LONGEST_LINE + " characters");
-        }
         var row = new BatchLinesRecord();
         row.setBatchId(id);
         row.setLine(position);
@@ -164,12 +147,12 @@ public record BatchUploads(Transactions transactions) {
         });
     }
 
-    private Uploaded end(long id, int stored, Batch.State state, @Nullable String sha256, @Nullable String note) {
+    private Uploaded end(long id, int stored, String sha256) {
         return transactions.write(sql -> {
             BatchesRecord row = lockUpload(sql, id, stored);
             row.setSha256(sha256);
-            BatchRows.enter(sql, row, state, row.getChangedBy(), note);
-            if (sha256 != null && row.getUploadedBy() != null) {
+            BatchRows.enter(sql, row, Batch.State.CHECKING, row.getChangedBy(), null);
+            if (row.getUploadedBy() != null) {
                 Batches.audit(sql, row, row.getUploadedBy(), OperatorActions.Kind.UPLOAD_BATCH, null);
             }
             return new Uploaded(Batch.of(row), true);
@@ -185,7 +168,7 @@ public record BatchUploads(Transactions transactions) {
         return row;
     }
 
-    /** Deletes a chunk of a rejected, repeated or interrupted upload. Returns whether lines are left to delete. */
+    /** Deletes a chunk of a repeated or interrupted upload. Returns whether lines are left to delete. */
     boolean discard(long id) {
         return transactions.writeBookkeeping(sql -> {
             BatchesRecord row = BatchRows.lock(sql, id);
@@ -197,11 +180,10 @@ public record BatchUploads(Transactions transactions) {
             sql.deleteFrom(BATCH_LINES)
                     .where(BATCH_LINES.BATCH_ID.eq(id), BATCH_LINES.LINE.gt(left))
                     .execute();
-            if (left == 0 && BatchRows.state(row) == Batch.State.UPLOADING) {
+            if (left == 0) {
                 row.delete();
             } else {
                 row.setLineCount(left);
-                row.setEndedAt(left == 0 ? now : null);
                 row.update();
             }
             return left > 0;
@@ -209,8 +191,6 @@ public record BatchUploads(Transactions transactions) {
     }
 
     static boolean isDiscarded(BatchesRecord row, Instant now) {
-        return BatchRows.state(row) == Batch.State.REJECTED
-                || (BatchRows.state(row) == Batch.State.UPLOADING
-                        && row.getChangedAt().plus(ABANDONED_AFTER).isBefore(now));
+        return BatchRows.state(row) == Batch.State.UPLOADING && row.getChangedAt().plus(ABANDONED_AFTER).isBefore(now);
     }
 }

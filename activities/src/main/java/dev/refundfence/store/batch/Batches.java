@@ -177,7 +177,7 @@ public record Batches(Transactions transactions, Staff staff) {
      */
     public Answer cancel(long id, Actor actor, @Nullable String reason) {
         return command(id, actor, (sql, row) -> switch (BatchRows.state(row)) {
-            case UPLOADING, FINISHED, REJECTED -> wrongState(row, "cancelled");
+            case UPLOADING, FINISHED -> wrongState(row, "cancelled");
             case CANCELLED -> null;
             case CHECKING, CHECKED, RUNNING, PAUSED -> {
                 row.setSha256(null);

@@ -1,5 +1,7 @@
 package dev.refundfence.client;
 
+import java.util.stream.Collectors;
+import java.util.List;
 import com.fasterxml.jackson.jr.ob.JSON;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
@@ -52,6 +54,28 @@ record Fields(Map<String, Object> values) {
             given.forEach((label, value) -> labels.put(String.valueOf(label), String.valueOf(value)));
         }
         return labels;
+    }
+
+    /** A nested object; without fields if it is missing. */
+    Fields object(String name) {
+        return of(values.get(name));
+    }
+
+    List<Fields> objects(String name) {
+        return values.get(name) instanceof List<?> given ? given.stream().map(Fields::of).toList() : List.of();
+    }
+
+    /** All fields, which must be whole numbers. */
+    Map<String, Long> counts() {
+        return values.keySet().stream().collect(Collectors.toUnmodifiableMap(name -> name, this::whole));
+    }
+
+    private static Fields of(@Nullable Object json) {
+        Map<String, Object> values = new HashMap<>();
+        if (json instanceof Map<?, ?> given) {
+            given.forEach((name, value) -> values.put(String.valueOf(name), value));
+        }
+        return new Fields(values);
     }
 
     static void requireName(String field, String value) {

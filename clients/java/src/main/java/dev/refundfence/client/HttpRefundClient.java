@@ -1,5 +1,7 @@
 package dev.refundfence.client;
 
+import java.util.function.Supplier;
+import dev.refundfence.core.Sha256;
 import com.fasterxml.jackson.jr.ob.JSON;
 import dev.refundfence.core.Scope;
 import dev.refundfence.signature.Signable;
@@ -131,14 +133,28 @@ public final class HttpRefundClient implements RefundClient {
         };
     }
 
-    private Reply call(String method, String path, @Nullable String key, byte[] body) {
+    /** The same caller's batches, which exist only over HTTP. */
+    public BatchClient batches() {
+        return new BatchClient(this);
+    }
+
+    Reply call(String method, String path, @Nullable String key, byte[] body) {
+        byte[] sha256 = body.length == 0 ? null : Sha256.digest(body);
+        return call(
+                () -> signed(method, path, key, sha256, "application/json", HttpRequest.BodyPublishers.ofByteArray(body)),
+                HttpResponse.BodyHandlers.ofString(),
+                timeout);
+    }
+
+    /** {@code request} is asked once for each attempt, because a signature is valid only once. */
+    Reply call(Supplier<HttpRequest> request, HttpResponse.BodyHandler<String> reading, Duration timeout) {
         long end = System.nanoTime() + timeout.toNanos();
         try {
             for (long pause = FIRST_PAUSE_MILLIS; ; pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS)) {
                 NoAnswerException failure;
                 long wait = pause;
                 try {
-                    Reply reply = exchange(signed(method, path, key, body), end - System.nanoTime());
+                    Reply reply = exchange(request.get(), reading, end - System.nanoTime());
                     if (reply.code().startsWith("signature_")) {
                         throw new CredentialsRefusedException(scope, reply.code() + ": " + reply.detail());
                     }
@@ -162,25 +178,26 @@ public final class HttpRefundClient implements RefundClient {
         }
     }
 
-    private HttpRequest signed(String method, String path, @Nullable String key, byte[] body) {
+    /** {@code sha256}: of the body; null if that is empty. */
+    HttpRequest signed(String method, String path, @Nullable String key, byte @Nullable [] sha256, String type, HttpRequest.BodyPublisher body) {
         URI uri = URI.create(address.toString().replaceFirst("/$", "") + path);
         HttpRequest.Builder request = HttpRequest.newBuilder(uri)
                 .version(HttpClient.Version.HTTP_1_1)
-                .method(method, HttpRequest.BodyPublishers.ofByteArray(body));
-        if (body.length > 0) {
-            request.header("Content-Type", "application/json");
+                .method(method, body);
+        if (sha256 != null) {
+            request.header("Content-Type", type);
         }
         if (key != null) {
             request.header("Idempotency-Key", key);
         }
-        signer.sign(Signable.of(method, uri, body, key)).forEach(request::header);
+        signer.sign(Signable.ofHash(method, uri, sha256, key)).forEach(request::header);
         return request.build();
     }
 
     // A request's own time-out would not cover a body that stalls.
-    private Reply exchange(HttpRequest request, long nanos)
+    private Reply exchange(HttpRequest request, HttpResponse.BodyHandler<String> reading, long nanos)
             throws ExecutionException, TimeoutException, InterruptedException {
-        CompletableFuture<HttpResponse<String>> sent = http.sendAsync(request, HttpResponse.BodyHandlers.ofString());
+        CompletableFuture<HttpResponse<String>> sent = http.sendAsync(request, reading);
         try {
             HttpResponse<String> response = sent.get(nanos, TimeUnit.NANOSECONDS);
             String retryAfter = response.headers().firstValue("Retry-After").orElse("");
@@ -194,7 +211,7 @@ public final class HttpRefundClient implements RefundClient {
     }
 
     /** Omits null fields. */
-    private static byte[] json(Map<String, @Nullable Object> body) {
+    static byte[] json(Map<String, @Nullable Object> body) {
         try {
             return JSON.std.asBytes(body);
         } catch (IOException e) {
@@ -203,7 +220,7 @@ public final class HttpRefundClient implements RefundClient {
     }
 
     /** A response, which may be a proxy's. Only a body of the service counts as an answer. */
-    private record Reply(int status, String body, long retryAfterSeconds) {
+    record Reply(int status, String body, long retryAfterSeconds) {
 
         boolean confirms(String field, String name) {
             return (status == 200 || status == 201) && field(field).equals(name);
