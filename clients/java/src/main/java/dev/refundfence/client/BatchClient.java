@@ -1,0 +1,121 @@
+package dev.refundfence.client;
+
+import dev.refundfence.client.HttpRefundClient.Reply;
+import dev.refundfence.core.Sha256;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.URLEncoder;
+import java.net.http.HttpRequest.BodyPublisher;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodySubscribers;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.security.DigestInputStream;
+import java.time.Duration;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.util.Collections;
+
+/**
+ * Uploads files of refunds, and controls their batches (docs/how-to/submit-files.md). Get one from {@link HttpRefundClient#batches}. Every
+ * call is idempotent, is retried like that client's, and throws its {@link NoAnswerException} and {@link CredentialsRefusedException}.
+ * Thread-safe.
+ */
+public final class BatchClient {
+    private static final String BATCHES = "/v1/batches";
+    private static final byte[] NO_BODY = new byte[0];
+
+    private final HttpRefundClient http;
+
+    BatchClient(HttpRefundClient http) {
+        this.http = http;
+    }
+
+    /** The result of a call. */
+    public sealed interface Answer {}
+
+    /** The call has taken effect, now or earlier. */
+    public record Done(Batch batch) implements Answer {}
+
+    /** Nothing was changed. {@code code} is one of docs/reference/errors.md, and {@code detail} names the fix. */
+    public record Refused(String code, String detail) implements Answer {}
+
+    /**
+     * Streams the file to the service, which checks it in the background and pays nothing before {@link #start}. The same bytes again give
+     * the same batch, unless that was cancelled.
+     *
+     * @param timeout for the upload and for storing its lines, retries included
+     * @throws IOException if the file cannot be read
+     */
+    public Answer upload(Path file, Duration timeout) throws IOException {
+        byte[] sha256;
+        try (var bytes = new DigestInputStream(Files.newInputStream(file), Sha256.newDigest())) {
+            bytes.transferTo(OutputStream.nullOutputStream());
+            sha256 = bytes.getMessageDigest().digest();
+        }
+        // A refusal of the credentials that comes while a large body is being sent would be lost.
+        http.call("GET", BATCHES + "?limit=1", null, NO_BODY);
+        String path = BATCHES + "?name=" + URLEncoder.encode("" + file.getFileName(), StandardCharsets.UTF_8);
+        BodyPublisher body = BodyPublishers.ofFile(file);
+        return answer(http.call(() -> http.signed("POST", path, null, sha256, "text/csv", body), BodyHandlers.ofString(), timeout));
+    }
+
+    /** Reads the batch with its preview and its progress. Another caller's batch is refused as {@code not_found}. */
+    public Answer status(long id) {
+        return answer(http.call("GET", BATCHES + "/" + id, null, NO_BODY));
+    }
+
+    /** Starts to pay a checked batch. {@code digest}: the {@link Batch#digest} that came with the preview. */
+    public Answer start(long id, String digest) {
+        return command(id, "start", HttpRefundClient.json(Collections.singletonMap("digest", digest)));
+    }
+
+    /** Stops every send that has not begun. */
+    public Answer pause(long id) {
+        return command(id, "pause", NO_BODY);
+    }
+
+    /** Ends a pause, unless only an operator can. */
+    public Answer resume(long id) {
+        return command(id, "resume", NO_BODY);
+    }
+
+    /** Cancels every line whose send has not begun. */
+    public Answer cancel(long id) {
+        return command(id, "cancel", NO_BODY);
+    }
+
+    /**
+     * Replaces {@code file} with the uploaded lines and their present outcomes, at any time after the check. The file is complete only if
+     * this returns {@link Done}, whose batch was read just before the lines.
+     */
+    public Answer saveResult(long id, Path file, Duration timeout) {
+        Answer before = status(id);
+        Reply reply = http.call(
+                () -> http.signed("GET", BATCHES + "/" + id + "/result", null, null, "", BodyPublishers.noBody()),
+                head -> head.statusCode() == 200
+                        ? BodySubscribers.mapping(
+                                BodySubscribers.ofFile(
+                                        file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING),
+                                saved -> "")
+                        : BodySubscribers.ofString(StandardCharsets.UTF_8),
+                timeout);
+        return reply.status() == 200 ? before : answer(reply);
+    }
+
+    private Answer command(long id, String name, byte[] body) {
+        return answer(http.call("POST", BATCHES + "/" + id + "/" + name, null, body));
+    }
+
+    private static Answer answer(Reply reply) {
+        if (!reply.code().isEmpty()) {
+            return new Refused(reply.code(), reply.detail());
+        }
+        try {
+            return new Done(Batch.fromJson(reply.body()));
+        } catch (IllegalArgumentException noBatch) {
+            throw reply.unexpected();
+        }
+    }
+}
