@@ -1,9 +1,10 @@
 package dev.refundfence.app.run;
 
+import java.nio.file.StandardOpenOption;
+import java.nio.file.Files;
 import static dev.refundfence.app.cli.Commands.refunds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.cli.Batch;
 import dev.refundfence.app.cli.CommandFixture;
 import dev.refundfence.app.cli.Commands;
 import dev.refundfence.app.startup.DatabaseStart;
@@ -45,8 +46,7 @@ class SubmitIT {
     void start() {
         stack = Stack.start(
                 Progress.to(System.out),
-                StackPlan.passing(home.resolve(".cache/stack"))
-                        .with("REFUNDS_CLIENTS_SHOP_REQUESTS_PER_SECOND", "2000"),
+                StackPlan.passing(home.resolve(".cache/stack")),
                 DatabaseStart::migrate);
         shop = Shop.at(stack, stack.client().scope());
         house = new CommandFixture(home, stack.addresses());
@@ -60,77 +60,65 @@ class SubmitIT {
     }
 
     @Test
-    void file_killed_in_the_middle_and_run_again_moves_each_refund_once() throws Exception {
-        nightlyJobRunsTwice(new Batch(Integer.getInteger("submit.lines", 5_000)));
+    void command_killed_in_the_middle_and_run_again_moves_each_refund_once() throws Exception {
+        NightlyFile batch = new NightlyFile(Integer.getInteger("submit.lines", 5_000));
+        int accepted = batch.lines() - batch.refused();
+        IntStream.range(0, batch.payments())
+                .forEach(i -> shop.captureAtLedger(NightlyFile.payment(i), NightlyFile.CAPTURED, NightlyFile.CURRENCY));
+        Path file = batch.write(home.resolve("refunds.csv"));
+
+        // While sends are paused, the command cannot end before it is killed.
+        shop.allowSends(false);
+        killOnceAccepted(file, accepted / 2);
+        shop.allowSends(true);
+
+        assertThat(refunds("submit", "--yes", file))
+                .contains("uploaded before", "finished: " + accepted + " paid, " + batch.refused() + " refused")
+                .endsWith("exit 1");
+        assertThat(moved(batch)).isEqualTo(accepted);
+
+        // A new export has other bytes, and so is a new batch.
+        Files.writeString(file, "\n", StandardOpenOption.APPEND);
+        assertThat(refunds("submit", "--yes", file)).contains(accepted + " skipped").doesNotContain("uploaded before");
+        assertThat(shop.count("ready") + shop.count("running")).isZero();
+        assertThat(moved(batch)).isEqualTo(accepted);
+        assertThat(shop.differences()).isEmpty();
     }
 
     @Test
     void huge_file_is_taken_in_twice_and_stored_once() throws Exception {
         // This tests acceptance only, which does not need Temporal; without it no worker competes for the machine.
         stack.temporal().close();
-        Batch batch = new Batch(Integer.getInteger("submit.intake-lines", 75_000));
+        NightlyFile batch = new NightlyFile(Integer.getInteger("submit.intake-lines", 75_000));
         int accepted = batch.lines() - batch.refused();
-        refunds("submit", batch.writePayments(home.resolve("payments.csv")));
-        Path file = batch.writeRefunds(home.resolve("refunds.csv"));
+        Path file = batch.write(home.resolve("refunds.csv"));
+        killOnceAccepted(file, accepted);
 
-        assertThat(refunds("submit", file)).containsPattern("accepted +- +" + accepted);
-        assertThat(refunds("submit", file, "--again")).containsPattern("replayed +- +" + accepted);
+        Files.writeString(file, "\n", StandardOpenOption.APPEND);
 
-        assertThat(shop.storedRefunds("batch-")).isEqualTo(batch.lines());
+        assertThat(refunds("submit", "--yes", file)).contains(accepted + " skipped");
+        assertThat(shop.storedRefunds("batch-")).isEqualTo(accepted);
     }
 
-    private void nightlyJobRunsTwice(Batch batch) throws Exception {
-        int accepted = batch.lines() - batch.refused();
-        IntStream.range(0, batch.payments())
-                .forEach(i -> shop.captureAtLedger(Batch.payment(i), Batch.CAPTURED, Batch.CURRENCY));
-        assertThat(refunds("submit", batch.writePayments(home.resolve("payments.csv"))))
-                .containsPattern("accepted +- +" + batch.payments())
-                .endsWith("exit 0");
-        Path file = batch.writeRefunds(home.resolve("refunds.csv"));
-
-        killInTheMiddle(file, batch);
-        String second = refunds("submit", file);
-        awaits(accepted, () -> shop.count("succeeded"));
-
-        assertThat(second)
-                .containsPattern("refused +exceeds_refundable +" + batch.refused())
-                .endsWith("exit 1");
-        assertThat(moved(batch)).isEqualTo(accepted);
-        assertThat(refunds("submit", file, "--again"))
-                .containsPattern("replayed +- +" + accepted)
-                .doesNotContain("accepted");
-        assertThat(shop.storedRefunds("batch-")).isEqualTo(batch.lines());
-        assertThat(shop.count("ready") + shop.count("running")).isZero();
-        assertThat(moved(batch)).isEqualTo(accepted);
-        assertThat(shop.differences()).isEmpty();
-    }
-
-    private void killInTheMiddle(Path file, Batch batch) throws Exception {
+    private void killOnceAccepted(Path file, int lines) throws Exception {
         Map<String, String> who = Map.of(
                 "REFUNDS_URL", stack.applicationUrl(),
                 "REFUNDS_CLIENT", stack.client().scope(),
                 "REFUNDS_SECRET", stack.client().secret());
-        try (Connection holder = Invariants.asOwner(stack.applicationSchema()).getConnection();
-                PreparedStatement lock = holder.prepareStatement(
-                        "SELECT 1 FROM payments WHERE scope = ? AND payment_id = ? FOR UPDATE")) {
-            // The last lines wait for this lock, so the command cannot end before it is killed.
-            holder.setAutoCommit(false);
-            lock.setString(1, stack.client().scope());
-            lock.setString(2, Batch.payment(batch.payments() - 1));
-            lock.execute();
-            Process first = Commands.start(who, home.resolve("first.log"), "submit", file);
-            awaits(batch.lines() / 2, () -> shop.storedRefunds("batch-"));
+        Process first = Commands.start(who, home.resolve("first.log"), "submit", "--yes", file);
+        try {
+            awaits(lines, () -> shop.updates.sql("SELECT COUNT(*) FROM batch_verdicts").query(Long.class).single());
+            awaits(lines, () -> shop.storedRefunds("batch-"));
+        } finally {
             first.destroyForcibly();
-
-            assertThat(first.waitFor()).isEqualTo(128 + 9);
-            assertThat(shop.storedRefunds("batch-")).isLessThan(batch.lines());
         }
+        assertThat(first.waitFor()).isEqualTo(128 + 9);
     }
 
     /** How many refunds took money at the ledger. */
-    private long moved(Batch batch) {
+    private long moved(NightlyFile batch) {
         return IntStream.range(0, batch.payments())
-                .mapToLong(i -> shop.movedAtLedger(Batch.payment(i)).stream()
+                .mapToLong(i -> shop.movedAtLedger(NightlyFile.payment(i)).stream()
                         .filter(minor -> minor > 0)
                         .count())
                 .sum();

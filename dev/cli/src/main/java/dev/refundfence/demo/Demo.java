@@ -131,7 +131,7 @@ final class Demo implements Callable<Integer> {
                         .stream()
                         .limit(refunds)
                         .toList();
-        List<PaidOrder> payments = ShopFiles.payments(Folders.home().resolve("examples/payments.csv"));
+        List<PaidOrder> payments = ShopFiles.payments(Folders.home().resolve("examples/refunds.csv"));
         if (shop != null) {
             out.println("the provider is our own stand-in for " + provider
                     + ", and the contract's waits are cut to seconds");

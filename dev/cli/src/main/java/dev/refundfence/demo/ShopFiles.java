@@ -1,5 +1,6 @@
 package dev.refundfence.demo;
 
+import java.util.Comparator;
 import dev.refundfence.csv.CsvFile;
 import dev.refundfence.csv.CsvRow;
 import dev.refundfence.csv.TextFiles;
@@ -10,11 +11,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads the example files of payments and refunds. */
+/** Reads the example file, whose refunds carry their payments. */
 final class ShopFiles {
 
     /**
-     * One line of the payments' file.
+     * The payment of a line.
      *
      * @param providerPaymentId at the ledger: account and debit, with a slash between
      */
@@ -35,13 +36,14 @@ final class ShopFiles {
 
     static List<PaidOrder> payments(Path file) {
         return read(file).stream()
-                .map(line -> new PaidOrder(
+.filter(line -> line.optional("provider") != null)
+.map(line -> new PaidOrder(
                         line.text("payment_id"),
                         line.text("provider"),
                         line.text("provider_payment_id"),
                         line.whole("captured_minor"),
                         line.text("currency")))
-                .toList();
+.distinct().sorted(Comparator.comparing(PaidOrder::paymentId)).toList();
     }
 
     /** Reads the refunds as orders of the caller {@code scope}. */

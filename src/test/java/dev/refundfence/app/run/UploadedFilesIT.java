@@ -1,0 +1,133 @@
+package dev.refundfence.app.run;
+
+import static dev.refundfence.app.cli.Commands.refunds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.cli.CommandFixture;
+import dev.refundfence.app.orders.OrdersCaller;
+import dev.refundfence.client.Batch;
+import dev.refundfence.client.BatchClient;
+import dev.refundfence.client.HttpRefundClient;
+import dev.refundfence.core.Money;
+import dev.refundfence.services.Stack;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A file goes from the command line or the Java client to its result. What was paid is read at the provider. */
+@EndToEndTest
+@Tag("slow")
+class UploadedFilesIT {
+    private static final Stack STACK = SharedStack.STACK;
+    private static final String SCOPE = STACK.client().scope();
+    private static final String HEADER = "operation_key;provider;provider_payment_id;captured;amount;reason;currency\r\n";
+
+    @TempDir
+    private Path folder;
+
+    @AutoClose
+    private final Shop shop = Shop.at(STACK, SCOPE);
+
+    @AutoClose
+    @SuppressWarnings("UnusedVariable") // While it is open, commands find the stack.
+    private final CommandFixture commands = new CommandFixture(SharedStack.HOME, STACK.addresses());
+
+    @Test
+    void caller_sees_the_preview_pays_and_corrects_the_result_file() throws IOException {
+        Path file = file(line("upload_1", "all", "=1+1"), line("upload_2", "12,50", "late,=2+2"), line("upload_3", "1.500", ""));
+
+        assertThat(refunds("submit", file))
+                .contains("to pay at stripe: 57.50 EUR in 2 refunds", "line 4 upload_3 amount_unreadable", "nothing was paid")
+                .endsWith("exit 4");
+        assertThat(shop.storedRefunds("upload_")).isZero();
+        String paid = refunds("submit", "--yes", file);
+        assertThat(paid).contains("uploaded before", "finished: 2 paid, 1 refused").endsWith("exit 1");
+
+        String result = Files.readString(folder.resolve("refunds.result.csv"));
+        assertThat(result).contains(";all;'=1+1;EUR;paid;succeeded;45.00 EUR;re_", ";late,'=2+2;", ";EUR;refused;");
+        Files.writeString(file, result.replace(";1.500;", ";1,50;"));
+        assertThat(refunds("submit", "--yes", file)).contains("finished: 1 paid, 2 skipped", "every line is paid").endsWith("exit 0");
+
+        assertThat(SharedStack.STRIPE.moved("pi_upload_1")).containsExactly(4_500L);
+        assertThat(SharedStack.STRIPE.moved("pi_upload_2")).containsExactly(1_250L);
+        assertThat(SharedStack.STRIPE.moved("pi_upload_3")).containsExactly(150L);
+        assertThat(refunds("list", "--batch", id(paid))).contains("upload_1", "upload_2").doesNotContain("upload_3");
+        assertThat(refunds("get", "upload_1")).containsPattern("batch_id +" + id(paid));
+    }
+
+    @Test
+    void operators_file_is_paid_only_after_another_operator_has_approved_it() throws IOException {
+        Path file = file(line("by_operator", "5", ""));
+        OperatorProbe operators = new OperatorProbe(STACK);
+
+        String uploaded = refunds("submit", "--yes", "--scope", SCOPE, file);
+        String path = "/batches/" + id(uploaded);
+        String digest = "{\"digest\":\"" + operators.get(path).text("digest") + "\"}";
+
+        assertThat(uploaded).contains("must approve").endsWith("exit 4");
+        assertThat(refunds("submit", "--yes", "--scope", SCOPE, file)).contains("must approve").endsWith("exit 4");
+        OrdersCaller caller = new OrdersCaller(STACK.applicationUrl(), SCOPE, STACK.client().secret());
+        assertThat(caller.post("/v1" + path + "/start", null, digest).brief()).isEqualTo("403 approval_required");
+        assertThat(caller.get("/v1" + path).body().has("uploaded_by")).isFalse();
+        assertThat(operators.post(SharedStack.VIEWER, path + "/cancel", "{}").brief()).isEqualTo("403 role_missing");
+        assertThat(refunds("submit", "--scope", "nobody", file)).contains("scope_unknown").endsWith("exit 2");
+        assertThat(SharedStack.STRIPE.moved("pi_by_operator")).isEmpty();
+
+        assertThat(operators.post(STACK.operators().second(), path + "/start", digest).status()).isEqualTo(200);
+        assertThat(refunds("submit", "--scope", SCOPE, file)).endsWith("exit 0");
+        assertThat(SharedStack.STRIPE.moved("pi_by_operator")).containsExactly(500L);
+    }
+
+    @Test
+    void java_client_previews_pauses_and_cancels() throws IOException {
+        BatchClient batches = new HttpRefundClient(URI.create(STACK.applicationUrl()), SCOPE, STACK.client().secret()).batches();
+        Duration timeout = Duration.ofMinutes(1);
+        assertThat(batches.upload(file("x;y\r\n"), timeout)).hasFieldOrPropertyWithValue("code", "line_damaged");
+
+        long id = done(batches.upload(file(line("by_client", "5", "")), timeout)).id();
+        shop.awaitZero("unchecked batches", () -> done(batches.status(id)).digest() == null ? 1 : 0);
+        Batch checked = done(batches.status(id));
+        assertThat(checked.totals()).containsExactly(new Batch.Total("stripe", 1, new Money(500, "EUR")));
+        assertThat(batches.start(id, "another")).hasFieldOrPropertyWithValue("code", "digest_differs");
+        shop.allowSendsTo("stripe", false);
+        try {
+            done(batches.start(id, checked.digest()));
+            assertThat(done(batches.pause(id)).pause()).isEqualTo("caller");
+            assertThat(done(batches.resume(id)).state()).isEqualTo("running");
+            done(batches.cancel(id));
+        } finally {
+            shop.allowSendsTo("stripe", true);
+        }
+        shop.awaitZero("open batches", () -> done(batches.status(id)).hasEnded() ? 0 : 1);
+
+        Path result = folder.resolve("result.csv");
+        assertThat(done(batches.saveResult(id, result, timeout)).outcomes()).containsEntry("cancelled", 1L);
+        assertThat(Files.readString(result)).contains(";EUR;cancelled;");
+        assertThat(SharedStack.STRIPE.moved("pi_by_client")).isEmpty();
+    }
+
+    private static Batch done(BatchClient.Answer answer) {
+        assertThat(answer).isInstanceOf(BatchClient.Done.class);
+        return ((BatchClient.Done) answer).batch();
+    }
+
+    private static String id(String output) {
+        return output.replaceFirst("(?s).*?batch (\\d+):.*", "$1");
+    }
+
+    /** A line for a new payment of 45.00 EUR. */
+    private static String line(String key, String amount, String reason) {
+        SharedStack.STRIPE.capture("pi_" + key, 4_500, "eur");
+        return key + ";stripe;pi_" + key + ";45;" + amount + ";" + reason + ";EUR\r\n";
+    }
+
+    private Path file(String... lines) throws IOException {
+        return Files.writeString(folder.resolve("refunds.csv"), HEADER + String.join("", lines));
+    }
+}
