@@ -44,8 +44,8 @@ resources:
   requests: {cpu: "1", memory: 1Gi}
   limits: {memory: 1Gi}
 
-# Two settlement files of 1 GiB each may be imported at once.
-tmpSize: 2500Mi
+# Two settlement files of 1 GiB each and four files of refunds of 256 MiB each may be imported at once.
+tmpSize: 3500Mi
 
 # Added to the pods of both the application and the migration, for example for certificates or OpenTelemetry.
 env: []

@@ -1,5 +1,6 @@
 package dev.refundfence.app.batch;
 
+import java.util.concurrent.Semaphore;
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.upload.Upload;
@@ -24,6 +25,11 @@ import org.springframework.stereotype.Component;
 /** Turns an uploaded file into a batch, and a batch into its result file. Memory does not grow with the file. Thread-safe. */
 @Component
 public final class BatchFiles {
+    /** The largest file: 256 MiB. */
+    public static final long MOST_BYTES = 256L << 20;
+
+    // Bounds the temporary files of this instance (docs/how-to/deploy.md).
+    private final Semaphore room = new Semaphore(4);
     private final BatchUploads uploads;
     private final BatchReports reports;
     private final Bulkhead bulkhead;
@@ -42,7 +48,7 @@ public final class BatchFiles {
      * @param operator who uploads it, after the role {@code reviewer} was checked; null if the caller {@code scope} does
      * @param name the file's name, for display
      * @throws RefusedFileException if the file is damaged, cut off or has too many lines
-     * @throws ProblemException if the scope is unknown, the uploader has another upload in progress, or the bytes break off or exceed 1 GiB
+     * @throws ProblemException if the scope is unknown, the uploader or four others are uploading, or the bytes break off or exceed {@link #MOST_BYTES}
      * @throws IOException if the temporary copy cannot be written or read
      */
     public BatchUploads.Uploaded upload(String scope, @Nullable String operator, String name, InputStream bytes) throws IOException {
@@ -52,9 +58,22 @@ public final class BatchFiles {
         }
         var uploader = operator == null ? Bulkhead.Principal.caller(scope) : Bulkhead.Principal.operator(operator);
         Bulkhead.Permit permit = bulkhead.acquire(uploader, Bulkhead.Work.FILE);
-        try (permit;
-                Upload upload = new Upload()) {
-            String sha256 = upload.receive(bytes);
+        try (permit) {
+            if (!room.tryAcquire()) {
+                throw new ProblemException(
+                        Bulkhead.Refusal.TOO_MANY_AT_ONCE, "other files are being stored; upload this one again in a moment", Bulkhead.RETRY_AFTER);
+            }
+            try {
+                return store(scope, operator, name, bytes);
+            } finally {
+                room.release();
+            }
+        }
+    }
+
+    private BatchUploads.Uploaded store(String scope, @Nullable String operator, String name, InputStream bytes) throws IOException {
+        try (Upload upload = new Upload()) {
+            String sha256 = upload.receive(bytes, MOST_BYTES);
             try (CsvFile csv = open(upload)) {
                 new BatchFile(csv, new Scope(scope)).forEachRemaining(line -> {});
             }

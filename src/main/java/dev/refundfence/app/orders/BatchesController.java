@@ -45,7 +45,7 @@ class BatchesController {
 
     /**
      * Uploads a file of refunds, which is then checked in the background. Nothing is paid before the start. The body is the file itself,
-     * with {@code Content-Type: text/csv} and at most 1 GiB. The same bytes again give the same batch, unless that was cancelled.
+     * with {@code Content-Type: text/csv} and at most 256 MiB. The same bytes again give the same batch, unless that was cancelled.
      *
      * @param name The file's name, for display.
      */

@@ -56,6 +56,7 @@ public final class Settlements {
     // Fewer unknown refunds may be those of a quiet day on an account that other systems use too.
     private static final int ENOUGH_TO_DOUBT = 20;
 
+    private static final long MOST_BYTES = 1L << 30;
     private static final int LONGEST_NAME = 200;
     private static final int FILES_LISTED = 100;
 
@@ -105,7 +106,7 @@ public final class Settlements {
         Runnable leave = () -> {};
         Thread storing = null;
         try {
-            String sha256 = upload.receive(bytes);
+            String sha256 = upload.receive(bytes, MOST_BYTES);
             SettlementFile known = files.find(provider, account.account(), sha256);
             boolean needsNoStoring =
                     known != null && (known.state().equals(SettlementFile.DONE) || running.contains(known.id()));

@@ -23,9 +23,6 @@ import org.springframework.util.StreamUtils;
  */
 public final class Upload implements Closeable {
 
-    /** The largest file: 1 GiB. */
-    public static final long MOST_BYTES = 1L << 30;
-
     private static final int CHUNK = 64 * 1024;
 
     private final FileChannel copy;
@@ -38,15 +35,15 @@ public final class Upload implements Closeable {
                 StandardOpenOption.DELETE_ON_CLOSE);
     }
 
-    /** Copies the stream to its end, and returns its SHA-256 in hexadecimal digits. */
-    public String receive(InputStream bytes) throws IOException {
+    /** Copies the stream to its end, and returns its SHA-256 in hexadecimal digits. {@code mostBytes}: a multiple of 1 MiB. */
+    public String receive(InputStream bytes, long mostBytes) throws IOException {
         MessageDigest digest = Sha256.newDigest();
         OutputStream into = Channels.newOutputStream(copy);
         byte[] chunk = new byte[CHUNK];
         for (int length = read(bytes, chunk); length >= 0; length = read(bytes, chunk)) {
-            if (copy.position() + length > MOST_BYTES) {
+            if (copy.position() + length > mostBytes) {
                 throw new ProblemException(
-                        RequestProblem.BODY_TOO_LARGE, "a file has at most 1 GiB; split it, or download shorter periods");
+                        RequestProblem.BODY_TOO_LARGE, "the file may have at most " + (mostBytes >> 20) + " MiB; upload it in parts");
             }
             digest.update(chunk, 0, length);
             into.write(chunk, 0, length);
