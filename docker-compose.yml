@@ -43,6 +43,7 @@ services:
       - --log-level=error
       - --db-filename=/home/temporal/data/temporal.db
       - --search-attribute=RefundAmountMinor=Int
+      - --search-attribute=RefundBatch=Int
       - --search-attribute=RefundAttempt=Int
       - --search-attribute=RefundNextAction=Keyword
       - --search-attribute=RefundPaymentId=Keyword

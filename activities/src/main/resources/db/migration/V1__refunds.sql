@@ -453,6 +453,7 @@ CREATE TABLE batch_verdicts (
     code                VARCHAR(32)  NULL,
     message             VARCHAR(500) NULL,
     -- The payment as it is registered, or will be; null if the check did not get that far.
+    -- captured_minor is null unless this line registers the payment, or lets it grow.
     payment_id          VARCHAR(128) NULL,
     provider            VARCHAR(32)  NULL,
     provider_account    VARCHAR(128) NULL,

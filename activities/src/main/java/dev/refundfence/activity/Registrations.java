@@ -7,10 +7,12 @@ import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderGateway.FoundPayment;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.UnreadPaymentException;
 import dev.refundfence.refund.PaymentRequest;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.rules.SendRules;
+import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.intake.History;
@@ -19,6 +21,7 @@ import dev.refundfence.store.intake.RegisterAnswer;
 import dev.refundfence.store.intake.RegisterAnswer.RefusedException;
 import dev.refundfence.store.job.ReadQuota;
 import dev.refundfence.store.operations.ProviderControls;
+import dev.refundfence.store.payment.KnownPayments;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.payment.Payments.StoredPayment;
@@ -81,39 +84,96 @@ public final class Registrations {
     }
 
     private RegisterAnswer register(PaymentRequest request, boolean underAnyId) {
-        StoredPayment stored = stored(request, request.at().providerPaymentId(), underAnyId);
+        StoredPayment stored = stored(payments, request, request.at().providerPaymentId(), underAnyId);
         // Without an amount, a registration asks what the provider has captured by now.
         if (stored != null && (underAnyId || request.captured() != null) && addsNothing(request, stored.payment())) {
             return new RegisterAnswer.Same(stored);
         }
-        Payment named = identify(request);
-        String providersId = named.at().providerPaymentId();
-        if (stored == null && !providersId.equals(request.at().providerPaymentId())) {
-            stored = stored(request, providersId, underAnyId);
-        }
-        String newId = underAnyId && !hasOwnId(request) ? providersId : request.paymentId();
-        var payment = new Payment(
-                request.scope(), stored == null ? newId : stored.payment().paymentId(), named.at(), named.captured());
+        Payment payment = name(payments, request, stored, underAnyId);
         if (request.earlierRefunds().isEmpty() && payment.captured().equals(request.captured())) {
             return intake.register(payment);
         }
         // First, so that no refusal tells a caller about another caller's payment.
-        intake.requireNoConflict(payment);
+        PaymentIntake.requireNoConflict(payments, payment);
         requireCovered(request, payment);
         return request.earlierRefunds().isEmpty()
                 ? intake.register(payment)
                 : registerWithHistory(payment, request.earlierRefunds());
     }
 
+    /** The payment with the ids under which it is stored, or will be. {@code stored}: what the request's own ids have found. */
+    private Payment name(KnownPayments known, PaymentRequest request, @Nullable StoredPayment stored, boolean underAnyId) {
+        Payment named = identify(request);
+        String providersId = named.at().providerPaymentId();
+        if (stored == null && !providersId.equals(request.at().providerPaymentId())) {
+            stored = stored(known, request, providersId, underAnyId);
+        }
+        String newId = underAnyId && !hasOwnId(request) ? providersId : request.paymentId();
+        return new Payment(
+                request.scope(), stored == null ? newId : stored.payment().paymentId(), named.at(), named.captured());
+    }
+
+    /** What {@link #findOrRegister} would make of a request without earlier refunds, if {@code known} were registered. Stores nothing. */
+    RegisterAnswer preview(PaymentRequest request, KnownPayments known) {
+        return RegisterAnswer.of(() -> {
+            StoredPayment stored = stored(known, request, request.at().providerPaymentId(), true);
+            if (stored != null && addsNothing(request, stored.payment())) {
+                return new RegisterAnswer.Same(stored);
+            }
+            Payment payment = name(known, request, stored, true);
+            PaymentIntake.requireNoConflict(known, payment);
+            requireCovered(request, payment);
+            return new RegisterAnswer.Registered(new StoredPayment(payment, 0, 0, 0, 0, false));
+        });
+    }
+
+    /** An unregistered payment with all that its provider does not show as refundable as outside money. Stores nothing. */
+    RegisterAnswer previewBalance(Payment payment) {
+        return RegisterAnswer.of(() -> {
+            boolean canBeRead = providers.get(payment.at().provider()).contract().showsOutflows();
+            long captured = payment.captured().minor();
+            long left = canBeRead ? Math.clamp(shownAsLeft(payment), 0, captured) : captured;
+            return new RegisterAnswer.Registered(new StoredPayment(payment, 0, 0, captured - left, 0, false));
+        });
+    }
+
+    private long shownAsLeft(Payment payment) {
+        String name = payment.at().provider();
+        ProviderGateway.PaymentResult result = inTurn(name, 1, () -> reader.ask(payment.query(0, null, 0L), List.of()))
+                .result();
+        PaymentRead.Shown shown = switch (result.read()) {
+            case PaymentRead.NoAnswer missing -> throw unread(name, missing.notSent());
+            case PaymentRead.Shown answer -> answer;
+        };
+        long captured = Math.min(shown.captured().minor(), payment.captured().minor());
+        if (!shown.captured().currency().equals(payment.captured().currency())) {
+            throw new RefusedException(
+                    RefusalCode.CURRENCY_MISMATCH, "currency: the provider has captured " + shown.captured());
+        }
+        if (shown.total() != null) {
+            return captured - shown.total().minor();
+        }
+        if (shown.refunds() != PaymentRead.Refunds.EXPLAINED) {
+            throw new RefusedException(
+                    RefusalCode.AMOUNT_INVALID, "amount: " + name + " does not show how much is left; give the amount");
+        }
+        return captured
+                - result.refunds().stream()
+                        .flatMap(event -> Stream.ofNullable(event.refund()))
+                        .filter(refund -> refund.status() != ReportedRefund.Status.FAILED)
+                        .mapToLong(refund -> refund.amount() == null ? captured : refund.amount().minor())
+                        .sum();
+    }
+
     /** The caller's payment that the request means; null if it is new. */
-    private @Nullable StoredPayment stored(PaymentRequest request, String providersId, boolean underAnyId) {
+    private @Nullable StoredPayment stored(KnownPayments known, PaymentRequest request, String providersId, boolean underAnyId) {
         StoredPayment stored =
-                payments.find(request.scope(), request.paymentId()).orElse(null);
+                known.find(request.scope(), request.paymentId()).orElse(null);
         ProviderGateway gateway = providers.find(request.at().provider());
         if (stored != null || !underAnyId || gateway == null) {
             return stored;
         }
-        return payments.find(new Payment.At(request.at().provider(), gateway.account(), providersId))
+        return known.find(new Payment.At(request.at().provider(), gateway.account(), providersId))
                 .filter(owner -> owner.payment().scope().equals(request.scope()))
                 .filter(owner ->
                         !hasOwnId(request) || owner.payment().paymentId().equals(providersId))
@@ -181,7 +241,7 @@ public final class Registrations {
     public RegisterAnswer correct(PaymentRequest request) {
         return RegisterAnswer.of(() -> {
             Payment right = identify(request);
-            intake.requireOwner(right);
+            PaymentIntake.requireOwner(payments, right);
             requireCovered(request, right);
             return intake.correct(right);
         });

@@ -40,6 +40,7 @@ public final class PaymentBooks {
      * @param refused whether it was refused at acceptance, so that it was never owed
      * @param endedUnpaid whether it was accepted, and its caller has ever heard that the provider did not pay it
      * @param booking what its caller heard was paid; null unless it has succeeded
+     * @param batch null unless it is a line of a batch
      */
     public record Refund(
             long id,
@@ -56,7 +57,13 @@ public final class PaymentBooks {
             boolean refused,
             boolean endedUnpaid,
             boolean paidAnotherWay,
-            @Nullable Booking booking) {
+            @Nullable Booking booking,
+            @Nullable InBatch batch) {
+        /** Whether both are lines of one batch. Whoever uploaded and approved it saw both, so they are two debts. */
+        boolean isOfSameBatchAs(Refund other) {
+            return batch != null && batch.equals(other.batch());
+        }
+
 
         /** Whether its caller last heard that the customer has the money. */
         public boolean isToldPaid() {
@@ -99,6 +106,9 @@ public final class PaymentBooks {
             return (endedUnpaid || refused) && !(byOperator && (refused || state == RefundState.CANCELLED));
         }
     }
+
+    /** A refund's batch. Its debt was asked for at the upload, which may be days before the refund was accepted. */
+    public record InBatch(long id, Instant uploadedAt) {}
 
     /** The provider's refund that a refund was booked as, and when. */
     public record Booking(String providerRefundId, Money moved, Instant at) {}
@@ -271,7 +281,7 @@ public final class PaymentBooks {
                         refunds.values().stream()
                                 .filter(other -> other.mayBeAskedAgain() || other.refused())
                                 .map(Refund::acceptedAt))
-                .reduce(refund.acceptedAt(), BinaryOperator.minBy(Comparator.naturalOrder()));
+                .reduce(refund.batch() == null ? refund.acceptedAt() : refund.batch().uploadedAt(), BinaryOperator.minBy(Comparator.naturalOrder()));
     }
 
     /** Whether two operators have answered "both are owed" about this refund and the suspect that {@code about} selects. */

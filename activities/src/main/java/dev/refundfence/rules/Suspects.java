@@ -21,6 +21,7 @@ public record Suspects(PaymentBooks books, Refund refund) {
                 // While an outflow may have been paid, a resend has the same key, so it cannot repeat this refund's own
                 // dismissed outflow.
                 .filter(outflow -> outflow.counts() || !Objects.equals(outflow.pays(), refund.id()))
+                .filter(outflow -> !isSendOfSameBatch(outflow))
                 .filter(outflow -> mayBeRepeated
                         || outflow.kind() == Outflow.Kind.DISPUTE
                         || (books.isBooked(outflow) && outflow.isPending())
@@ -29,6 +30,16 @@ public record Suspects(PaymentBooks books, Refund refund) {
                         || books.paying(refund).stream().anyMatch(own -> books.counted(own) == books.counted(outflow))
                         || !outflow.predates(firstAsked))
                 .toList();
+    }
+
+    private boolean isSendOfSameBatch(Outflow outflow) {
+        Refund other = outflow.pays() == null ? null : books.find(outflow.pays());
+        return other != null
+                && other.id() != refund.id()
+                && refund.isOfSameBatchAs(other)
+                && outflow.counts()
+                && other.explains(outflow, books.counted(outflow))
+                && books.paying(other).size() == 1;
     }
 
     /** The outflows that may have paid this refund's debt, so that a person must look before it is paid by transfer. */
@@ -84,13 +95,14 @@ public record Suspects(PaymentBooks books, Refund refund) {
                         && books.mayReplaceAnother(other)
                         && books.paying(other).isEmpty())
                 .filter(other -> other.id() < refund.id() || !books.mayReplaceAnother(refund))
+                .filter(other -> !refund.isOfSameBatchAs(other))
                 .filter(other -> !isAlsoOwed(other))
                 .toList();
     }
 
     /** Those of {@link #laterRefunds} that stop this one's send, because its asker or approver may not have known of them. */
     public List<Refund> overlooked() {
-        return laterRefunds().stream().filter(this::stopsSend).toList();
+        return laterRefunds().stream().filter(other -> !refund.isOfSameBatchAs(other) && stopsSend(other)).toList();
     }
 
     /**
@@ -130,7 +142,10 @@ public record Suspects(PaymentBooks books, Refund refund) {
                     && mayBePaid
                     && (other.id() > refund.id() || other.amountMinor() == refund.amountMinor() || wasUnderWay(other));
         }
-        if (other.id() < refund.id()) {
+        Long shown = refund.newestShown();
+        // A line is accepted after its approval, so a refund that came after the batch's check can have a lower id.
+        boolean cameAfterCheck = refund.batch() != null && shown != null && shown < other.id();
+        if (other.id() < refund.id() && !cameAfterCheck) {
             return mayBePaid
                     && !books.mayReplaceAnother(other)
                     && (refund.newestShown() == null || books.followsUnpaidRequest(other));
@@ -138,7 +153,6 @@ public record Suspects(PaymentBooks books, Refund refund) {
         // A caller's refund need not be sent yet, because both sends may begin at once. But it may be stopped by this
         // one.
         boolean yields = other.byOperator() || books.mayReplaceAnother(refund) || refund.sent();
-        Long shown = refund.newestShown();
         return shown != null && shown < other.id() && (mayBePaid || !yields);
     }
 

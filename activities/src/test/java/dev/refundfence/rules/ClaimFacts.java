@@ -42,7 +42,7 @@ public final class ClaimFacts {
                 false,
                 false,
                 false,
-                null);
+                null, null);
     }
 
     /** What stops a first send at a provider without keys that shows this total, while our records have {@code bookedMinor}. */

@@ -80,7 +80,7 @@ class PaymentBooksTest {
                 false,
                 false,
                 false,
-                booking);
+                booking, null);
         var ours = new Outflow(
                 1,
                 Outflow.Kind.REFUND,
@@ -139,7 +139,7 @@ class PaymentBooksTest {
                 false,
                 false,
                 false,
-                booking);
+                booking, null);
         OutflowStatus hinted = OutflowStatus.NONE.hinted(ReportedRefund.Status.SUCCEEDED, true, true, now);
         var outflow = new Outflow(
                 1,

@@ -96,7 +96,7 @@ class SendRulesTest {
                 false,
                 false,
                 false,
-                null);
+                null, null);
         RefundFacts sentBefore =
                 facts(List.of("old key"), PaymentRead.NONE, Set.of()).refund().history();
 
@@ -200,7 +200,7 @@ class SendRulesTest {
                         ClaimFacts.unsent(REFUND, 30, ACCEPTED),
                         new PaymentBooks.Refund(
                                 OTHER, "other", 30, BEFORE, null, other, false, true, false, false, null, false, unpaid,
-                                false, null)),
+                                false, null, null)),
                 outflows,
                 facts.contains("both owed")
                         ? List.of(new PaymentBooks.Answer(REFUND, 1L, null, false, ACCEPTED))

@@ -1,6 +1,7 @@
 package dev.refundfence.app.startup;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.refundfence.activity.BatchProviders;
 import dev.refundfence.activity.PaymentReader;
 import dev.refundfence.activity.Providers;
 import dev.refundfence.activity.RefundRequests;
@@ -80,6 +81,7 @@ import org.springframework.context.annotation.Import;
     Batches.class,
     BatchUploads.class,
     BatchReports.class,
+    BatchProviders.class,
     DisputeInbox.class,
     LowBalances.class,
     EvidenceInbox.class,

@@ -148,10 +148,7 @@ class SummaryTest {
                 null,
                 null,
                 null,
-                NOW,
-                NOW,
-                NOW,
-                null);
+                NOW, NOW, NOW, null, null);
     }
 
     private static Story story(RefundDetails.Refund refund, String hold, List<RefundDetails.Claim> claims) {

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param dueIn how long until the next claim may be made, by the database's clock; zero when due; null in review, on hold, and when it is closed
  * @param reason why it is pending, in review or failed; null if none
  * @param providerRefundId the provider's id; null while none is known
+ * @param batchId null unless it is a line of a batch
  */
 public record RefundStatus(
         long jobId,
@@ -24,11 +25,12 @@ public record RefundStatus(
         Attempt attempt,
         @Nullable Duration dueIn,
         @Nullable String reason,
-        @Nullable String providerRefundId) {
+        @Nullable String providerRefundId,
+        @Nullable Long batchId) {
 
     /** A copy with that reason. */
     public RefundStatus withReason(String why) {
         return new RefundStatus(
-                jobId, provider, paymentId, amount, state, nextAction, attempt, dueIn, why, providerRefundId);
+                jobId, provider, paymentId, amount, state, nextAction, attempt, dueIn, why, providerRefundId, batchId);
     }
 }

@@ -174,6 +174,9 @@ final class OperatorView {
                 updates.add(RefundSearchAttributes.AMOUNT_MINOR.valueSet(
                         refund.amount().minor()));
             }
+            if (refund != null && refund.batchId() != null) {
+                updates.add(RefundSearchAttributes.BATCH.valueSet(refund.batchId()));
+            }
             Workflow.upsertTypedSearchAttributes(updates.toArray(SearchAttributeUpdate[]::new));
         }
         // Write even if unchanged: a command that depended on the text would not replay after the wording changes.

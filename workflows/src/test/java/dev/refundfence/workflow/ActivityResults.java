@@ -118,6 +118,6 @@ final class ActivityResults {
             RefundState state, NextAction next, long attempt, Duration dueIn, String reason) {
         String id = state == RefundState.SUCCEEDED || state == RefundState.RETURNED ? "re_1" : null;
         return new RefundStatus(
-                JOB, "ledger", "pay-1001", AMOUNT, state, next, new Attempt(attempt), dueIn, reason, id);
+                JOB, "ledger", "pay-1001", AMOUNT, state, next, new Attempt(attempt), dueIn, reason, id, null);
     }
 }

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 public record BatchReports(Transactions transactions) {
     private static final int PAGE = 1_000;
     private static final Duration RATE_WINDOW = Duration.ofMinutes(1);
-    private static final List<String> CLOSED = Stream.of(RefundState.values())
+    static final List<String> CLOSED = Stream.of(RefundState.values())
             .filter(RefundState::isClosed)
             .map(RefundState::word)
             .toList();

@@ -181,6 +181,8 @@ public record Batches(Transactions transactions, Staff staff) {
             case CANCELLED -> null;
             case CHECKING, CHECKED, RUNNING, PAUSED -> {
                 row.setSha256(null);
+                row.setOnTrial(false);
+                row.setTrialUntil(null);
                 row.setCancelledLines(row.getStartedAt() == null ? row.getLineCount() : 0);
                 BatchRows.enter(sql, row, Batch.State.CANCELLED, actor.name(), reason);
                 audit(sql, row, actor.operator(), OperatorActions.Kind.CANCEL_BATCH, reason);

@@ -4,9 +4,11 @@ import static dev.refundfence.schema.Tables.BATCH_LINES;
 import static dev.refundfence.schema.Tables.BATCH_VERDICTS;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.core.Scope;
 import dev.refundfence.schema.tables.records.BatchLinesRecord;
 import dev.refundfence.schema.tables.records.BatchVerdictsRecord;
 import dev.refundfence.store.database.PlainSql;
+import dev.refundfence.store.payment.Payment;
 import java.util.List;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +44,23 @@ record CheckedLine(BatchLinesRecord uploaded, BatchVerdictsRecord checked) {
     @Nullable
     String key() {
         return uploaded.getOperationKey();
+    }
+
+    /** The payment that a verdict with a captured amount registers, or lets grow. */
+    static Payment payment(String scope, BatchVerdictsRecord checked) {
+        var captured = new Money(checked.getCapturedMinor(), checked.getCurrency());
+        return new Payment(new Scope(scope), checked.getPaymentId(), at(checked), captured);
+    }
+
+    static Payment.At at(BatchVerdictsRecord checked) {
+        return new Payment.At(checked.getProvider(), checked.getProviderAccount(), checked.getProviderPaymentId());
+    }
+
+    /** Sets the verdict, without writing it. */
+    static void refuse(BatchVerdictsRecord checked, String code, String message) {
+        checked.setVerdict(Verdict.REFUSED.word());
+        checked.setCode(code);
+        checked.setMessage(BatchRows.bounded(message));
     }
 
     /** Only for a line whose amount the check has resolved. */

@@ -7,8 +7,11 @@ import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.schema.tables.records.DailyTotalsRecord;
+import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.Transactions;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
 import org.jooq.DSLContext;
@@ -31,6 +34,35 @@ public record DailyLimits(Map<String, Map<String, Long>> byScope) {
     /** Counts the refund, as the last lock of its transaction. Null if it fits; after a refusal the transaction must be rolled back. */
     public AcceptAnswer.@Nullable Refused count(DSLContext sql, RefundRequest request, Instant now) {
         return refusal(request, () -> add(sql, request.key().scope().value(), request.amount(), now));
+    }
+
+    /** Counts many refunds of one caller in one transaction, which keeps the day's totals locked from the first until its end. */
+    final class Allowance {
+        private final DSLContext sql;
+        private final Instant now;
+        private final Map<String, Long> before = new HashMap<>();
+        private final Map<String, Long> taken = new HashMap<>();
+
+        Allowance(DSLContext sql, String scope) {
+            this.sql = sql;
+            this.now = DatabaseClock.read(sql);
+            Transactions.beforeCommit(
+                    sql, () -> taken.forEach((currency, minor) -> add(sql, scope, new Money(minor, currency), now)));
+        }
+
+        /** Null if the refund fits, and is counted. After a refusal the transaction may go on. */
+        AcceptAnswer.@Nullable Refused take(RefundRequest request) {
+            String scope = request.key().scope().value();
+            String currency = request.amount().currency();
+            long withIt = taken.getOrDefault(currency, 0L) + request.amount().minor();
+            AcceptAnswer.Refused refusal = refusal(
+                    request,
+                    () -> before.computeIfAbsent(currency, any -> add(sql, scope, new Money(0, currency), now)) + withIt);
+            if (refusal == null && before.containsKey(currency)) {
+                taken.put(currency, withIt);
+            }
+            return refusal;
+        }
     }
 
     /** Null unless the refund alone is more than a whole day allows. Counts nothing. */

@@ -7,6 +7,7 @@ import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.PaymentBooks;
+import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DuplicateKeyException;
 import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.database.Transactions;
@@ -16,13 +17,19 @@ import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.LockedRefund;
 import dev.refundfence.store.job.LostCommits;
 import dev.refundfence.store.payment.Balances;
+import dev.refundfence.store.payment.KnownPayments;
 import dev.refundfence.store.payment.LockedPayment;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.payment.Payments.StoredPayment;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
@@ -71,13 +78,53 @@ public final class PaymentIntake {
             try {
                 return write(sql -> new RegisterAnswer.Registered(insert(sql, payment, history)));
             } catch (DuplicateKeyException taken) {
-                requireNoConflict(payment);
+                requireNoConflict(payments, payment);
                 if (payments.find(payment.at()).isEmpty()) {
                     throw taken;
                 }
                 return write(sql -> new RegisterAnswer.Same(update(lock(sql, payment), payment, history)));
             }
         });
+    }
+
+    /**
+     * As {@link #register(Payment)} for each of one caller's payments. Those that are new are stored together, unless one of them
+     * conflicts. Returns the refusals by payment id.
+     */
+    public Map<String, RegisterAnswer.Refused> registerAll(String scope, List<Payment> all) {
+        Set<Payment> stored = transactions
+                .read(sql -> Balances.findAll(sql, scope, all.stream().map(Payment::paymentId).toList()))
+                .stream()
+                .map(Balances::payment)
+                .collect(Collectors.toSet());
+        Set<String> taken = stored.stream().map(Payment::paymentId).collect(Collectors.toCollection(HashSet::new));
+        Map<List<String>, List<Payment>> newByAccount = new HashMap<>();
+        List<Payment> singly = new ArrayList<>();
+        for (Payment payment : all) {
+            List<String> account = List.of(payment.at().provider(), payment.at().account());
+            if (taken.add(payment.paymentId())) {
+                newByAccount.computeIfAbsent(account, any -> new ArrayList<>()).add(payment);
+            } else if (!stored.contains(payment)) {
+                singly.add(payment);
+            }
+        }
+        for (List<Payment> together : newByAccount.values()) {
+            try {
+                transactions.write(sql -> {
+                    LockedPayment.insertAll(sql, together);
+                    return together;
+                });
+            } catch (DuplicateKeyException conflict) {
+                singly.addAll(0, together);
+            }
+        }
+        Map<String, RegisterAnswer.Refused> refusals = new HashMap<>();
+        for (Payment payment : singly) {
+            if (register(payment) instanceof RegisterAnswer.Refused refused) {
+                refusals.put(payment.paymentId(), refused);
+            }
+        }
+        return refusals;
     }
 
     private RegisterAnswer write(Function<DSLContext, RegisterAnswer> work) {
@@ -118,9 +165,9 @@ public final class PaymentIntake {
     }
 
     /** Throws a {@link RefusedException} if one of the payment's two ids is registered for another payment. */
-    public void requireNoConflict(Payment payment) {
+    public static void requireNoConflict(KnownPayments payments, Payment payment) {
         payments.find(payment.scope(), payment.paymentId()).ifPresent(stored -> requireSame(stored.payment(), payment));
-        requireOwner(payment);
+        requireOwner(payments, payment);
     }
 
     private static void requireSame(Payment stored, Payment payment) {
@@ -136,7 +183,7 @@ public final class PaymentIntake {
     }
 
     /** The same for its id at the provider alone. The refusal names the other payment only to its own caller. */
-    public void requireOwner(Payment payment) {
+    public static void requireOwner(KnownPayments payments, Payment payment) {
         Payment owner = payments.find(payment.at()).map(StoredPayment::payment).orElse(payment);
         if (!owner.scope().equals(payment.scope())) {
             throw conflict("provider_payment_id is registered by another caller; only its owner can refund a payment");
@@ -153,7 +200,7 @@ public final class PaymentIntake {
             try {
                 return transactions.write(sql -> new RegisterAnswer.Same(correct(lock(sql, right), right)));
             } catch (DuplicateKeyException taken) {
-                requireOwner(right);
+                requireOwner(payments, right);
                 throw taken;
             }
         });

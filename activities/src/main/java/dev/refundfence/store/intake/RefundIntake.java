@@ -14,9 +14,9 @@ import dev.refundfence.refund.AcceptAnswer.Refused;
 import dev.refundfence.refund.Permits;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.rules.Cause;
+import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.sql.CommitUnknownException;
@@ -35,8 +35,10 @@ import dev.refundfence.store.job.Transitions;
 import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.payment.Disputes;
 import dev.refundfence.store.payment.LockedPayment;
+import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments.StoredPayment;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -44,6 +46,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
@@ -135,15 +138,18 @@ public final class RefundIntake {
         // A stored refusal may be that of an operator's request under the same key, which alone leaves no debt.
         if (operator == null
                 && (answer instanceof Conflict || answer instanceof Refused || joinsAnOperator(request, answer))) {
-            transactions.write(sql -> noteRefusal(sql, request));
+            noteRefusal(request.key().scope().value(), request.paymentId());
         }
         transactions.report(new MetricEvent.RefundRequested(answer));
         return answer;
     }
 
-    /** Stores the time of the caller's first refused request, which changes what is a case. Returns whether this is the first. */
-    private static boolean noteRefusal(DSLContext sql, RefundRequest request) {
-        LockedPayment payment = lock(sql, request);
+    /** Stores the time of the caller's first refused request, which changes what is a case. Does nothing for an unknown payment. */
+    public void noteRefusal(String scope, String paymentId) {
+        transactions.write(sql -> noteRefusal(LockedPayment.lock(sql, scope, paymentId)));
+    }
+
+    private static boolean noteRefusal(@Nullable LockedPayment payment) {
         if (payment == null || payment.row.getFirstRefusedAt() != null) {
             return false;
         }
@@ -164,7 +170,7 @@ public final class RefundIntake {
             answer = transactions.run(sql -> {
                 alongside.accept(sql);
                 AcceptAnswer stored =
-                        store(sql, lock(sql, request), request, null).value();
+                        store(sql, lock(sql, request), request, null, null).value();
                 return stored instanceof Accepted
                         ? TransactionResult.commit(stored)
                         : TransactionResult.rollBack(stored);
@@ -181,10 +187,106 @@ public final class RefundIntake {
 
     /** Whether the caller's request now rests on an operator's under the same key, which operators can reject or withdraw. */
     private boolean joinsAnOperator(RefundRequest request, AcceptAnswer answer) {
-        return answer instanceof AlreadyAccepted(RefundStatus refund)
-                && refund.state() != RefundState.SUCCEEDED
-                && transactions.read(sql ->
-                        Objects.requireNonNull(Jobs.find(sql, request.key())).getRequestedBy() != null);
+        return answer instanceof AlreadyAccepted
+                && transactions.read(sql -> isOperatorsUnpaid(Objects.requireNonNull(Jobs.find(sql, request.key()))));
+    }
+
+    /** Whether an operator has asked for this refund, and it has not succeeded. A caller's request under its key counts as refused. */
+    public static boolean isOperatorsUnpaid(RefundJobsRecord stored) {
+        return stored.getRequestedBy() != null && RefundState.of(stored.getState()) != RefundState.SUCCEEDED;
+    }
+
+    /**
+     * A started batch.
+     *
+     * @param operator who has uploaded it; null if its caller has
+     * @param isApproved whether an approver has approved it, which then stands for the approval of each of its refunds
+     */
+    public record BatchTerms(long id, String scope, Instant uploadedAt, @Nullable String operator, boolean isApproved) {}
+
+    /** A line as it was checked: at that payment of the provider, whose newest refund then had that id, or 0. */
+    public record BatchRequest(RefundRequest request, Payment.At at, long newestChecked) {}
+
+    private record InBatch(BatchTerms terms, BatchRequest line, DailyLimits.Allowance allowance) {}
+
+    /**
+     * Accepts a batch's lines in their order, in the caller's transaction. No refusal is stored under its key, so that a corrected file
+     * can use that key. Throws a {@link DuplicateKeyException} if another payment takes one of the keys meanwhile.
+     *
+     * @param lines at least one, with different keys
+     * @return the answers to the first lines. They end before a line whose payment is busy, and with a line that meets the daily limit
+     */
+    public List<AcceptAnswer> acceptAll(DSLContext sql, BatchTerms batch, List<BatchRequest> lines) {
+        List<RefundRequest> requests = lines.stream().map(BatchRequest::request).toList();
+        // Only the first payment is waited for, so that no payment is held during a wait.
+        lock(sql, requests.getFirst());
+        Map<String, LockedPayment> payments = LockedPayment.lockFree(
+                sql, batch.scope(), requests.stream().map(RefundRequest::paymentId).toList());
+        Map<String, RefundJobsRecord> taken = Jobs.findAll(
+                sql,
+                batch.scope(),
+                requests.stream().map(request -> request.key().operationKey().value()).toList());
+        DailyLimits.Allowance allowance = limits.new Allowance(sql, batch.scope());
+        List<AcceptAnswer> answers = new ArrayList<>();
+        for (BatchRequest line : lines) {
+            RefundRequest request = line.request();
+            LockedPayment payment = payments.get(request.paymentId());
+            if (payment == null && !answers.isEmpty()) {
+                break;
+            }
+            RefundJobsRecord stored = taken.get(request.key().operationKey().value());
+            AcceptAnswer answer = stored != null
+                    ? replay(sql, stored, request)
+                    : store(sql, payment, request, batch.operator(), new InBatch(batch, line, allowance)).value();
+            answers.add(answer);
+            if (answer instanceof Refused refused && refused.code() == RefusalCode.DAILY_LIMIT_EXCEEDED) {
+                break;
+            }
+            boolean isUnpaid = answer instanceof Conflict || answer instanceof Refused || (stored != null && isOperatorsUnpaid(stored));
+            if (batch.operator() == null && isUnpaid) {
+                noteRefusal(payment);
+            }
+            Transactions.reportAfterCommit(sql, new MetricEvent.RefundRequested(answer));
+        }
+        LockedPayment.recountTogether(sql, batch.scope(), payments.values());
+        return answers;
+    }
+
+    /**
+     * Why {@link #acceptAll} would now refuse a new line; null if it would not. Locks and stores nothing.
+     *
+     * @param payment need not be registered yet; null if the line names none that is known
+     * @param earlierMinor what the batch's earlier lines take of the payment
+     */
+    public @Nullable Refused checkLine(RefundRequest request, @Nullable PaymentsRecord payment, long earlierMinor) {
+        Refused invalid =
+                RequestValidation.fault(request, payment, payment == null ? null : contracts.apply(payment.getProvider()));
+        if (invalid != null || payment == null) {
+            return invalid;
+        }
+        RefusalCode refusal = refusal(
+                payment,
+                earlierMinor + request.amount().minor(),
+                () -> transactions.read(sql -> undecided(sql, payment, Balances.books(sql, payment))));
+        return refusal == null ? limits.check(request) : lineRefusal(refusal, payment, earlierMinor);
+    }
+
+    /** Whether a caller's further refunds of this sum would need an approval. The payment need not be registered yet. */
+    public boolean needsApproval(PaymentsRecord payment, long amountMinor) {
+        return needsApproval(payment, amountMinor, () -> transactions.read(sql -> Balances.withoutApproval(sql, payment)));
+    }
+
+    /** Unlike {@link #balanceRefusal}, this is not stored, so it names amounts and asks for no new key. */
+    private static Refused lineRefusal(RefusalCode code, PaymentsRecord payment, long earlierMinor) {
+        var left = new Money(Math.max(0, StoredPayment.of(payment).refundableMinor() - earlierMinor), payment.getCurrency());
+        String message = switch (code) {
+            case PAYMENT_DISPUTED -> "payment_id: the payment is disputed; upload the line again if the dispute is won";
+            case BALANCE_UNDECIDED ->
+                "amount: only " + left + " is left for now, because another refund awaits its approval or is reported"
+                        + " and not confirmed; upload the line again when that is decided";
+            default -> "amount: only " + left + " is left of the payment; lower the amount, or delete the line";
+        };
+        return new Refused(code, message);
     }
 
     /**
@@ -224,7 +326,7 @@ public final class RefundIntake {
                     request.key(),
                     stored != null
                             ? stored
-                            : store(sql, payment, request, operator).value());
+                            : store(sql, payment, request, operator, null).value());
         }
         return answers;
     }
@@ -236,7 +338,7 @@ public final class RefundIntake {
 
     private AcceptAnswer storeOrReplay(RefundRequest request, @Nullable String operator) {
         try {
-            return transactions.run(sql -> store(sql, lock(sql, request), request, operator));
+            return transactions.run(sql -> store(sql, lock(sql, request), request, operator, null));
         } catch (DuplicateKeyException taken) {
             // Inserting first spares the usual request a statement.
             AcceptAnswer answer = transactions.read(sql -> replayIfStored(sql, request));
@@ -248,21 +350,19 @@ public final class RefundIntake {
     }
 
     /** Whether the payment's refunds without an approval would pass the limit. Those with one can only make the payment's sums larger. */
-    private boolean needsApproval(LockedPayment payment, Money amount) {
-        long room = approvalAbove.getOrDefault(amount.currency(), 0L) - amount.minor();
-        boolean surelyFits =
-                payment.row.getPlain() && payment.row.getReservedMinor() + payment.row.getRefundedMinor() <= room;
+    private boolean needsApproval(PaymentsRecord payment, long amountMinor, LongSupplier withoutApproval) {
+        long room = approvalAbove.getOrDefault(payment.getCurrency(), 0L) - amountMinor;
+        boolean surelyFits = payment.getPlain() && payment.getReservedMinor() + payment.getRefundedMinor() <= room;
         return !approvalAbove.isEmpty()
                 && !surelyFits
-                && (room < 0 || Balances.withoutApproval(payment.sql, payment.row) > room);
+                && (room < 0 || withoutApproval.getAsLong() > room);
     }
 
     /**
      * Why the payment cannot take the amount; null if it can. A refusal is final only if the amount would not fit even without the
      * money that awaits an approval or is only reported.
      */
-    private static @Nullable RefusalCode refusal(LockedPayment payment, long amountMinor) {
-        PaymentsRecord row = payment.row;
+    private static @Nullable RefusalCode refusal(PaymentsRecord row, long amountMinor, LongSupplier undecided) {
         if (Disputes.isDisputed(row)) {
             return RefusalCode.PAYMENT_DISPUTED;
         }
@@ -270,11 +370,13 @@ public final class RefundIntake {
             return null;
         }
         long taken = row.getReservedMinor() + row.getRefundedMinor() + row.getOutsideMinor();
-        long undecided =
-                Balances.undecided(payment.sql, row) + payment.books().sums().reported();
-        return taken - undecided + amountMinor <= row.getCapturedMinor()
+        return taken - undecided.getAsLong() + amountMinor <= row.getCapturedMinor()
                 ? RefusalCode.BALANCE_UNDECIDED
                 : RefusalCode.EXCEEDS_REFUNDABLE;
+    }
+
+    private static long undecided(DSLContext sql, PaymentsRecord payment, PaymentBooks books) {
+        return Balances.undecided(sql, payment) + books.sums().reported();
     }
 
     /**
@@ -287,16 +389,20 @@ public final class RefundIntake {
                 && LostCommits.mayHaveLostRequest(payment.sql, payment.lockedAt);
     }
 
-    /** An operator's request that ends in a rollback has written nothing, which {@link #preview} relies on. */
+    /** An operator's request or a batch's line that ends in a rollback has written nothing, so its transaction may go on. */
     private TransactionResult<AcceptAnswer> store(
-            DSLContext sql, @Nullable LockedPayment locked, RefundRequest request, @Nullable String operator) {
+            DSLContext sql, @Nullable LockedPayment locked, RefundRequest request, @Nullable String operator, @Nullable InBatch batch) {
         ProviderContract contract = locked == null ? null : contracts.apply(locked.row.getProvider());
         Refused invalid = RequestValidation.fault(request, locked == null ? null : locked.row, contract);
         if (invalid != null) {
             return refuseUnstored(sql, request, invalid);
         }
         LockedPayment payment = Objects.requireNonNull(locked);
-        RefusalCode refusal = refusal(payment, request.amount().minor());
+        if (batch != null && !payment.at().equals(batch.line().at())) {
+            String message = "payment_id: it has come to stand for another payment since the check; upload the line again";
+            return refuseUnstored(sql, request, new Refused(RefusalCode.PAYMENT_CONFLICT, message));
+        }
+        RefusalCode refusal = refusal(payment.row, request.amount().minor(), () -> undecided(sql, payment.row, payment.books()));
         boolean mayBeLost = refusal != null
                 && operator == null
                 && mayBeLostRequest(payment, request.amount().minor());
@@ -304,15 +410,18 @@ public final class RefundIntake {
             refusal = null;
             payment.recount();
         }
+        if (refusal != null && batch != null) {
+            return refuseUnstored(sql, request, lineRefusal(refusal, payment.row, 0));
+        }
         if (refusal != null && !refusal.isStored()) {
             return refuseUnstored(sql, request, balanceRefusal(refusal));
         }
-        Refused tooLarge = refusal == null ? limits.check(request) : null;
+        Refused tooLarge = refusal != null ? null : batch == null ? limits.check(request) : batch.allowance().take(request);
         if (tooLarge != null) {
             return refuseUnstored(sql, request, tooLarge);
         }
         RefundJobsRecord row = newRow(request, payment, Objects.requireNonNull(contract));
-        if (operator != null) {
+        if (operator != null && batch == null) {
             OperatorActions.record(
                     sql,
                     new OperatorActions.Action(
@@ -328,23 +437,40 @@ public final class RefundIntake {
             Transitions.insert(payment, row, Cause.REFUSED);
             return TransactionResult.commit(balanceRefusal(refusal));
         }
-        boolean needsApproval = operator != null || needsApproval(payment, request.amount());
-        if (needsApproval) {
+        boolean needsApproval = operator != null
+                || needsApproval(payment.row, request.amount().minor(), () -> Balances.withoutApproval(sql, payment.row));
+        boolean awaitsApproval = needsApproval && (batch == null || !batch.terms().isApproved());
+        if (batch != null) {
+            joinBatch(row, batch, needsApproval);
+        }
+        if (awaitsApproval) {
             Holds.requireApproval(row, operator);
-        } else {
+        } else if (batch == null) {
             queueOrStart(sql, row, payment.row);
         }
         Transitions.insert(payment, row, Cause.ACCEPTED);
-        if (needsApproval) {
+        if (awaitsApproval) {
             Holds.proposeSend(payment, row);
         }
 
         // An operator's request counts at its approval, so that one operator cannot use up a caller's limit.
-        Refused overLimit = operator == null ? limits.count(sql, request, row.getCreatedAt()) : null;
+        Refused overLimit = operator == null && batch == null ? limits.count(sql, request, row.getCreatedAt()) : null;
         return overLimit == null
                 ? TransactionResult.commit(
                         new Accepted(Jobs.status(row, row.getCreatedAt()), row.getProviderKey(), row.getCreatedAt()))
                 : TransactionResult.rollBack(overLimit);
+    }
+
+    private static void joinBatch(RefundJobsRecord row, InBatch batch, boolean needsApproval) {
+        row.setBatchId(batch.terms().id());
+        row.setUploadedAt(batch.terms().uploadedAt());
+        row.setRequestedBy(batch.terms().operator());
+        row.setLane(Lane.BULK.word());
+        row.setApprovalRequired(needsApproval);
+        if (batch.terms().isApproved()) {
+            row.setApprovedDigest(Holds.digest(row, batch.line().at().providerPaymentId()));
+            row.setNewestChecked(batch.line().newestChecked());
+        }
     }
 
     /** A key conflict is reported before any other fault, so that the caller sees its real mistake. */
@@ -394,9 +520,10 @@ public final class RefundIntake {
 
     private static @Nullable AcceptAnswer replayIfStored(DSLContext sql, RefundRequest request) {
         RefundJobsRecord stored = Jobs.find(sql, request.key());
-        if (stored == null) {
-            return null;
-        }
+        return stored == null ? null : replay(sql, stored, request);
+    }
+
+    private static AcceptAnswer replay(DSLContext sql, RefundJobsRecord stored, RefundRequest request) {
         if (!stored.getRequestHash().equals(request.hash())) {
             return new Conflict(stored.getRequestHash(), request.hash());
         }

@@ -54,7 +54,7 @@ final class CallFacts {
                         row.getId(),
                         facts,
                         Holds.lacksApproval(refund),
-                        row.getCancelRequested(),
+                        history.isCancelRequested(),
                         row.getApprovalRequired() || history.wasInReview() || row.getClearedEpoch() > 0,
                         history.wasInReview() ? overruled(refund) : Set.of(),
                         facts.isRefusalUnexplained() && history.lastRefusal() == ReviewReason.REFUSAL_UNCLEAR),

@@ -22,7 +22,18 @@ public final class CancelRule {
 
     /** Closes a refund that {@link #allows} it. */
     public static void cancel(LockedRefund refund) {
-        Transitions.apply(refund, Cause.CANCELLED, "caller " + refund.row.getScope(), "no send was begun");
+        boolean isWithBatch = refund.history().batch() == BatchGate.CANCELLED;
+        String actor = isWithBatch ? "batch " + refund.row.getBatchId() : "caller " + refund.row.getScope();
+        Transitions.apply(refund, Cause.CANCELLED, actor, "no send was begun");
+    }
+
+    /** Cancels a refund of a cancelled batch if that is safe, or else remembers the cancel. Returns whether it wrote anything. */
+    public static boolean cancelWithBatch(LockedRefund refund) {
+        // The dispatcher has never started its workflow, and 100,000 runs that only read a closed row would delay other refunds.
+        if (allows(refund) && refund.row.getAttempt() == 0 && refund.row.getPermits() == 0 && refund.row.getNextRunAt() != null) {
+            refund.answerWakeUp();
+        }
+        return carryOut(refund) || remember(refund);
     }
 
     /** Keeps an open refund without a recorded send from being sent, if the database is in doubt. Returns whether it did. */
@@ -41,7 +52,7 @@ public final class CancelRule {
 
     /** Carries out a remembered cancel, if there is one and that is safe now. Returns whether it did. */
     static boolean carryOut(LockedRefund refund) {
-        boolean due = refund.row.getCancelRequested() && allows(refund);
+        boolean due = refund.history().isCancelRequested() && allows(refund);
         if (due) {
             cancel(refund);
         }

@@ -40,7 +40,7 @@ public final class Holds {
         this.transactions = transactions;
     }
 
-    /** Whether the refund needs an approval and has none for its present {@link #digest}. */
+    /** Whether the refund needs an approval and has none for its present {@link #digest}: neither its own, nor its batch's. */
     public static boolean lacksApproval(LockedRefund refund) {
         return lacksApproval(refund.sql, refund.row, refund.payment.row);
     }
@@ -48,6 +48,7 @@ public final class Holds {
     /** The same for a refund that need not be locked. */
     public static boolean lacksApproval(DSLContext sql, RefundJobsRecord row, PaymentsRecord payment) {
         return row.getApprovalRequired()
+                && !digest(row, payment.getProviderPaymentId()).equals(row.getApprovedDigest())
                 && !sql.fetchExists(
                         REVIEW_RESOLUTIONS,
                         REVIEW_RESOLUTIONS.JOB_ID.eq(row.getId()),
@@ -148,7 +149,7 @@ public final class Holds {
             return Hold.WEBHOOK_GAP;
         }
         // A remembered cancel waits for a claim to carry it out.
-        if (row.getCancelRequested()) {
+        if (refund.history().isCancelRequested()) {
             return null;
         }
         boolean lacksApproval = lacksApproval(refund);

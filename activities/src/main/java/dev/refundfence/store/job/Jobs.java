@@ -131,6 +131,7 @@ public final class Jobs {
                 new Attempt(row.getAttempt()),
                 due == null ? null : DatabaseClock.between(now, due),
                 row.getFailureCode() == null ? reason : row.getFailureCode(),
-                row.getProviderRefundId());
+                row.getProviderRefundId(),
+                row.getBatchId());
     }
 }

@@ -20,6 +20,7 @@ import org.jooq.Field;
 import org.jooq.Record1;
 import org.jooq.Select;
 import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The refunds that wait because the merchant's balance at their provider is too low. Each waits since its last send was claimed. One that
@@ -99,6 +100,19 @@ public final class LowBalances {
                 .orderBy(REFUND_JOBS.PROVIDER, REFUND_JOBS.CURRENCY)
                 .fetch(row -> new LowBalance(
                         row.value1(), row.value2(), row.value3(), row.value4().longValue(), row.value5()));
+    }
+
+    /** A provider that lacked the balance for a send of this batch after {@code since}, and has had no top-up since; null if none. */
+    public static @Nullable String providerOf(DSLContext sql, long batchId, Instant since) {
+        return sql.select(REFUND_JOBS.PROVIDER)
+                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_batch"))
+                .leftJoin(PROVIDER_CONTROLS)
+                .on(PROVIDER_CONTROLS.PROVIDER.eq(REFUND_JOBS.PROVIDER))
+                .where(REFUND_JOBS.BATCH_ID.eq(batchId), REFUND_JOBS.BATCH_STATUS.in(CAUSES))
+                .and(REFUND_JOBS.WAITING_SINCE.gt(since))
+                .and(PROVIDER_CONTROLS.TOPPED_UP_AT.isNull().or(REFUND_JOBS.WAITING_SINCE.gt(PROVIDER_CONTROLS.TOPPED_UP_AT)))
+                .limit(1)
+                .fetchOne(REFUND_JOBS.PROVIDER);
     }
 
     private static boolean waitsForTopUp(WaitingRefunds.Group group) {

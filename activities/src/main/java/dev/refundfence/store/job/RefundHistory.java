@@ -1,6 +1,7 @@
 package dev.refundfence.store.job;
 
 import dev.refundfence.core.NextAction;
+import dev.refundfence.core.Worded;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
@@ -45,8 +46,8 @@ import org.jspecify.annotations.Nullable;
  * @param hasOtherRefunds whether the payment has other refunds that are not {@code summed}
  * @param hasOutflows whether the payment has an outflow that pays this refund or none
  * @param hasUnplacedAlike whether there are {@link UnplacedRefunds} of this amount or of an unknown one
- * @param pause why sends to the provider are paused; null if they are not
- * @param pauseChangedAt when sends were last paused or resumed; null if never
+ * @param providerPause why sends to the provider are paused; null if they are not
+ * @param pauseChangedAt when sends to the provider, or those of the refund's batch, were last paused or resumed; null if never
  * @param lockedUntil the end of the provider's latest lock-out; null if it never had one
  * @param database what the database may have lost
  * @param claims oldest first
@@ -60,7 +61,8 @@ public record RefundHistory(
         boolean hasOtherRefunds,
         boolean hasOutflows,
         boolean hasUnplacedAlike,
-        @Nullable String pause,
+        @Nullable String providerPause,
+        BatchGate batch,
         @Nullable Instant pauseChangedAt,
 
         @Nullable Instant lockedUntil,
@@ -71,7 +73,7 @@ public record RefundHistory(
         Map<Observation, Instant> unread) {
 
     // One row for each claim and each observation.
-    private static final String QUERY = "SELECT " + LostCommits.COLUMNS + """
+    private static final String QUERY = "SELECT " + LostCommits.COLUMNS + BatchGate.SQL + " AS batch,\n" + """
             UTC_TIMESTAMP(6) AS db_now,
                 EXISTS (SELECT 1 FROM refund_jobs j FORCE INDEX (ix_refund_jobs_payment)
                     WHERE j.scope = p.scope AND j.payment_id = p.payment_id AND j.summed = FALSE AND j.id <> ?) AS other_refunds,
@@ -81,7 +83,7 @@ public record RefundHistory(
                     WHERE f.provider_payment_id IS NULL AND f.scope IS NULL AND (f.amount_minor = ? OR f.amount_minor IS NULL)
                         AND f.state = 'reported' AND f.provider = p.provider AND f.provider_account = p.provider_account
                         AND f.next_look_up_at IS NOT NULL) AS unplaced,
-                s.changed_at, s.locked_until,
+                COALESCE(GREATEST(s.changed_at, b.changed_at), s.changed_at, b.changed_at) AS changed_at, s.locked_until,
                 IF(s.sends_paused, COALESCE(s.pause_reason, 'sends_paused'), NULL) AS pause,
                 a.attempt, a.claim_id, a.kind, a.claimed_at, a.called_at, a.stop_reason, a.detail, a.retry_after_ms,
                 a.outcome AS call_outcome, a.refunded_minor, a.ended_as, o.id, o.dedup_key, o.kind AS source, o.attempt AS reply_to, o.outcome, o.provider_refund_id, o.detail AS words,
@@ -90,6 +92,7 @@ public record RefundHistory(
             LEFT JOIN provider_controls s ON s.provider = p.provider
             LEFT JOIN database_identity i ON i.id = 1
             LEFT JOIN closed_gaps g ON g.provider = p.provider
+            LEFT JOIN batches b ON b.id = ?
             LEFT JOIN (SELECT job_id, attempt, NULL AS observation FROM refund_attempts WHERE job_id = ?
                 UNION ALL SELECT job_id, NULL, id FROM provider_observations WHERE job_id = ?
                 UNION ALL SELECT job_id, NULL, observation_id FROM observation_matches WHERE job_id = ?) k ON TRUE
@@ -127,7 +130,8 @@ public record RefundHistory(
         long id = job.getId();
         Witnesses witnesses = Transactions.of(sql).witnesses();
         List<Object> values = new ArrayList<>(witnesses.values());
-        values.addAll(List.of(id, id, job.getAmountMinor(), id, id, id, job.getScope(), job.getPaymentId()));
+        long batchId = Objects.requireNonNullElse(job.getBatchId(), 0L);
+        values.addAll(List.of(id, id, job.getAmountMinor(), batchId, id, id, id, job.getScope(), job.getPaymentId()));
         RefundHistory history = PlainSql.query(sql, QUERY, rows -> of(rows, witnesses, job), values.toArray());
         if (history == null) {
             throw new IllegalStateException(
@@ -145,6 +149,7 @@ public record RefundHistory(
                 rows.getBoolean("outflows"),
                 rows.getBoolean("unplaced"),
                 rows.getString("pause"),
+                Worded.parse(BatchGate.class, rows.getString("batch")),
                 timeOrNull(rows, "changed_at"),
                 timeOrNull(rows, "locked_until"),
                 LostCommits.of(rows, witnesses),
@@ -207,6 +212,26 @@ public record RefundHistory(
                         row.getBoolean("replayed")),
                 row.getString("provider_refund_id"),
                 row.getBoolean("verified"));
+    }
+
+    /** Why the refund's next send is paused, by its provider's controls or by its batch; null if it is not. */
+    @Nullable
+    String pause() {
+        if (providerPause != null || row.getCancelRequested()) {
+            return providerPause;
+        }
+        if (batch == BatchGate.PAUSED && !mayPresentKeyHavePaid()) {
+            return "batch " + row.getBatchId() + " is paused";
+        }
+        // The next claim closes the refund. In doubt it must be looked up first, which a pause would prevent.
+        return isCancelRequested() && facts().trust().allowsCancel()
+                ? "batch " + row.getBatchId() + " is cancelled"
+                : null;
+    }
+
+    /** Whether the refund must be cancelled as soon as that is safe: by itself, or with its batch. */
+    boolean isCancelRequested() {
+        return row.getCancelRequested() || (batch == BatchGate.CANCELLED && row.getFirstSentAt() == null);
     }
 
     /** The observation with this id. It must have been stored before this history was read. */

@@ -1,5 +1,6 @@
 package dev.refundfence.store.job;
 
+import static dev.refundfence.schema.Tables.BATCHES;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.Worded;
@@ -11,27 +12,37 @@ import java.util.Map;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
 
 /**
- * One caller's refunds in one lane of a merchant account, or that account's look-ups of outflows and reads of payments.
+ * One caller's or one batch's refunds in one lane of a merchant account, or that account's look-ups of outflows and reads of payments.
  *
  * @param scope the caller; empty for outflows
+ * @param batchId 0 unless it is a batch's own queue
  * @param firstDueAt when its first entry is due, by the database's clock
+ * @param trialUntil null unless its batch is on trial; refunds that became due later wait for the trial's result
  */
-public record WorkQueue(String provider, String account, Lane lane, String scope, Instant firstDueAt) {
+public record WorkQueue(String provider, String account, Lane lane, String scope, long batchId, Instant firstDueAt, @Nullable Instant trialUntil) {
 
     // Each group costs one step in its index, however long the queue is.
     private static final String HEADS = """
-            SELECT provider, provider_account, lane, scope, MIN(due_at) AS due_at
-            FROM refund_jobs FORCE INDEX (ix_refund_jobs_queue) GROUP BY provider, provider_account, lane, scope
-            UNION ALL SELECT provider, provider_account, 'look_up', '', MIN(due_at) FROM (
+            SELECT q.provider, q.provider_account, q.lane, q.scope, q.queue_batch_id, q.due_at, b.trial_until FROM (
+                SELECT provider, provider_account, lane, scope, queue_batch_id, MIN(due_at) AS due_at
+                FROM refund_jobs FORCE INDEX (ix_refund_jobs_queue) GROUP BY provider, provider_account, lane, scope, queue_batch_id
+            ) q LEFT JOIN batches b ON b.id = q.queue_batch_id LEFT JOIN database_identity i ON i.id = 1
+            WHERE (b.trial_until IS NULL OR q.due_at <= b.trial_until) AND (b.cancelled_lines = b.line_count OR 'open' =
+            """ + BatchGate.SQL + """
+            ) UNION ALL SELECT provider, provider_account, 'look_up', '', 0, MIN(due_at), NULL FROM (
                 SELECT provider, provider_account, MIN(next_look_up_at) AS due_at
                 FROM outflows FORCE INDEX (ix_outflows_due) GROUP BY provider, provider_account
                 UNION ALL SELECT provider, provider_account, MIN(read_due_at)
                 FROM payments FORCE INDEX (ix_payments_read_due) GROUP BY provider, provider_account
             ) look_ups GROUP BY provider, provider_account""";
 
-    /** All queues that are not empty. */
+    /**
+     * All queues that are not empty, except those of batches that are paused or are being cancelled. The queue of a cancelled batch opens
+     * again after that, for the refunds that were sent before and need another send.
+     */
     public static List<WorkQueue> readAll(DSLContext sql) {
         return sql
                 .resultQuery(HEADS)
@@ -40,12 +51,20 @@ public record WorkQueue(String provider, String account, Lane lane, String scope
                         REFUND_JOBS.PROVIDER_ACCOUNT,
                         REFUND_JOBS.LANE,
                         REFUND_JOBS.SCOPE,
-                        REFUND_JOBS.DUE_AT)
+                        REFUND_JOBS.QUEUE_BATCH_ID,
+                        REFUND_JOBS.DUE_AT,
+                        BATCHES.TRIAL_UNTIL)
                 .fetch()
                 .stream()
-                .filter(row -> row.value5() != null)
+                .filter(row -> row.value6() != null)
                 .map(row -> new WorkQueue(
-                        row.value1(), row.value2(), Worded.parse(Lane.class, row.value3()), row.value4(), row.value5()))
+                        row.value1(),
+                        row.value2(),
+                        Worded.parse(Lane.class, row.value3()),
+                        row.value4(),
+                        row.value5(),
+                        row.value6(),
+                        row.value7()))
                 .toList();
     }
 
@@ -55,7 +74,9 @@ public record WorkQueue(String provider, String account, Lane lane, String scope
                 REFUND_JOBS.PROVIDER.eq(provider),
                 REFUND_JOBS.PROVIDER_ACCOUNT.eq(account),
                 REFUND_JOBS.LANE.eq(lane.word()),
-                REFUND_JOBS.SCOPE.eq(scope));
+                REFUND_JOBS.SCOPE.eq(scope),
+                REFUND_JOBS.QUEUE_BATCH_ID.eq(batchId),
+                trialUntil == null ? DSL.noCondition() : REFUND_JOBS.DUE_AT.le(trialUntil));
     }
 
     public boolean isOfOutflows() {
@@ -65,7 +86,7 @@ public record WorkQueue(String provider, String account, Lane lane, String scope
     /** Chooses whose turn it is: among lanes by smooth weighted round-robin, and within a lane by plain round-robin. Not thread-safe. */
     static final class RoundRobin {
         private static final Comparator<WorkQueue> BY_CALLER =
-                Comparator.comparing(WorkQueue::scope).thenComparing(WorkQueue::account);
+                Comparator.comparing(WorkQueue::scope).thenComparing(WorkQueue::account).thenComparingLong(WorkQueue::batchId);
 
         private final Map<Lane, Integer> credits = new EnumMap<>(Lane.class);
         private final Map<Lane, WorkQueue> lastServed = new EnumMap<>(Lane.class);

@@ -48,6 +48,11 @@ public final class RefundEvent {
                 now);
     }
 
+    /** For a batch. All batch events of a caller are kept in order, under the id 0. */
+    public static void publishBatch(DSLContext sql, String type, String scope, ObjectNode batch, Instant now) {
+        insert(sql, scope, 0, type, batch.toString(), now);
+    }
+
     private static void insert(DSLContext sql, String scope, long jobId, String type, String payload, Instant at) {
         PlainSql.execute(
                 sql,
@@ -67,6 +72,7 @@ public final class RefundEvent {
         refund.put("operation_key", row.getOperationKey());
         refund.put("scope", row.getScope());
         refund.put("payment_id", row.getPaymentId());
+        refund.put("batch_id", row.getBatchId());
         refund.put("provider", row.getProvider());
         refund.put("amount_minor", row.getAmountMinor());
         refund.put("moved_minor", moved == null ? null : moved.minor());

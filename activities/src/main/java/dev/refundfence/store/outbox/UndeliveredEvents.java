@@ -35,7 +35,7 @@ public final class UndeliveredEvents {
      * @param eventId its webhook-id
      * @param type the event type
      * @param scope the scope of its refund or payment
-     * @param operationKey the operation key of its refund; for outside money, the reference
+     * @param operationKey the operation key of its refund; for outside money, the reference; empty for a batch
      * @param happenedAt when the change was made
      * @param tries the number of tries since it was created or last redriven
      * @param lastError why the last try failed; null if none did
@@ -100,7 +100,7 @@ public final class UndeliveredEvents {
         Condition behind = PageCursor.newerThan(after, since, OUTBOX_EVENTS.ID);
         return transactions.read(sql -> sql.select(OUTBOX_EVENTS.fields())
                 .select(OUTBOX_EVENTS.CREATED_AT.as("happened_at"))
-                .select(DSL.coalesce(REFUND_JOBS.OPERATION_KEY, OUTFLOWS.REFERENCE)
+                .select(DSL.coalesce(REFUND_JOBS.OPERATION_KEY, OUTFLOWS.REFERENCE, DSL.inline(""))
                         .as("operation_key"))
                 .from(OUTBOX_EVENTS)
                 .leftJoin(OUTFLOWS)

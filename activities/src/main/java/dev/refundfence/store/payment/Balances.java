@@ -17,6 +17,7 @@ import dev.refundfence.store.database.PlainSql;
 import dev.refundfence.store.review.Resolution;
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -39,9 +40,9 @@ public final class Balances {
     public static final Condition IS_APPROVED_SEND =
             REVIEW_RESOLUTIONS.RESOLUTION.eq(Resolution.SEND_WORD).and(REVIEW_RESOLUTIONS.APPROVED_BY.isNotNull());
 
-    private static final Field<Long> NEWEST_SHOWN = DSL.field(DSL.select(DSL.max(REVIEW_RESOLUTIONS.NEWEST_SHOWN))
+    private static final Field<Long> NEWEST_SHOWN = DSL.coalesce(DSL.field(DSL.select(DSL.max(REVIEW_RESOLUTIONS.NEWEST_SHOWN))
                     .from(REVIEW_RESOLUTIONS)
-                    .where(REVIEW_RESOLUTIONS.JOB_ID.eq(REFUND_JOBS.ID)))
+                    .where(REVIEW_RESOLUTIONS.JOB_ID.eq(REFUND_JOBS.ID))), REFUND_JOBS.NEWEST_CHECKED)
             .as("newest_shown");
 
     private static final Field<Boolean> TURNED_AWAY = ofSends(
@@ -66,6 +67,8 @@ public final class Balances {
             REFUND_JOBS.CURRENCY,
             REFUND_JOBS.CREATED_AT,
             REFUND_JOBS.CLOSED_AT,
+            REFUND_JOBS.BATCH_ID,
+            REFUND_JOBS.UPLOADED_AT,
             REFUND_JOBS.REQUESTED_BY,
             REFUND_JOBS.STATE,
             REFUND_JOBS.FIRST_SENT_AT,
@@ -94,6 +97,27 @@ public final class Balances {
                 row.getPaymentId(),
                 at(row),
                 new Money(row.getCapturedMinor(), row.getCurrency()));
+    }
+
+    /** The row of a payment that is not stored yet, without its time. */
+    public static PaymentsRecord newRow(Payment payment) {
+        var row = new PaymentsRecord();
+        row.setScope(payment.scope().value());
+        row.setPaymentId(payment.paymentId());
+        LockedPayment.set(row, payment);
+        row.setReservedMinor(0L);
+        row.setRefundedMinor(0L);
+        row.setOutsideMinor(0L);
+        row.setExcessMinor(0L);
+        row.setMarkedDisputed(false);
+        row.setDisputeOpen(false);
+        row.setPlain(true);
+        return row;
+    }
+
+    /** Reads those of the caller's payments that are registered, without a lock. */
+    public static List<PaymentsRecord> findAll(DSLContext sql, String scope, Collection<String> paymentIds) {
+        return sql.fetch(PAYMENTS, PAYMENTS.SCOPE.eq(scope), PAYMENTS.PAYMENT_ID.in(paymentIds));
     }
 
     /** The payment at its provider. */
@@ -126,6 +150,7 @@ public final class Balances {
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
                 .where(REFUND_JOBS.SCOPE.eq(payment.getScope()), REFUND_JOBS.PAYMENT_ID.eq(payment.getPaymentId()))
                 .and(REFUND_JOBS.APPROVAL_REQUIRED.isTrue())
+                .and(REFUND_JOBS.APPROVED_DIGEST.isNull())
                 .and(REFUND_JOBS.CLOSED_AT.isNull())
                 .andNotExists(DSL.selectOne()
                         .from(REVIEW_RESOLUTIONS)
@@ -262,6 +287,7 @@ public final class Balances {
             @Nullable Instant lastUnansweredAt) {
         RefundState state = RefundState.of(row.get(REFUND_JOBS.STATE));
         long amountMinor = row.get(REFUND_JOBS.AMOUNT_MINOR);
+        Long batchId = row.get(REFUND_JOBS.BATCH_ID);
         return new PaymentBooks.Refund(
                 row.get(REFUND_JOBS.ID),
                 row.get(REFUND_JOBS.OPERATION_KEY),
@@ -283,6 +309,7 @@ public final class Balances {
                                 Objects.requireNonNullElse(
                                         moved(row), new Money(amountMinor, row.get(REFUND_JOBS.CURRENCY))),
                                 row.get(REFUND_JOBS.CLOSED_AT))
-                        : null);
+                        : null,
+                batchId == null ? null : new PaymentBooks.InBatch(batchId, row.get(REFUND_JOBS.UPLOADED_AT)));
     }
 }

@@ -18,12 +18,14 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jooq.DSLContext;
 import org.jooq.exception.DataAccessException;
@@ -94,6 +96,19 @@ public final class LockedPayment {
         return found.isEmpty() ? null : found.getFirst();
     }
 
+    /** Locks those of the caller's payments that are registered and that nobody else holds, without waiting. Returns them by id. */
+    public static Map<String, LockedPayment> lockFree(DSLContext sql, String scope, List<String> paymentIds) {
+        takeFirstLock(sql);
+        return PlainSql.list(
+                        sql,
+                        "SELECT " + COLUMNS + " FROM payments FORCE INDEX (PRIMARY) WHERE scope = ? AND payment_id IN ("
+                                + PlainSql.parameters(paymentIds.size()) + ") FOR UPDATE SKIP LOCKED",
+                        row -> of(sql, row),
+                        Stream.concat(Stream.of(scope), paymentIds.stream()).toArray())
+                .stream()
+                .collect(Collectors.toMap(payment -> payment.row.getPaymentId(), payment -> payment));
+    }
+
     /** Locks a payment that exists. */
     public static LockedPayment lockExisting(DSLContext sql, String scope, String paymentId) {
         return Objects.requireNonNull(lock(sql, scope, paymentId), "payments are never deleted");
@@ -120,7 +135,7 @@ public final class LockedPayment {
             List<String> values = new ArrayList<>(List.of(provider, account));
             missing.forEach(at -> values.add(at.providerPaymentId()));
             String from = "payments FORCE INDEX (uk_payments_one_owner) WHERE provider = ? AND provider_account = ?"
-                    + " AND provider_payment_id IN (" + String.join(", ", Collections.nCopies(missing.size(), "?"))
+                    + " AND provider_payment_id IN (" + PlainSql.parameters(missing.size())
                     + ")";
             lock(sql, from, values, () -> missing);
         }
@@ -174,10 +189,7 @@ public final class LockedPayment {
     /** Stores a new payment, which takes over what was reported about it before. Throws {@link DuplicateKeyException} if one of its ids is taken. */
     public static StoredPayment insert(DSLContext sql, Payment payment) {
         takeFirstLock(sql);
-        PaymentsRecord row = new PaymentsRecord();
-        row.setScope(payment.scope().value());
-        row.setPaymentId(payment.paymentId());
-        set(row, payment);
+        PaymentsRecord row = Balances.newRow(payment);
         sql.insertInto(PAYMENTS)
                 .set(row)
                 .set(PAYMENTS.CREATED_AT, DatabaseClock.NOW)
@@ -185,6 +197,45 @@ public final class LockedPayment {
         return adoptReports(sql, payment.at())
                 ? lockExisting(sql, row.getScope(), row.getPaymentId()).stored()
                 : new StoredPayment(payment, 0, 0, 0, 0, false);
+    }
+
+    /** As {@link #insert}, for many payments of one account, with a fixed number of statements unless one was reported about. */
+    public static void insertAll(DSLContext sql, List<Payment> payments) {
+        takeFirstLock(sql);
+        Instant now = DatabaseClock.read(sql);
+        List<PaymentsRecord> rows = payments.stream().map(Balances::newRow).toList();
+        rows.forEach(row -> row.setCreatedAt(now));
+        PlainSql.insertAll(sql, rows);
+        Set<String> reported = reported(sql, payments.stream().map(Payment::at).toList());
+        payments.stream()
+                .map(Payment::at)
+                .filter(at -> reported.contains(at.providerPaymentId()))
+                .forEach(at -> adoptReports(sql, at));
+    }
+
+    /** The ids for which {@link #adoptReports} may find something. The locks wait for a report that is being stored, as its own do. */
+    private static Set<String> reported(DSLContext sql, List<Payment.At> payments) {
+        Payment.At account = payments.getFirst();
+        Object[] ids = payments.stream().map(Payment.At::providerPaymentId).toArray();
+        Object[] accountAndIds = Stream.concat(Stream.of(account.provider(), account.account()), Stream.of(ids))
+                .toArray();
+        String among = " IN (" + PlainSql.parameters(ids.length) + ") FOR UPDATE";
+        Set<String> reported = new HashSet<>();
+        Map.of("provider_payment_id", "ix_outflows_provider_payment", "other_payment_id", "ix_outflows_other_payment")
+                .forEach((column, index) -> reported.addAll(PlainSql.list(
+                        sql,
+                        "SELECT " + column + " FROM outflows FORCE INDEX (" + index + ") WHERE " + column + among,
+                        row -> row.getString(1),
+                        ids)));
+        for (String table : List.of("read_requests", "dispute_reports")) {
+            reported.addAll(PlainSql.list(
+                    sql,
+                    "SELECT provider_payment_id FROM " + table + " FORCE INDEX (PRIMARY)"
+                            + " WHERE provider = ? AND provider_account = ? AND provider_payment_id" + among,
+                    row -> row.getString(1),
+                    accountAndIds));
+        }
+        return reported;
     }
 
     /** Returns whether there were any. */
@@ -195,7 +246,7 @@ public final class LockedPayment {
         return any;
     }
 
-    private static void set(PaymentsRecord row, Payment payment) {
+    static void set(PaymentsRecord row, Payment payment) {
         row.setProvider(payment.at().provider());
         row.setProviderAccount(payment.at().account());
         row.setProviderPaymentId(payment.at().providerPaymentId());
@@ -306,14 +357,37 @@ public final class LockedPayment {
         books = null;
     }
 
+    /** Does the pending {@link #recount}s of several payments of one caller with one reading of their books. */
+    public static void recountTogether(DSLContext sql, String scope, Collection<LockedPayment> payments) {
+        List<LockedPayment> pending =
+                payments.stream().filter(payment -> payment.needsRecount).toList();
+        if (pending.isEmpty()) {
+            return;
+        }
+        Map<String, PaymentBooks> all = Balances.books(
+                sql, scope, pending.stream().map(payment -> payment.row).toList());
+        for (LockedPayment payment : pending) {
+            PaymentBooks books = Objects.requireNonNull(all.get(payment.row.getPaymentId()));
+            // A plain payment has no stored case, so without a new one there is nothing to compare.
+            if (!payment.row.getPlain() || !books.cases().isEmpty()) {
+                Cases.store(sql, payment.row, books.cases());
+            }
+            payment.counted(books);
+        }
+    }
+
+    private void counted(PaymentBooks all) {
+        Balances.set(row, all);
+        needsRecount = false;
+        books = row.getPlain() ? null : all;
+    }
+
     /** Stores the balance and the cases. Call it early only to read the stored cases in the same transaction. */
     public void write() {
         if (needsRecount) {
             PaymentBooks all = books();
-            Balances.set(row, all);
             Cases.store(sql, row, all.cases());
-            needsRecount = false;
-            books = row.getPlain() ? null : all;
+            counted(all);
         }
         PaymentReads.pollWhileDisputed(this);
         if (row.touched()) {

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Reads registered payments, without a lock. Thread-safe. */
-public final class Payments {
+public final class Payments implements KnownPayments {
 
     private final Transactions transactions;
 
@@ -55,14 +55,14 @@ public final class Payments {
         }
     }
 
-    /** The payment that is registered at that place, by whichever caller; empty if none is. */
+    @Override
     public Optional<StoredPayment> find(Payment.At at) {
         return transactions
                 .read(sql -> sql.fetchOptional(PAYMENTS, Balances.is(PAYMENTS, at)))
                 .map(StoredPayment::of);
     }
 
-    /** The payment with its current balance; empty if this caller has no such payment. */
+    @Override
     public Optional<StoredPayment> find(Scope scope, String paymentId) {
         PaymentsRecord row = transactions.read(sql -> Balances.find(sql, scope.value(), paymentId));
         return Optional.ofNullable(row).map(StoredPayment::of);

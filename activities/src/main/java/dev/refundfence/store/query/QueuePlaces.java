@@ -41,7 +41,7 @@ public final class QueuePlaces {
     }
 
     /**
-     * A refund's place among its caller's single or bulk refunds at the same provider account.
+     * A refund's place among its caller's single or bulk refunds at the same provider account, or among those of its batch.
      *
      * @param position 1 for the next to be sent; at most {@link #MOST_COUNTED}
      * @param expectedSendAt an estimate, by the database's clock; null if sends are paused, if the provider is not configured, or at {@link #MOST_COUNTED}
@@ -78,6 +78,7 @@ public final class QueuePlaces {
                         REFUND_JOBS.PROVIDER_ACCOUNT.eq(row.getProviderAccount()),
                         REFUND_JOBS.LANE.eq(row.getLane()),
                         REFUND_JOBS.SCOPE.eq(row.getScope()),
+                        REFUND_JOBS.QUEUE_BATCH_ID.eq(row.getQueueBatchId()),
                         REFUND_JOBS
                                 .DUE_AT
                                 .lt(row.getDueAt())

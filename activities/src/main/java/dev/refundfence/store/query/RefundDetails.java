@@ -41,6 +41,7 @@ public record RefundDetails(
     /**
      * The row of {@code refund_jobs}. {@code movedMinor} is the booked amount, which may differ from the ordered one;
      * null if nothing was booked. {@code movedCurrency} is null unless it differs from the ordered currency.
+     * {@code batchId} is null for a single refund.
      */
     public record Refund(
             String operationKey,
@@ -64,7 +65,8 @@ public record RefundDetails(
             @Nullable Instant nextRunAt,
             Instant createdAt,
             Instant updatedAt,
-            @Nullable Instant closedAt) {
+            @Nullable Instant closedAt,
+            @Nullable Long batchId) {
 
         public RefundKey key() {
             return new RefundKey(new Scope(scope), new OperationKey(operationKey));

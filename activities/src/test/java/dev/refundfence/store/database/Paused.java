@@ -5,6 +5,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 
 /** A call on a thread of its own that is held at a named place until it is let go. One at a time: arming is for the whole process. */
 public final class Paused<T> implements AutoCloseable {
@@ -39,6 +41,28 @@ public final class Paused<T> implements AutoCloseable {
         paused.thread.start();
         await(paused.reached);
         return paused;
+    }
+
+    /** Runs {@code work} on this thread, which dies at a point just before or after a commit once it has survived that many such points. */
+    public static void dyingAfter(int survived, BooleanSupplier work) {
+        Thread victim = Thread.currentThread();
+        var points = new AtomicInteger();
+        var death = new Error("the process has died");
+        PausePoint.arm(here -> {
+            boolean isAtCommit = here == PausePoint.BEFORE_COMMIT || here == PausePoint.COMMITTED;
+            if (Thread.currentThread() == victim && isAtCommit && points.getAndIncrement() == survived) {
+                throw death;
+            }
+        });
+        try {
+            var unused = work.getAsBoolean();
+        } catch (Error e) {
+            if (!death.equals(e)) {
+                throw e;
+            }
+        } finally {
+            PausePoint.disarm();
+        }
     }
 
     /** Lets it go on, and waits for its answer. */

@@ -17,6 +17,7 @@ public final class TemporalServer implements AutoCloseable {
             "RefundPaymentId", "Keyword",
             "RefundReviewReason", "Keyword",
             "RefundAttempt", "Int",
+            "RefundBatch", "Int",
             "RefundAmountMinor", "Int")));
 
     /** The id of the workflow that records which database uses a namespace. */

@@ -60,6 +60,14 @@ public interface ProviderGateway {
      */
     record FoundPayment(String providerPaymentId, Money captured) {}
 
+    /**
+     * What the merchant has available for refunds in that currency, which may be negative. Only a batch's preview shows it, and nothing
+     * is decided by it. Null if the provider does not show it, for whatever reason, such as a missing permission.
+     */
+    default @Nullable Money balance(String currency) {
+        return null;
+    }
+
     /** Whether its payments can be in that currency. No other is registered. */
     default boolean takes(String currency) {
         return true;

@@ -33,6 +33,7 @@ public final class StandInStripe extends StandIn {
     private final Map<String, Long> released = new HashMap<>();
     private final Map<String, Long> overstated = new HashMap<>();
     private final Set<String> failedAttempts = new HashSet<>();
+    private @Nullable String shownBalance;
 
     public StandInStripe() throws IOException {
         super(new Words("succeeded", List.of("failed", "canceled")), Duration.ofDays(1));
@@ -67,6 +68,12 @@ public final class StandInStripe extends StandIn {
     /** Adds a refund that was made so long ago, and sends its event. */
     public void refundByHand(String payment, long amount, Duration ago) {
         refundByOtherSystem(payment, amount, now().minus(ago), true);
+    }
+
+    /** From now on the key may read the balance, which shows this many minor units as available. No refund changes it. */
+    public synchronized void showBalance(long available, String currency) {
+        shownBalance = "{\"object\":\"balance\",\"available\":[{\"amount\":%s,\"currency\":\"%s\"}],\"pending\":[]}"
+                .formatted(available, currency.toLowerCase(Locale.ROOT));
     }
 
     /** The id of the payment's charge. */
@@ -230,6 +237,11 @@ public final class StandInStripe extends StandIn {
     @Override
     Reply read(Request request) {
         String named = namedPayment(request.query());
+        if (request.part(2).equals("balance")) {
+            return shownBalance == null
+                    ? error(403, "invalid_request_error", "\"message\":\"The provided key lacks the permission rak_balance_read\"")
+                    : new Reply(200, shownBalance);
+        }
         if (request.part(2).equals("charges")) {
             return chargeById(request.part(3));
         }

@@ -30,9 +30,12 @@ public final class RefundSearchAttributes {
     /** The amount in minor units. */
     public static final SearchAttributeKey<Long> AMOUNT_MINOR = SearchAttributeKey.forLong("RefundAmountMinor");
 
+    /** The id of its batch; unset for a single refund. */
+    public static final SearchAttributeKey<Long> BATCH = SearchAttributeKey.forLong("RefundBatch");
+
     /** All of them, for registering them in a namespace. */
     public static final List<SearchAttributeKey<?>> ALL =
-            List.of(STATE, NEXT_ACTION, PROVIDER, SCOPE, PAYMENT_ID, REVIEW_REASON, ATTEMPT, AMOUNT_MINOR);
+            List.of(STATE, NEXT_ACTION, PROVIDER, SCOPE, PAYMENT_ID, REVIEW_REASON, ATTEMPT, AMOUNT_MINOR, BATCH);
 
     private RefundSearchAttributes() {}
 }

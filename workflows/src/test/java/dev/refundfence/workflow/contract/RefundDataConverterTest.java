@@ -58,10 +58,7 @@ class RefundDataConverterTest {
                 amount,
                 RefundState.FAILED,
                 NextAction.RECONCILE,
-                new Attempt(0),
-                dueIn,
-                null,
-                null);
+                new Attempt(0), dueIn, null, null, 3L);
     }
 
     static Stream<Object> values() {

@@ -194,6 +194,19 @@ final class StripeBody {
                 : null;
     }
 
+    /** For a balance, what is available in that currency, which may be negative; null if it shows none. */
+    @Nullable
+    Money available(String currency) {
+        for (JsonNode funds : json.path("available")) {
+            JsonNode amount = funds.path("amount");
+            if (funds.path("currency").asText().equalsIgnoreCase(currency) && amount.isIntegralNumber() && amount.canConvertToLong()) {
+                Money size = StripeAmounts.fromWire(Math.abs(amount.longValue()), funds.path("currency").asText());
+                return size == null ? null : new Money(Long.signum(amount.longValue()) * size.minor(), size.currency());
+            }
+        }
+        return null;
+    }
+
     /** When the object or event was created, by Stripe's clock; null if missing. */
     @Nullable
     Instant madeAt() {

@@ -1,5 +1,6 @@
 package dev.refundfence.provider.stripe;
 
+import dev.refundfence.core.Money;
 import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.PaymentQuery;
@@ -18,6 +19,7 @@ import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stripe's adapter, for version 1 of its API. Stripe's library is not used to send, because its HTTP client repeats a POST whose
@@ -139,6 +141,13 @@ final class StripeGateway implements ProviderGateway {
         return StripeBody.ID.matcher(providerRefundId).matches()
                 ? StripePayments.find(providerRefundId, contract().lookup().maxRequests(), this::get)
                 : new ProviderResult(new ProviderOutcome.NotFound("no id of Stripe's"), null);
+    }
+
+    @Override
+    public @Nullable Money balance(String currency) {
+        return get("/v1/balance") instanceof HttpResult.Replied reply && reply.status() == 200
+                ? StripeBody.of(reply.body()).available(currency)
+                : null;
     }
 
     private HttpResult get(String path) {

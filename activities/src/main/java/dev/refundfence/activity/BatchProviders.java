@@ -1,0 +1,43 @@
+package dev.refundfence.activity;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.refund.PaymentRequest;
+import dev.refundfence.rules.SendRules;
+import dev.refundfence.store.batch.ProviderAccess;
+import dev.refundfence.store.intake.RegisterAnswer;
+import dev.refundfence.store.operations.ProviderControls;
+import dev.refundfence.store.payment.KnownPayments;
+import dev.refundfence.store.payment.Payment;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/** Answers a batch's check from the configured providers. Thread-safe. */
+public record BatchProviders(Registrations registrations, Providers providers, ProviderControls controls)
+        implements ProviderAccess {
+    @Override
+    public RegisterAnswer identify(PaymentRequest request, KnownPayments known) {
+        return registrations.preview(request, known);
+    }
+
+    @Override
+    public RegisterAnswer readBalance(Payment unregistered) {
+        return registrations.previewBalance(unregistered);
+    }
+
+    @Override
+    public @Nullable Long merchantBalance(String provider, String currency) {
+        ProviderGateway gateway = providers.find(provider);
+        Money balance = gateway == null || controls.lockOutLeft(provider).isPositive() ? null : gateway.balance(currency);
+        return balance == null ? null : balance.minor();
+    }
+
+    @Override
+    public double secondsPerRefund(String provider) {
+        ProviderGateway gateway = providers.find(provider);
+        Double callsPerSecond = providers.callsPerSecond(controls.of(provider));
+        return gateway == null || callsPerSecond == null || callsPerSecond == 0
+                ? 0
+                : SendRules.expectedRequests(gateway.contract(), false, Duration.ZERO) / callsPerSecond;
+    }
+}

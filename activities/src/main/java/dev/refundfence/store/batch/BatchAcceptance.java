@@ -1,0 +1,161 @@
+package dev.refundfence.store.batch;
+
+import static dev.refundfence.schema.Tables.BATCH_VERDICTS;
+
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Scope;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.schema.tables.records.BatchVerdictsRecord;
+import dev.refundfence.schema.tables.records.BatchesRecord;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.sql.TransactionResult;
+import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.intake.PaymentIntake;
+import dev.refundfence.store.intake.RefundIntake;
+import dev.refundfence.store.intake.RegisterAnswer;
+import dev.refundfence.store.job.Jobs;
+import dev.refundfence.store.job.Transitions;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns the checked lines of a started batch into refunds, a chunk at a time. The refunds are committed with the cursor, under the lock of
+ * the batch's row. So a line is accepted once, and none after a pause or a cancel has been committed. Thread-safe.
+ */
+record BatchAcceptance(Transactions transactions, RefundIntake intake) {
+    // A single refund of one of these payments waits for the chunk's commit: about a tenth of a second.
+    private static final int CHUNK = 200;
+
+    /** Returns whether the cursor has moved. {@code batch} is the row as it was read without a lock. */
+    boolean acceptChunk(BatchesRecord batch) {
+        List<CheckedLine> lines = transactions.read(sql -> readChunk(sql, batch));
+        List<CheckedLine> payable = lines.stream().filter(line -> line.verdict().pays()).toList();
+        Map<String, RegisterAnswer.Refused> unregistered = new PaymentIntake(transactions)
+                .registerAll(
+                        batch.getScope(),
+                        payable.stream()
+                                .filter(line -> line.checked().getCapturedMinor() != null)
+                                .map(line -> CheckedLine.payment(batch.getScope(), line.checked()))
+                                .toList());
+        if (batch.getUploadedBy() == null) {
+            noteRefusals(batch.getScope(), lines);
+        }
+        List<RefundIntake.BatchRequest> requests = payable.stream().map(line -> request(batch, line)).toList();
+        return transactions.run(sql -> {
+            BatchesRecord row = Objects.requireNonNull(BatchRows.lock(sql, batch.getId()));
+            if (!row.getAcceptedLines().equals(batch.getAcceptedLines())
+                    || !row.getChangedAt().equals(batch.getChangedAt())
+                    || row.getCancelledLines() > 0) {
+                return TransactionResult.rollBack(false);
+            }
+            List<AcceptAnswer> answers = requests.isEmpty() ? List.of() : intake.acceptAll(sql, terms(row), requests);
+            AcceptAnswer.Refused overLimit = !answers.isEmpty()
+                            && answers.getLast() instanceof AcceptAnswer.Refused refused
+                            && refused.code() == RefusalCode.DAILY_LIMIT_EXCEEDED
+                    ? refused
+                    : null;
+            int done = answers.size() - (overLimit == null ? 0 : 1);
+            for (int i = 0; i < done; i++) {
+                BatchVerdictsRecord checked = payable.get(i).checked();
+                record(sql, checked, answers.get(i), unregistered.get(checked.getPaymentId()));
+            }
+            int cursor = done == payable.size() ? lines.getLast().checked().getLine() : payable.get(done).checked().getLine() - 1;
+            if (isBeforeTrial(row) && answers.stream().anyMatch(AcceptAnswer.Accepted.class::isInstance)) {
+                row.setOnTrial(cursor < row.getLineCount());
+                row.setTrialUntil(row.getOnTrial() ? DatabaseClock.read(sql) : null);
+            }
+            row.setAcceptedLines(cursor);
+            followDailyLimit(sql, row, overLimit);
+            boolean moved = cursor > batch.getAcceptedLines();
+            return moved || !row.getState().equals(batch.getState())
+                    ? TransactionResult.commit(moved)
+                    : TransactionResult.rollBack(false);
+        });
+    }
+
+    private static List<CheckedLine> readChunk(DSLContext sql, BatchesRecord batch) {
+        // At the daily limit, one line shows whether there is room again.
+        int limit = BatchRows.pause(batch) == Batch.Pause.DAILY_LIMIT ? 1 : CHUNK;
+        List<CheckedLine> lines = CheckedLine.page(sql, batch.getId(), null, batch.getAcceptedLines(), limit);
+        int end = 0;
+        for (int payable = 0; end < lines.size() && !(isBeforeTrial(batch) && payable == BatchRows.TRIAL_LINES); end++) {
+            payable += lines.get(end).verdict().pays() ? 1 : 0;
+        }
+        return lines.subList(0, end);
+    }
+
+    private static boolean isBeforeTrial(BatchesRecord batch) {
+        return batch.getOnTrial() && batch.getTrialUntil() == null;
+    }
+
+    /** A caller may ask again for a line that the check has refused, and somebody may pay the customer meanwhile, as after any refusal. */
+    private void noteRefusals(String scope, List<CheckedLine> lines) {
+        List<String> knownKeys = lines.stream()
+                .filter(line -> line.verdict() == Verdict.KNOWN)
+                .flatMap(line -> Stream.ofNullable(line.key()))
+                .toList();
+        Stream<String> ofOperators = transactions.read(sql -> Jobs.findAll(sql, scope, knownKeys)).values().stream()
+                .filter(RefundIntake::isOperatorsUnpaid)
+                .map(RefundJobsRecord::getPaymentId);
+        Stream<String> refused = lines.stream()
+                .filter(line -> line.verdict() == Verdict.REFUSED)
+                .flatMap(line -> Stream.ofNullable(line.checked().getPaymentId()));
+        Stream.concat(ofOperators, refused).distinct().forEach(paymentId -> intake.noteRefusal(scope, paymentId));
+    }
+
+    private static RefundIntake.BatchTerms terms(BatchesRecord row) {
+        return new RefundIntake.BatchTerms(
+                row.getId(), row.getScope(), row.getCreatedAt(), row.getUploadedBy(), row.getApprovedBy() != null);
+    }
+
+    private static RefundIntake.BatchRequest request(BatchesRecord batch, CheckedLine line) {
+        BatchLine.Request asked = BatchRows.parse(line.uploaded().getRequest(), BatchLine.Request.class);
+        BatchVerdictsRecord checked = line.checked();
+        var request = new RefundRequest(
+                new RefundKey(new Scope(batch.getScope()), asked.key()),
+                checked.getPaymentId(),
+                line.amount(),
+                new RefundRequest.Extras(asked.reason(), asked.metadata(), true));
+        return new RefundIntake.BatchRequest(request, CheckedLine.at(checked), checked.getNewestChecked());
+    }
+
+    /** Changes the verdict of a line that has not become a refund of the batch. {@code unregistered}: why its payment was refused. */
+    private static void record(
+            DSLContext sql, BatchVerdictsRecord checked, AcceptAnswer answer, RegisterAnswer.@Nullable Refused unregistered) {
+        var change = new BatchVerdictsRecord();
+        switch (answer) {
+            case AcceptAnswer.Accepted accepted -> {
+                return;
+            }
+            case AcceptAnswer.AlreadyAccepted known -> change.setVerdict(Verdict.KNOWN.word());
+            case AcceptAnswer.Conflict conflict -> CheckedLine.refuse(change, LineResult.KEY_CONFLICT, AcceptAnswer.Conflict.MESSAGE);
+            case AcceptAnswer.Refused refused when unregistered == null -> CheckedLine.refuse(change, refused.code().word(), refused.message());
+            case AcceptAnswer.Refused refused -> {
+                RegisterAnswer.Refused cause = Objects.requireNonNull(unregistered);
+                CheckedLine.refuse(change, cause.code().word(), cause.message());
+            }
+        }
+        sql.update(BATCH_VERDICTS)
+                .set(change)
+                .where(BATCH_VERDICTS.BATCH_ID.eq(checked.getBatchId()), BATCH_VERDICTS.LINE.eq(checked.getLine()))
+                .execute();
+    }
+
+    /** Writes the row, paused if the limit is met and running if it no longer is. */
+    private static void followDailyLimit(DSLContext sql, BatchesRecord row, AcceptAnswer.@Nullable Refused overLimit) {
+        if (overLimit != null && BatchRows.state(row) == Batch.State.RUNNING) {
+            BatchRows.enterPause(sql, row, Batch.Pause.DAILY_LIMIT, Transitions.SYSTEM_ACTOR, null);
+        } else if (overLimit == null && BatchRows.pause(row) == Batch.Pause.DAILY_LIMIT) {
+            BatchRows.enter(sql, row, Batch.State.RUNNING, Transitions.SYSTEM_ACTOR, null);
+        } else {
+            row.update();
+        }
+    }
+}

@@ -1,0 +1,281 @@
+package dev.refundfence.store.batch;
+
+import static dev.refundfence.schema.Tables.BATCH_LINES;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Scope;
+import dev.refundfence.core.Sha256;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.schema.tables.records.BatchLinesRecord;
+import dev.refundfence.schema.tables.records.BatchVerdictsRecord;
+import dev.refundfence.schema.tables.records.BatchesRecord;
+import dev.refundfence.schema.tables.records.PaymentsRecord;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.batch.CheckedPayments.Entry;
+import dev.refundfence.store.database.PlainSql;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.intake.RefundIntake;
+import dev.refundfence.store.intake.RegisterAnswer;
+import dev.refundfence.store.job.Jobs;
+import dev.refundfence.store.job.Transitions;
+import dev.refundfence.store.payment.Balances;
+import dev.refundfence.store.payment.Payment;
+import dev.refundfence.store.payment.Payments.StoredPayment;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks one chunk of a batch's lines. It registers, reserves and locks nothing but the batch's row, so a wrong file leaves nothing that
+ * would block the corrected one. The verdicts are committed with the cursor, and only if no other instance has moved that cursor meanwhile.
+ *
+ * <p>For example, 100.00 were captured, and three lines ask for 30.00, for all that is left, and for 5.00. The second line is resolved to
+ * 70.00, and the third is refused. Used for one chunk, by one thread.
+ */
+final class BatchCheck {
+    private static final int CHUNK = 500;
+    // Reads at a provider are slow. A chunk ends early then, so that progress is shown and other batches get their turn.
+    private static final Duration LONGEST_CHUNK = Duration.ofSeconds(1);
+
+    private final Transactions transactions;
+    private final RefundIntake intake;
+    private final ProviderAccess providers;
+    private final BatchesRecord batch;
+    private final Scope scope;
+    private final CheckedPayments payments;
+    private final Map<List<String>, BatchReports.Total> totals = new LinkedHashMap<>();
+    private Map<String, List<Integer>> firstLinesByKey = Map.of();
+    private Map<String, RefundJobsRecord> refundsByKey = Map.of();
+    private boolean needsApproval;
+
+    BatchCheck(Transactions transactions, RefundIntake intake, ProviderAccess providers, BatchesRecord batch) {
+        this.transactions = transactions;
+        this.intake = intake;
+        this.providers = providers;
+        this.batch = batch;
+        this.scope = new Scope(batch.getScope());
+        this.payments = new CheckedPayments(transactions, batch.getId(), batch.getScope());
+        this.needsApproval = batch.getNeedsApproval();
+        BatchRows.totals(batch).forEach(total -> totals.put(List.of(total.provider(), total.amount().currency()), total));
+    }
+
+    /** Returns whether any line was checked; none is while its provider must be asked and does not answer. */
+    boolean checkChunk() {
+        List<BatchLinesRecord> lines = transactions.read(this::readChunk);
+        Map<Integer, BatchLine.Request> requests = lines.stream()
+                .filter(line -> line.getRequest() != null)
+                .collect(Collectors.toMap(
+                        BatchLinesRecord::getLine, line -> BatchRows.parse(line.getRequest(), BatchLine.Request.class)));
+        payments.load(
+                requests.values().stream().map(BatchLine.Request::paymentId).toList(),
+                requests.values().stream()
+                        .flatMap(request -> Stream.ofNullable(request.payment()))
+                        .map(payment -> payment.at().providerPaymentId())
+                        .toList());
+        long began = System.nanoTime();
+        List<BatchVerdictsRecord> verdicts = new ArrayList<>();
+        for (BatchLinesRecord line : lines) {
+            var verdict = new BatchVerdictsRecord();
+            verdict.setBatchId(line.getBatchId());
+            verdict.setLine(line.getLine());
+            check(line, requests.get(line.getLine()), verdict);
+            if (RefusalCode.PROVIDER_UNAVAILABLE.word().equals(verdict.getCode())) {
+                break;
+            }
+            verdicts.add(verdict);
+            if (System.nanoTime() - began > LONGEST_CHUNK.toNanos()) {
+                break;
+            }
+        }
+        return !verdicts.isEmpty() && store(verdicts);
+    }
+
+    private List<BatchLinesRecord> readChunk(DSLContext sql) {
+        List<BatchLinesRecord> lines = sql.selectFrom(BATCH_LINES.forceIndex("PRIMARY"))
+                .where(BATCH_LINES.BATCH_ID.eq(batch.getId()), BATCH_LINES.LINE.gt(batch.getCheckedLines()))
+                .orderBy(BATCH_LINES.LINE)
+                .limit(CHUNK)
+                .fetch();
+        List<String> keys = lines.stream()
+                .flatMap(line -> Stream.ofNullable(line.getOperationKey()))
+                .toList();
+        Field<Integer> first = DSL.min(BATCH_LINES.LINE);
+        firstLinesByKey = sql.select(BATCH_LINES.OPERATION_KEY, first)
+                .from(BATCH_LINES.forceIndex("ix_batch_lines_key"))
+                .where(BATCH_LINES.BATCH_ID.eq(batch.getId()), BATCH_LINES.OPERATION_KEY.in(keys))
+                .groupBy(BATCH_LINES.BATCH_ID, BATCH_LINES.OPERATION_KEY, BATCH_LINES.FINGERPRINT)
+                .fetchGroups(BATCH_LINES.OPERATION_KEY, first);
+        refundsByKey = Jobs.findAll(sql, batch.getScope(), keys);
+        return lines;
+    }
+
+    private void check(BatchLinesRecord line, BatchLine.@Nullable Request request, BatchVerdictsRecord verdict) {
+        List<Integer> firstOfEachMeaning = firstLinesByKey.getOrDefault(line.getOperationKey(), List.of());
+        if (request == null) {
+            CheckedLine.refuse(verdict, line.getFaultCode(), line.getFault());
+        } else if (firstOfEachMeaning.size() > 1) {
+            CheckedLine.refuse(
+                    verdict,
+                    LineResult.KEY_REPEATED,
+                    "operation_key: it stands in the file again with other values; give each refund its own key, or delete the wrong line");
+        } else if (!firstOfEachMeaning.contains(line.getLine())) {
+            verdict.setVerdict(Verdict.DUPLICATE.word());
+            verdict.setMessage("operation_key: an earlier line has the same key and values, and stands for both");
+        } else if (request.payment() == null) {
+            checkRefund(request, payments.entry(request.paymentId()), verdict);
+        } else {
+            Payment carried = answered(providers.identify(request.payment(), payments), verdict)
+                    .map(StoredPayment::payment)
+                    .orElse(null);
+            if (carried != null) {
+                checkRefund(request, withCarried(carried, verdict), verdict);
+            }
+        }
+    }
+
+    /** Empty after a refusal, which the verdict then has. */
+    private static Optional<StoredPayment> answered(RegisterAnswer answer, BatchVerdictsRecord verdict) {
+        return switch (answer) {
+            case RegisterAnswer.Registered(StoredPayment payment) -> Optional.of(payment);
+            case RegisterAnswer.Same(StoredPayment payment) -> Optional.of(payment);
+            case RegisterAnswer.Refused(RefusalCode code, String message) -> {
+                CheckedLine.refuse(verdict, code.word(), message);
+                yield Optional.empty();
+            }
+        };
+    }
+
+    private Entry withCarried(Payment carried, BatchVerdictsRecord verdict) {
+        Entry known = payments.entry(carried.paymentId());
+        long captured = carried.captured().minor();
+        if (known != null && known.row.getCapturedMinor() >= captured) {
+            return known;
+        }
+        verdict.setCapturedMinor(captured);
+        return known == null ? new Entry(Balances.newRow(carried), null) : known.grownTo(captured);
+    }
+
+    private void checkRefund(BatchLine.Request line, @Nullable Entry payment, BatchVerdictsRecord verdict) {
+        var key = new RefundKey(scope, line.key());
+        if (payment == null) {
+            CheckedLine.refuse(
+                    verdict,
+                    RefusalCode.PAYMENT_UNKNOWN.word(),
+                    "payment_id: no such payment is registered; correct the id, or let the line carry its payment");
+            return;
+        }
+        PaymentsRecord row = payment.row;
+        verdict.setPaymentId(row.getPaymentId());
+        verdict.setProvider(row.getProvider());
+        verdict.setProviderAccount(row.getProviderAccount());
+        verdict.setProviderPaymentId(row.getProviderPaymentId());
+        verdict.setCurrency(Objects.requireNonNullElse(line.currency(), row.getCurrency()));
+        verdict.setNewestChecked(payment.newestRefundId());
+        RefundJobsRecord stored = refundsByKey.get(line.key().value());
+        Long amountMinor = line.amountMinor();
+        if (amountMinor == null) {
+            amountMinor = stored == null ? allThatIsLeft(payment, verdict) : stored.getAmountMinor();
+        }
+        if (amountMinor == null) {
+            return;
+        }
+        verdict.setAmountMinor(amountMinor);
+        var amount = new Money(amountMinor, verdict.getCurrency());
+        var request = new RefundRequest(key, row.getPaymentId(), amount, RefundRequest.Extras.NONE);
+        if (stored == null) {
+            checkNewRefund(request, payment, verdict);
+        } else if (stored.getRequestHash().equals(request.hash())) {
+            verdict.setVerdict(Verdict.KNOWN.word());
+        } else {
+            CheckedLine.refuse(verdict, LineResult.KEY_CONFLICT, AcceptAnswer.Conflict.MESSAGE);
+        }
+    }
+
+    /** Null after a refusal, which the verdict then has. */
+    private @Nullable Long allThatIsLeft(Entry payment, BatchVerdictsRecord verdict) {
+        if (payment.books == null) {
+            Optional<StoredPayment> shown = answered(providers.readBalance(Balances.payment(payment.row)), verdict);
+            if (shown.isEmpty()) {
+                return null;
+            }
+            payment.row.setOutsideMinor(shown.get().outsideMinor());
+        }
+        long left = StoredPayment.of(payment.row).refundableMinor() - payment.earlierMinor;
+        if (left <= 0) {
+            CheckedLine.refuse(
+                    verdict, RefusalCode.EXCEEDS_REFUNDABLE.word(), "amount: nothing is left of the payment; delete the line");
+            return null;
+        }
+        return left;
+    }
+
+    private void checkNewRefund(RefundRequest request, Entry payment, BatchVerdictsRecord verdict) {
+        AcceptAnswer.Refused refused = intake.checkLine(request, payment.row, payment.earlierMinor);
+        if (refused != null) {
+            CheckedLine.refuse(verdict, refused.code().word(), refused.message());
+            return;
+        }
+        long minor = request.amount().minor();
+        List<String> group = List.of(verdict.getProvider(), verdict.getCurrency());
+        BatchReports.Total total = totals.get(group);
+        long sum = minor + (total == null ? 0 : total.amount().minor());
+        if (sum > Money.MAX_MINOR) {
+            CheckedLine.refuse(verdict, RefusalCode.AMOUNT_INVALID.word(), "amount: the file's sum is too large; split the file");
+            return;
+        }
+        int lines = total == null ? 1 : total.lines() + 1;
+        totals.put(group, new BatchReports.Total(verdict.getProvider(), lines, new Money(sum, verdict.getCurrency()), null, 0));
+        verdict.setVerdict((payment.hasGivenBack(minor) ? Verdict.LOOKS_REPEATED : Verdict.READY).word());
+        payment.earlierMinor += minor;
+        payments.put(payment);
+        needsApproval = needsApproval || intake.needsApproval(payment.row, payment.earlierMinor);
+    }
+
+    private boolean store(List<BatchVerdictsRecord> verdicts) {
+        int checked = verdicts.getLast().getLine();
+        boolean isComplete = checked == batch.getLineCount();
+        List<BatchReports.Total> sums =
+                totals.values().stream().map(total -> isComplete ? withProvidersView(total) : total).toList();
+        return transactions.writeBookkeeping(sql -> {
+            BatchesRecord row = Objects.requireNonNull(BatchRows.lock(sql, batch.getId()));
+            if (BatchRows.state(row) != Batch.State.CHECKING || !row.getCheckedLines().equals(batch.getCheckedLines())) {
+                return false;
+            }
+            PlainSql.insertAll(sql, verdicts);
+            row.setCheckedLines(checked);
+            row.setTotals(BatchRows.json(sums));
+            row.setNeedsApproval(needsApproval);
+            if (isComplete) {
+                row.setDigest(Sha256.hex(BatchRows.json(List.of(
+                        row.getScope(), row.getSha256(), sums, BatchReports.verdicts(sql, row.getId()), needsApproval))));
+                BatchRows.enter(sql, row, Batch.State.CHECKED, Transitions.SYSTEM_ACTOR, null);
+            } else {
+                row.update();
+            }
+            return true;
+        });
+    }
+
+    private BatchReports.Total withProvidersView(BatchReports.Total total) {
+        String provider = total.provider();
+        return new BatchReports.Total(
+                provider,
+                total.lines(),
+                total.amount(),
+                providers.merchantBalance(provider, total.amount().currency()),
+                total.lines() * providers.secondsPerRefund(provider));
+    }
+}

@@ -1,0 +1,146 @@
+package dev.refundfence.store.batch;
+
+import static dev.refundfence.schema.Tables.BATCHES;
+import static dev.refundfence.schema.Tables.BATCH_LINES;
+import static dev.refundfence.schema.Tables.DATABASE_IDENTITY;
+import static dev.refundfence.schema.Tables.REFUND_JOBS;
+
+import dev.refundfence.schema.tables.records.BatchesRecord;
+import dev.refundfence.schema.tables.records.DatabaseIdentityRecord;
+import dev.refundfence.sql.TransactionResult;
+import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.intake.RefundIntake;
+import dev.refundfence.store.job.CancelRule;
+import dev.refundfence.store.job.LockedRefund;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Predicate;
+import org.jooq.impl.DSL;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Does the background work of all open batches, one bounded step of each in turn (docs/explanation/batches.md). It remembers nothing
+ * between steps, and each step is fenced by a cursor in the batch's row. So a process may die at any point, and any number may run at
+ * once. Thread-safe.
+ */
+public final class BatchRunner {
+    private static final Logger LOG = LoggerFactory.getLogger(BatchRunner.class);
+    private static final int CANCEL_CHUNK = 100;
+
+    private final Transactions transactions;
+    private final RefundIntake intake;
+    private final ProviderAccess providers;
+    private final Duration lease;
+    private final String name = UUID.randomUUID().toString();
+
+    /** {@code lease}: how long other runners leave a batch's lines to this one, which spares them work that the fence would reject. */
+    public BatchRunner(Transactions transactions, RefundIntake intake, ProviderAccess providers, Duration lease) {
+        this.transactions = transactions;
+        this.intake = intake;
+        this.providers = providers;
+        this.lease = lease;
+    }
+
+    /**
+     * Checks a chunk of each uploaded batch, and deletes a chunk of each abandoned upload. May wait for providers. Returns whether
+     * anything has moved, so that the next step should follow at once. Throws only if the batches cannot be listed.
+     */
+    public boolean check() {
+        return forEach(
+                List.of(Batch.State.UPLOADING, Batch.State.REJECTED, Batch.State.CHECKING),
+                batch -> BatchRows.state(batch) == Batch.State.CHECKING
+                        ? takeTurn(batch) && new BatchCheck(transactions, intake, providers, batch).checkChunk()
+                        : new BatchUploads(transactions).discard(batch.getId()));
+    }
+
+    /** As {@link #check}, for started and cancelled batches: watches each, and accepts or cancels a chunk of its lines. Calls no provider. */
+    public boolean run() {
+        return forEach(List.of(Batch.State.RUNNING, Batch.State.PAUSED, Batch.State.CANCELLED), this::run);
+    }
+
+    private boolean forEach(List<Batch.State> states, Predicate<BatchesRecord> step) {
+        List<BatchesRecord> open = transactions.read(sql -> sql.selectFrom(BATCHES.forceIndex("ix_batches_open"))
+                .where(BATCHES.ENDED_AT.isNull(), BATCHES.STATE.in(states.stream().map(Batch.State::word).toList()))
+                .fetch());
+        boolean moved = false;
+        for (BatchesRecord batch : open) {
+            try {
+                moved |= step.test(batch);
+            } catch (RuntimeException e) {
+                // One batch must not stop the others.
+                LOG.warn("a step of batch {} failed, and will be repeated", batch.getId(), e);
+            }
+        }
+        return moved;
+    }
+
+    private boolean run(BatchesRecord batch) {
+        DatabaseIdentityRecord database = transactions
+                .read(sql -> sql.fetchOptional(DATABASE_IDENTITY))
+                .orElse(null);
+        if (database != null && database.getUnadopted()) {
+            return false;
+        }
+        boolean changed = transactions.run(sql -> {
+            BatchesRecord row = Objects.requireNonNull(BatchRows.lock(sql, batch.getId()));
+            return new BatchWatch(sql, row).update(database == null ? 0 : database.getEpoch())
+                    ? TransactionResult.commit(true)
+                    : TransactionResult.rollBack(false);
+        });
+        if (changed) {
+            return true;
+        }
+        var acceptance = new BatchAcceptance(transactions, intake);
+        boolean hasLinesToAccept = batch.getAcceptedLines() < batch.getLineCount();
+        if (BatchRows.state(batch) != Batch.State.CANCELLED) {
+            return BatchRows.sends(batch) && hasLinesToAccept && takeTurn(batch) && acceptance.acceptChunk(batch);
+        }
+        if (batch.getCancelledLines().equals(batch.getLineCount()) || !takeTurn(batch)) {
+            return false;
+        }
+        // A failover may have lost the acceptance of further lines, together with their sends. As refunds of a cancelled batch they are
+        // never sent, and are looked up before they are called cancelled.
+        boolean mayHaveLostLines = hasLinesToAccept
+                && database != null
+                && database.getLostUntil() != null
+                && database.getLostUntil().isAfter(batch.getStartedAt());
+        return (mayHaveLostLines && acceptance.acceptChunk(batch)) || cancelChunk(batch);
+    }
+
+    /** Each refund is cancelled under its own lock, so that it is either cancelled or has begun its send, and never both. */
+    private boolean cancelChunk(BatchesRecord batch) {
+        int from = batch.getCancelledLines();
+        int until = Math.min(from + CANCEL_CHUNK, batch.getAcceptedLines());
+        List<Long> unsent = transactions.read(sql -> sql.selectDistinct(REFUND_JOBS.ID)
+                .from(BATCH_LINES.forceIndex("PRIMARY"))
+                .straightJoin(REFUND_JOBS.forceIndex("uk_refund_jobs_scope_operation_key"))
+                .on(REFUND_JOBS.SCOPE.eq(batch.getScope()), REFUND_JOBS.OPERATION_KEY.eq(BATCH_LINES.OPERATION_KEY))
+                .where(BATCH_LINES.BATCH_ID.eq(batch.getId()), BATCH_LINES.LINE.between(from + 1, until))
+                .and(REFUND_JOBS.BATCH_ID.eq(batch.getId()))
+                .and(REFUND_JOBS.FIRST_SENT_AT.isNull())
+                .and(REFUND_JOBS.CLOSED_AT.isNull())
+                .fetch(REFUND_JOBS.ID));
+        unsent.forEach(id -> transactions.write(sql -> CancelRule.cancelWithBatch(LockedRefund.lock(sql, id))));
+        int cursor = until == batch.getAcceptedLines() ? batch.getLineCount() : until;
+        return transactions.write(sql -> sql.update(BATCHES)
+                        .set(BATCHES.CANCELLED_LINES, cursor)
+                        .where(BATCHES.ID.eq(batch.getId()), BATCHES.CANCELLED_LINES.eq(from))
+                        .and(BATCHES.ACCEPTED_LINES.eq(batch.getAcceptedLines()))
+                        .execute())
+                == 1;
+    }
+
+    private boolean takeTurn(BatchesRecord batch) {
+        return transactions.writeBookkeeping(sql -> sql.update(BATCHES)
+                        .set(BATCHES.RUNNER, name)
+                        .set(BATCHES.RUNNER_UNTIL, DatabaseClock.in(lease))
+                        .where(BATCHES.ID.eq(batch.getId()))
+                        .and(DSL.or(BATCHES.RUNNER.isNull(), BATCHES.RUNNER.eq(name), BATCHES.RUNNER_UNTIL.le(DatabaseClock.NOW)))
+                        .execute())
+                == 1;
+    }
+}

@@ -1,0 +1,140 @@
+package dev.refundfence.store.batch;
+
+import static dev.refundfence.schema.Tables.REFUND_JOBS;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.schema.tables.records.BatchesRecord;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.job.Lane;
+import dev.refundfence.store.job.LowBalances;
+import dev.refundfence.store.job.Transitions;
+import dev.refundfence.store.outbox.RefundEvent;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The changes of state that a started batch makes by itself: it pauses, goes on after a top-up, passes its trial, and ends. */
+final class BatchWatch {
+    private static final Logger LOG = LoggerFactory.getLogger(BatchWatch.class);
+
+    private final DSLContext sql;
+    private final BatchesRecord row;
+
+    /** {@code row} must be locked in the transaction of {@code sql}. */
+    BatchWatch(DSLContext sql, BatchesRecord row) {
+        this.sql = sql;
+        this.row = row;
+    }
+
+    /** Makes the first change that is due, and returns whether there was one. {@code epoch}: the database's. */
+    boolean update(long epoch) {
+        if (row.getEndedAt() != null) {
+            return false;
+        }
+        if (hasEnded()) {
+            end();
+            return true;
+        }
+        Batch.Pause pause = BatchRows.pause(row);
+        if (BatchRows.state(row) == Batch.State.CANCELLED || pause == Batch.Pause.OPERATOR || pause == Batch.Pause.FAILOVER) {
+            return false;
+        }
+        if (epoch > row.getEpoch()) {
+            return pause(Batch.Pause.FAILOVER, null);
+        }
+        if (pause == Batch.Pause.LOW_BALANCE && LowBalances.providerOf(sql, row.getId(), Instant.EPOCH) == null) {
+            BatchRows.enter(sql, row, Batch.State.RUNNING, Transitions.SYSTEM_ACTOR, null);
+            return true;
+        }
+        if (!BatchRows.sends(row)) {
+            return false;
+        }
+        // Refusals from before a resume do not count, so that a resume tries the next lines.
+        String lacksBalance = LowBalances.providerOf(sql, row.getId(), row.getChangedAt());
+        return lacksBalance == null ? row.getTrialUntil() != null && judgeTrial() : pause(Batch.Pause.LOW_BALANCE, lacksBalance);
+    }
+
+    /**
+     * Ends the trial as soon as its result is certain. For example, six of the first ten refunds are in review because the provider has
+     * captured less than the file says: the batch pauses. Five that have not failed in that way let it go on. An outage fails no refund.
+     */
+    private boolean judgeTrial() {
+        Instant until = row.getTrialUntil();
+        List<RefundJobsRecord> first = sql.selectFrom(REFUND_JOBS.forceIndex("ix_refund_jobs_batch_created"))
+                .where(REFUND_JOBS.BATCH_ID.eq(row.getId()), REFUND_JOBS.CREATED_AT.le(until))
+                .fetch();
+        Map.Entry<String, Long> commonest = first.stream()
+                .flatMap(refund -> Stream.ofNullable(refund.getFailureCode() == null ? refund.getReviewReason() : refund.getFailureCode()))
+                .filter(cause -> !cause.equals(ReviewReason.INSUFFICIENT_BALANCE.word()))
+                .collect(Collectors.groupingBy(cause -> cause, Collectors.counting()))
+                .entrySet()
+                .stream()
+                .max(Map.Entry.comparingByValue())
+                .orElse(Map.entry("", 0L));
+        long untried = first.stream().filter(refund -> awaitsFirstResult(refund, until)).count();
+        boolean failAlike = commonest.getValue() > BatchRows.TRIAL_LINES / 2;
+        if (!failAlike && commonest.getValue() + untried > BatchRows.TRIAL_LINES / 2) {
+            return false;
+        }
+        row.setOnTrial(false);
+        row.setTrialUntil(null);
+        return failAlike ? pause(Batch.Pause.FAILING_ALIKE, commonest.getKey()) : row.update() == 1;
+    }
+
+    // A refund that became due after the trial began is not admitted during it, so the trial must not wait for that refund.
+    private static boolean awaitsFirstResult(RefundJobsRecord refund, Instant trialUntil) {
+        return switch (RefundState.of(refund.getState())) {
+            case RUNNING -> true;
+            case READY ->
+                refund.getLane().equals(Lane.ADMITTED.word())
+                        || (refund.getLane().equals(Lane.BULK.word()) && !refund.getDueAt().isAfter(trialUntil));
+            case MANUAL_REVIEW, SUCCEEDED, FAILED, RETURNED, CANCELLED -> false;
+        };
+    }
+
+    private boolean pause(Batch.Pause pause, @Nullable String note) {
+        BatchRows.enterPause(sql, row, pause, Transitions.SYSTEM_ACTOR, note);
+        Transactions.afterCommit(sql, () -> LOG.warn("batch_paused: batch {} has paused itself: {}", row.getId(), pause.word()));
+        return true;
+    }
+
+    private boolean hasEnded() {
+        int passed = BatchRows.state(row) == Batch.State.CANCELLED ? row.getCancelledLines() : row.getAcceptedLines();
+        return passed == row.getLineCount()
+                && !sql.fetchExists(
+                        REFUND_JOBS.forceIndex("ix_refund_jobs_batch"),
+                        REFUND_JOBS.BATCH_ID.eq(row.getId()),
+                        REFUND_JOBS.BATCH_STATUS.notIn(BatchReports.CLOSED));
+    }
+
+    private void end() {
+        row.setEndedAt(DatabaseClock.read(sql));
+        row.setTrialUntil(null);
+        if (BatchRows.state(row) == Batch.State.CANCELLED) {
+            row.update();
+        } else {
+            BatchRows.enter(sql, row, Batch.State.FINISHED, Transitions.SYSTEM_ACTOR, null);
+        }
+        ObjectNode event = JsonNodeFactory.instance.objectNode();
+        event.put("batch_id", row.getId());
+        event.put("scope", row.getScope());
+        event.put("state", row.getState());
+        event.put("lines", row.getLineCount());
+        ObjectNode outcomes = event.putObject("outcomes");
+        BatchReports.progress(sql, row).lines().forEach((outcome, lines) -> outcomes.put(outcome.word(), lines));
+        event.put("created_at", row.getCreatedAt().toString());
+        event.put("ended_at", row.getEndedAt().toString());
+        RefundEvent.publishBatch(sql, "batch.finished", row.getScope(), event, row.getEndedAt());
+    }
+}

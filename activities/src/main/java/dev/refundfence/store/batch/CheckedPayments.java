@@ -1,0 +1,172 @@
+package dev.refundfence.store.batch;
+
+import static dev.refundfence.schema.Tables.BATCH_VERDICTS;
+import static dev.refundfence.schema.Tables.PAYMENTS;
+
+import dev.refundfence.core.Scope;
+import dev.refundfence.rules.PaymentBooks;
+import dev.refundfence.schema.tables.records.PaymentsRecord;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.payment.Balances;
+import dev.refundfence.store.payment.KnownPayments;
+import dev.refundfence.store.payment.Payment;
+import dev.refundfence.store.payment.Payments.StoredPayment;
+import java.math.BigDecimal;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The payments of one chunk of a check, as they will be after the batch's earlier lines: registered or not yet, and with what those lines
+ * take. Loads the payments that the chunk names together, and any other when it is asked for. Not thread-safe.
+ */
+final class CheckedPayments implements KnownPayments {
+    private static final List<String> PAYABLE =
+            Stream.of(Verdict.values()).filter(Verdict::pays).map(Verdict::word).toList();
+
+    private final Transactions transactions;
+    private final long batchId;
+    private final String scope;
+    private final Set<String> loadedIds = new HashSet<>();
+    private final Set<String> loadedProviderIds = new HashSet<>();
+    private final Map<String, Entry> byId = new HashMap<>();
+    private final Map<Payment.At, Entry> byPlace = new HashMap<>();
+
+    /** One payment. Its row is never written. */
+    static final class Entry {
+        final PaymentsRecord row;
+        /** Null if it is not registered. */
+        final @Nullable PaymentBooks books;
+        /** What the batch's earlier lines take of it. */
+        long earlierMinor;
+
+        Entry(PaymentsRecord row, @Nullable PaymentBooks books) {
+            this.row = row;
+            this.books = books;
+        }
+
+        /** A copy that has captured at least this amount. */
+        Entry grownTo(long capturedMinor) {
+            PaymentsRecord copy = row.into(PAYMENTS);
+            copy.setCapturedMinor(Math.max(capturedMinor, row.getCapturedMinor()));
+            var grown = new Entry(copy, books);
+            grown.earlierMinor = earlierMinor;
+            return grown;
+        }
+
+        long newestRefundId() {
+            return books == null
+                    ? 0
+                    : books.refunds().stream().mapToLong(PaymentBooks.Refund::id).max().orElse(0);
+        }
+
+        /** Whether this amount has left the payment before, or is about to, other than by this batch. */
+        boolean hasGivenBack(long amountMinor) {
+            if (books == null) {
+                return row.getOutsideMinor() == amountMinor;
+            }
+            return books.refunds().stream()
+                            .anyMatch(refund -> refund.amountMinor() == amountMinor
+                                    && (refund.isToldPaid() || !refund.state().isClosed()))
+                    || books.outflows().stream()
+                            .anyMatch(outflow -> outflow.counts() && books.counted(outflow) == amountMinor);
+        }
+    }
+
+    CheckedPayments(Transactions transactions, long batchId, String scope) {
+        this.transactions = transactions;
+        this.batchId = batchId;
+        this.scope = scope;
+    }
+
+    @Override
+    public Optional<StoredPayment> find(Payment.At at) {
+        if (!loadedProviderIds.contains(at.providerPaymentId())) {
+            load(List.of(), List.of(at.providerPaymentId()));
+        }
+        return Optional.ofNullable(byPlace.get(at)).map(entry -> StoredPayment.of(entry.row));
+    }
+
+    @Override
+    public Optional<StoredPayment> find(Scope own, String paymentId) {
+        return Optional.ofNullable(entry(paymentId)).map(entry -> StoredPayment.of(entry.row));
+    }
+
+    /** Null if the payment is neither registered, nor carried by an earlier payable line. */
+    @Nullable
+    Entry entry(String paymentId) {
+        if (!loadedIds.contains(paymentId)) {
+            load(List.of(paymentId), List.of());
+        }
+        return byId.get(paymentId);
+    }
+
+    /** Lets later lines see this entry. */
+    void put(Entry entry) {
+        byId.put(entry.row.getPaymentId(), entry);
+        byPlace.put(Balances.at(entry.row), entry);
+    }
+
+    /** Loads the payments that have one of these ids at their caller, or at their provider. */
+    void load(List<String> paymentIds, List<String> providerPaymentIds) {
+        Set<String> ids = new HashSet<>(paymentIds);
+        List<Entry> entries = transactions.read(sql -> {
+            for (PaymentsRecord row : sql.fetch(PAYMENTS, PAYMENTS.PROVIDER_PAYMENT_ID.in(providerPaymentIds))) {
+                if (row.getScope().equals(scope)) {
+                    ids.add(row.getPaymentId());
+                } else {
+                    byPlace.put(Balances.at(row), new Entry(row, null));
+                }
+            }
+            ids.addAll(sql.selectDistinct(BATCH_VERDICTS.PAYMENT_ID)
+                    .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_provider_payment"))
+                    .where(isPayable(), BATCH_VERDICTS.PROVIDER_PAYMENT_ID.in(providerPaymentIds))
+                    .fetch(BATCH_VERDICTS.PAYMENT_ID));
+            ids.removeAll(loadedIds);
+            return read(sql, ids);
+        });
+        entries.forEach(this::put);
+        loadedIds.addAll(ids);
+        loadedProviderIds.addAll(providerPaymentIds);
+    }
+
+    private List<Entry> read(DSLContext sql, Set<String> ids) {
+        List<PaymentsRecord> rows = Balances.findAll(sql, scope, ids);
+        Map<String, PaymentBooks> books = rows.isEmpty() ? Map.of() : Balances.books(sql, scope, rows);
+        Map<String, Entry> entries = new HashMap<>();
+        rows.forEach(row -> entries.put(row.getPaymentId(), new Entry(row, books.get(row.getPaymentId()))));
+        List<Field<String>> names = List.of(
+                BATCH_VERDICTS.PAYMENT_ID,
+                BATCH_VERDICTS.PROVIDER,
+                BATCH_VERDICTS.PROVIDER_ACCOUNT,
+                BATCH_VERDICTS.PROVIDER_PAYMENT_ID,
+                BATCH_VERDICTS.CURRENCY);
+        Field<BigDecimal> taken = DSL.sum(BATCH_VERDICTS.AMOUNT_MINOR);
+        sql.select(names)
+                .select(DSL.coalesce(DSL.max(BATCH_VERDICTS.CAPTURED_MINOR), 0L).as(BATCH_VERDICTS.CAPTURED_MINOR), taken)
+                .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_payment"))
+                .where(isPayable(), BATCH_VERDICTS.PAYMENT_ID.in(ids))
+                .groupBy(names)
+                .forEach(group -> {
+                    Payment carried = CheckedLine.payment(scope, group.into(BATCH_VERDICTS));
+                    Entry entry = entries.getOrDefault(carried.paymentId(), new Entry(Balances.newRow(carried), null))
+                            .grownTo(carried.captured().minor());
+                    entry.earlierMinor += group.get(taken).longValueExact();
+                    entries.put(carried.paymentId(), entry);
+                });
+        return List.copyOf(entries.values());
+    }
+
+    private Condition isPayable() {
+        return BATCH_VERDICTS.BATCH_ID.eq(batchId).and(BATCH_VERDICTS.VERDICT.in(PAYABLE));
+    }
+}

@@ -1,0 +1,266 @@
+package dev.refundfence.activity;
+
+import static dev.refundfence.activity.BatchFixture.ANN;
+import static dev.refundfence.activity.BatchFixture.BOB;
+import static dev.refundfence.activity.BatchFixture.CALLER;
+import static dev.refundfence.activity.BatchFixture.key;
+import static dev.refundfence.activity.BatchFixture.line;
+import static dev.refundfence.activity.BatchFixture.tickets;
+import static dev.refundfence.store.StoreFixture.LEDGER;
+import static dev.refundfence.store.batch.LineResult.Outcome.CANCELLED;
+import static dev.refundfence.store.batch.LineResult.Outcome.FAILED;
+import static dev.refundfence.store.batch.LineResult.Outcome.PAID;
+import static dev.refundfence.store.batch.LineResult.Outcome.WAITING;
+import static java.util.Map.entry;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.store.InMemoryRegistry;
+import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.batch.Batch;
+import dev.refundfence.store.batch.BatchReports;
+import dev.refundfence.store.batch.BatchRunner;
+import dev.refundfence.store.batch.Batches;
+import dev.refundfence.store.batch.LineResult;
+import dev.refundfence.store.batch.Verdict;
+import dev.refundfence.store.database.PausePoint;
+import dev.refundfence.store.database.Paused;
+import dev.refundfence.store.job.LowBalances;
+import dev.refundfence.store.operations.DatabaseWatch;
+import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Each line of a started batch is paid once or not at all, whatever stops the batch or its runners. */
+@Tag("service")
+class BatchRunTest {
+    @AutoClose
+    private final BatchFixture shop = new BatchFixture();
+
+    @Test
+    void two_runners_that_begin_the_same_chunk_store_it_once() {
+        long id = shop.upload(ANN, tickets(12));
+        // A step's first commit is that of its lease, after the runner has read the batch's cursor.
+        try (var late = Paused.at(PausePoint.COMMITTED, () -> shop.runner().check())) {
+            assertThat(shop.runner().check()).isTrue();
+            assertThat(late.goOn()).isFalse();
+        }
+        shop.start(id, BOB);
+        try (var late = Paused.at(PausePoint.COMMITTED, () -> shop.runner().run())) {
+            shop.runWithoutSends();
+            late.goOn();
+        }
+
+        shop.runAndSend();
+
+        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 12));
+        assertThat(shop.batch(id).state()).isEqualTo(Batch.State.FINISHED);
+        assertThat(shop.store.rows.events(0)).containsExactly("batch.finished");
+        assertThat(shop.reports.series(id, 5).getLast().paid()).isEqualTo(12);
+    }
+
+    @Test
+    void a_runner_may_die_before_or_after_any_commit() {
+        long id = shop.upload(ANN, tickets(11));
+        for (int survived = 0; shop.batch(id).state() != Batch.State.FINISHED; survived++) {
+            assertThat(survived).isLessThan(100);
+            BatchRunner runner = shop.runner();
+            Paused.dyingAfter(survived % 7, () -> runner.check() || runner.run());
+            if (shop.batch(id).state() == Batch.State.CHECKED) {
+                shop.start(id, BOB);
+            }
+            shop.sendRound();
+        }
+
+        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 11));
+    }
+
+    @Test
+    void a_pause_stops_a_claimed_send_and_the_queue_but_no_single_refund() {
+        long id = shop.approved(tickets(3));
+        shop.runWithoutSends();
+        ClaimAnswer claimed = shop.store.claim(shop.job("k-1"));
+        shop.store.accepted();
+
+        shop.batches.pause(id, ANN, "wrong file?");
+        shop.finish(claimed);
+
+        assertThat(shop.sendRound()).isOne();
+        assertThat(shop.outcomes(id)).containsOnly(entry(WAITING, 3));
+        shop.batches.pause(id, CALLER, null);
+        assertThat(shop.batches.resume(id, CALLER)).isInstanceOf(Batches.Answer.Refused.class);
+        shop.batches.resume(id, BOB);
+        shop.store.rows.isDue(shop.job("k-1"));
+        shop.runAndSend();
+        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 3));
+    }
+
+    @Test
+    void after_a_cancel_each_line_is_paid_or_cancelled_wherever_its_send_stood() {
+        long id = shop.approved(tickets(12));
+        shop.runner().run();
+        ClaimAnswer leaving = shop.store.claim(shop.job("k-1"));
+        ClaimAnswer claimed = shop.store.claim(shop.job("k-2"));
+        try (var send = Paused.at(PausePoint.CALL_LEAVING, () -> {
+            shop.finish(leaving);
+            return true;
+        })) {
+            shop.batches.cancel(id, ANN, "the festival takes place");
+            shop.finish(shop.store.claim(shop.job("k-3")));
+            shop.runWithoutSends();
+            shop.finish(claimed);
+            send.goOn();
+        }
+        shop.store.rows.isDue(shop.job("k-2"));
+        shop.runAndSend();
+
+        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 1), entry(CANCELLED, 11));
+        assertThat(shop.batch(id).endedAt()).isNotNull();
+        assertThat(shop.lines(shop.checked(ANN, tickets(12))))
+                .filteredOn(line -> line.verdict() == Verdict.KNOWN && line.state() == RefundState.CANCELLED)
+                .hasSize(9);
+    }
+
+    @Test
+    void a_cancel_that_overtakes_a_chunk_keeps_it_from_being_accepted() {
+        long id = shop.approved(tickets(2));
+        try (var late = Paused.at(PausePoint.COMMITTED, () -> shop.runner().run())) {
+            shop.batches.cancel(id, ANN, null);
+            late.goOn();
+        }
+        shop.runAndSend();
+
+        assertThat(shop.outcomes(id)).containsOnly(entry(CANCELLED, 2));
+        assertThat(shop.lines(id)).extracting(LineResult::state).containsOnlyNulls();
+    }
+
+    @Test
+    void a_batch_whose_first_refunds_fail_alike_pauses_after_ten_sends() {
+        long id = shop.approved(tickets(12));
+        IntStream.range(0, 10).forEach(send -> declineNext(new ProviderOutcome.Declined("account_closed")));
+
+        shop.runAndSend();
+
+        assertThat(shop.batch(id)).extracting(Batch::pause, Batch::note).containsExactly(Batch.Pause.FAILING_ALIKE, "account_closed");
+        assertThat(shop.sends()).isEqualTo(10);
+        shop.batches.resume(id, ANN);
+        shop.runAndSend();
+        assertThat(shop.outcomes(id)).containsOnly(entry(FAILED, 10), entry(PAID, 2));
+    }
+
+    @Test
+    void one_top_up_releases_the_refused_refund_and_resumes_the_batch() {
+        long id = shop.approved(tickets(11));
+        declineNext(new ProviderOutcome.Declined("low", ReviewReason.INSUFFICIENT_BALANCE, false));
+        shop.runAndSend();
+        assertThat(shop.batch(id).pause()).isEqualTo(Batch.Pause.LOW_BALANCE);
+        assertThat(shop.reports.progress(id).needsPerson()).containsExactly(new BatchReports.Group("review_insufficient_balance", 1));
+
+        shop.controls.reportTopUp(LEDGER, new By("ann", "transferred"));
+        new LowBalances(shop.store.transactions).releaseToppedUp(10);
+        shop.runAndSend();
+
+        assertThat(shop.reports.progress(id).lines()).containsEntry(PAID, 11);
+        assertThat(shop.sends()).isEqualTo(12);
+    }
+
+    @Test
+    void the_daily_limit_pauses_the_acceptance_and_refuses_no_line() {
+        shop.dailyLimits = Map.of("EUR", 3_000L);
+        long id = shop.approved(tickets(3));
+        // One step, because a later one could fall on the next day.
+        shop.runner().run();
+        shop.sendRound();
+        assertThat(shop.batch(id).pause()).isEqualTo(Batch.Pause.DAILY_LIMIT);
+        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 2), entry(WAITING, 1));
+        Object counted = shop.store.transactions.read(sql -> sql.fetchValue("SELECT accepted_minor FROM daily_totals"));
+        assertThat(counted).isEqualTo(3_000L);
+
+        shop.dailyLimits = Map.of("EUR", 4_500L);
+        shop.runAndSend();
+
+        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 3));
+    }
+
+    @Test
+    void a_cancel_that_a_failover_has_lost_pays_nothing_and_a_lost_payout_is_not_called_cancelled() {
+        var watch = new DatabaseWatch(
+                shop.store.transactions,
+                new InMemoryRegistry(),
+                new DatabaseWatch.Settings(Duration.ofHours(1), Duration.ofDays(30), Duration.ZERO, false));
+        watch.check();
+        long id = shop.approved(tickets(2));
+        // The old primary has accepted both lines, paid the first, and confirmed a cancel.
+        shop.provider.carryOut(lostSendOf("k-1"));
+        shop.store.rows.execute("UPDATE database_identity SET server = 'the old primary'");
+        watch.adopt(new By("ann", "the replica was behind"), true);
+        shop.store.payment();
+        shop.store.acceptGaps();
+        shop.store.rows.execute(
+                "UPDATE database_identity SET lost_until = UTC_TIMESTAMP(6) - INTERVAL 3 HOUR, old_before = lost_until");
+        shop.store.rows.execute("UPDATE batches SET started_at = started_at - INTERVAL 4 HOUR");
+
+        shop.runAndSend();
+        assertThat(shop.batch(id).pause()).isEqualTo(Batch.Pause.FAILOVER);
+        assertThat(shop.batches.resume(id, CALLER)).isInstanceOf(Batches.Answer.Refused.class);
+
+        shop.batches.cancel(id, ANN, "once more");
+        shop.runAndSend();
+        for (int turn = 0; turn < 3; turn++) {
+            for (LineResult line : shop.lines(id)) {
+                if (line.outcome() == WAITING) {
+                    shop.store.rows.isDue(shop.job(line.key()));
+                    shop.finish(shop.store.claim(shop.job(line.key())));
+                }
+            }
+        }
+
+        assertThat(shop.lines(id).getFirst().outcome()).isEqualTo(PAID);
+        assertThat(shop.sends()).isZero();
+    }
+
+    @Test
+    void no_refund_of_a_batch_is_sent_between_an_adoption_and_the_runners_pause() {
+        long id = shop.approved(tickets(1));
+        shop.store.watch().check();
+        shop.runWithoutSends();
+        shop.store.rows.execute("UPDATE database_identity SET epoch = epoch + 1");
+
+        shop.finish(shop.store.claim(shop.job("k-1")));
+        assertThat(shop.sends()).isZero();
+
+        shop.runWithoutSends();
+        shop.batches.resume(id, ANN);
+        shop.runAndSend();
+        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 1));
+    }
+
+    private void declineNext(ProviderOutcome.Declined refusal) {
+        shop.provider.answersNext(order -> new ProviderGateway.ProviderResult(refusal, new Reply("400", null, "{}")));
+    }
+
+    private static CallOrder lostSendOf(String key) {
+        return new CallOrder(
+                key(key),
+                LEDGER,
+                StoreFixture.CONTRACT.key().keyOf(key(key)),
+                "debit-1",
+                new Money(1_500, "EUR"),
+                null,
+                null,
+                Instant.EPOCH,
+                new CallOrder.ShopFields("order-1", "", Map.of()));
+    }
+}

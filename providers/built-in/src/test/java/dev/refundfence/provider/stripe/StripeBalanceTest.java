@@ -1,0 +1,26 @@
+package dev.refundfence.provider.stripe;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.testkit.TestAccount;
+import dev.refundfence.standin.StandInStripe;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+
+/** A batch's preview shows the balance only if the key may read it. */
+class StripeBalanceTest {
+    @Test
+    void the_balance_is_shown_in_its_currency_and_left_out_without_the_permission() throws IOException {
+        try (var stripe = new StandInStripe()) {
+            ProviderGateway gateway = new TestAccount(new StripeProvider(), stripe.address(), stripe.settings()).gateway();
+            assertThat(gateway.balance("EUR")).isNull();
+
+            stripe.showBalance(-4_500, "EUR");
+
+            assertThat(gateway.balance("EUR")).isEqualTo(new Money(-4_500, "EUR"));
+            assertThat(gateway.balance("USD")).isNull();
+        }
+    }
+}

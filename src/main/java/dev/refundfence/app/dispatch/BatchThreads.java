@@ -1,0 +1,77 @@
+package dev.refundfence.app.dispatch;
+
+import dev.refundfence.activity.BatchProviders;
+import dev.refundfence.store.batch.BatchRunner;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.intake.RefundIntake;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.stereotype.Component;
+
+/** Runs the {@link BatchRunner}. Checks have a thread of their own, because they may wait for providers. */
+@Component
+final class BatchThreads implements SmartLifecycle {
+    private static final Logger LOG = LoggerFactory.getLogger(BatchThreads.class);
+    private static final Duration WHEN_IDLE = Duration.ofMillis(500);
+    private static final Duration LEASE = Duration.ofSeconds(5);
+
+    private final BatchRunner runner;
+    private final CountDownLatch stopping = new CountDownLatch(1);
+    private volatile List<Thread> threads = List.of();
+
+    BatchThreads(Transactions transactions, RefundIntake intake, BatchProviders providers) {
+        this.runner = new BatchRunner(transactions, intake, providers, LEASE);
+    }
+
+    @Override
+    public void start() {
+        threads = List.of(
+                Thread.ofPlatform().daemon().name("batch-check").start(() -> repeat(runner::check)),
+                Thread.ofPlatform().daemon().name("batch-run").start(() -> repeat(runner::run)));
+    }
+
+    /** Waits briefly for the present steps. One that is cut off is repeated by the next runner. */
+    @Override
+    public void stop() {
+        stopping.countDown();
+        try {
+            for (Thread thread : threads) {
+                thread.join(LEASE);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        threads = List.of();
+    }
+
+    @Override
+    public boolean isRunning() {
+        return !threads.isEmpty();
+    }
+
+    private void repeat(BooleanSupplier step) {
+        try {
+            Duration pause = WHEN_IDLE;
+            while (!stopping.await(pause.toNanos(), TimeUnit.NANOSECONDS)) {
+                pause = tryStep(step) ? Duration.ZERO : WHEN_IDLE;
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static boolean tryStep(BooleanSupplier step) {
+        try {
+            return step.getAsBoolean();
+        } catch (RuntimeException e) {
+            LOG.warn("the open batches could not be read, will retry: {}", e.getMessage());
+            return false;
+        }
+    }
+}
