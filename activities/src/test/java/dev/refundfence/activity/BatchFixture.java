@@ -1,5 +1,6 @@
 package dev.refundfence.activity;
 
+import static dev.refundfence.store.StoreFixture.ACCOUNT;
 import static dev.refundfence.store.StoreFixture.LEDGER;
 import static dev.refundfence.store.StoreFixture.SHOP;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,6 +9,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Sha256;
+import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.PaymentRequest;
 import dev.refundfence.store.StoreFixture;
@@ -23,6 +25,8 @@ import dev.refundfence.store.batch.LineResult.Outcome;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.job.Admissions;
+import dev.refundfence.store.job.FencedCalls;
+import dev.refundfence.store.job.FencedWrites;
 import dev.refundfence.store.job.PermitBalances;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
@@ -44,6 +48,10 @@ final class BatchFixture implements AutoCloseable {
     static final Actor BOB = Actor.operator("bob");
     static final Actor CALLER = Actor.caller(SHOP);
 
+    // A provider that stores its refusals could not pay after a top-up.
+    private static final ProviderContract CONTRACT = StoreFixture.CONTRACT.with(new ProviderContract.KeyPromise(
+            ProviderContract.Alphabet.LETTERS_AND_DIGITS, 32, Duration.ofDays(1), ProviderContract.Resend.REPLAYS_ACCEPTED));
+
     final StoreFixture store = StoreFixture.shared();
     final FakeProvider provider = new FakeProvider();
     final Batches batches = new Batches(store.transactions, StoreFixture.STAFF);
@@ -56,8 +64,9 @@ final class BatchFixture implements AutoCloseable {
     Map<String, Long> dailyLimits = Map.of();
     Map<String, Long> approvalAbove = Map.of();
 
-    private final ProviderCall call =
-            new ProviderCall(store.calls, provider.alone(), controls, new EvidenceInbox(store.transactions), () -> 0);
+    private final FencedCalls calls = new FencedCalls(store.transactions, any -> CONTRACT, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
+    private final FencedWrites writes = new FencedWrites(store.transactions, "worker-1", any -> CONTRACT);
+    private final ProviderCall call = new ProviderCall(calls, provider.alone(), controls, new EvidenceInbox(store.transactions), () -> 0);
 
     BatchFixture() {
         controls.change(LEDGER, new Change(null, 1_000_000.0, null), new By("ann", "no test waits for the rate limit"));
@@ -98,7 +107,7 @@ final class BatchFixture implements AutoCloseable {
                 .iterator();
         var file = new BatchUploads.File(SHOP, by.operator(), "festival.csv", List.of("operation_key"), ",");
         return new BatchUploads(store.transactions)
-                .upload(file, lines, () -> Sha256.hex(requests.toString()))
+                .upload(file, lines, Sha256.hex(requests.toString()))
                 .batch()
                 .id();
     }
@@ -150,7 +159,7 @@ final class BatchFixture implements AutoCloseable {
     void finish(ClaimAnswer claim) {
         if (claim.fence() != null) {
             call.make(claim.fence(), claim.refund().nextAction());
-            store.writes.write(claim.fence());
+            writes.write(claim.fence());
         }
     }
 

@@ -56,6 +56,7 @@ final class CallersDocument {
         refund.addProperty("state", named("RefundState"));
         document.schema("RefundEventData", withoutWhatEventsLack(refund));
         document.schema("OutflowEventData", outflow());
+        document.schema("BatchEventData", batch());
         addEvent(
                 document,
                 "Refund",
@@ -69,6 +70,7 @@ final class CallersDocument {
                                 "cancelled")
                         .map(type -> "refund." + type));
         addEvent(document, "Outflow", Stream.of("outside.booked", "outside.reversed"));
+        addEvent(document, "Batch", Stream.of("batch.finished"));
     }
 
     private static Schema<?> withoutWhatEventsLack(Schema<?> refund) {
@@ -81,6 +83,18 @@ final class CallersDocument {
         return data.required(refund.getRequired().stream()
                 .filter(name -> !NOT_IN_EVENTS.contains(name))
                 .toList());
+    }
+
+    private static Schema<?> batch() {
+        Schema<?> data = new ObjectSchema();
+        data.addProperty("batch_id", new IntegerSchema().format("int64"));
+        data.addProperty("scope", new StringSchema());
+        data.addProperty("state", oneOf(Stream.of("finished", "cancelled")));
+        data.addProperty("lines", new IntegerSchema());
+        data.addProperty("outcomes", new ObjectSchema().additionalProperties(new IntegerSchema()));
+        data.addProperty("created_at", new DateTimeSchema());
+        data.addProperty("ended_at", new DateTimeSchema());
+        return data.required(List.copyOf(data.getProperties().keySet()));
     }
 
     private static Schema<?> outflow() {

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param reason The text of the first request.
  * @param metadata The labels of the first request.
  * @param bulk Whether the first request marked it as one of many.
+ * @param batchId The batch whose line it is.
  * @param state Where it stands (see docs/reference/state-machine.md).
  * @param nextAction What an open refund does next: {@code send}, or {@code reconcile} for a look-up.
  * @param attempt The number of its latest claim by a worker; 0 before the first.
@@ -59,6 +60,7 @@ record RefundAnswer(
         @Nullable String reason,
         @Nullable Map<String, String> metadata,
         boolean bulk,
+        @Nullable Long batchId,
         String state,
         @Nullable String nextAction,
         long attempt,
@@ -99,6 +101,7 @@ record RefundAnswer(
                 ordered.extras().reason(),
                 labels(ordered.extras()),
                 ordered.extras().bulk(),
+                refund.batchId(),
                 refund.state(),
                 closed ? null : refund.nextAction(),
                 refund.attempt(),
@@ -135,6 +138,7 @@ record RefundAnswer(
                 request.extras().reason(),
                 labels(request.extras()),
                 request.extras().bulk(),
+                null,
                 refund.state().word(),
                 refund.nextAction().word(),
                 0,

@@ -92,7 +92,7 @@ final class BatchCheck {
             verdict.setBatchId(line.getBatchId());
             verdict.setLine(line.getLine());
             check(line, requests.get(line.getLine()), verdict);
-            if (RefusalCode.PROVIDER_UNAVAILABLE.word().equals(verdict.getCode())) {
+            if (RefusalCode.PROVIDER_UNAVAILABLE.word().equals(verdict.getCode())) { 
                 break;
             }
             verdicts.add(verdict);

@@ -51,7 +51,7 @@ public final class BatchRunner {
      */
     public boolean check() {
         return forEach(
-                List.of(Batch.State.UPLOADING, Batch.State.REJECTED, Batch.State.CHECKING),
+                List.of(Batch.State.UPLOADING,  Batch.State.CHECKING),
                 batch -> BatchRows.state(batch) == Batch.State.CHECKING
                         ? takeTurn(batch) && new BatchCheck(transactions, intake, providers, batch).checkChunk()
                         : new BatchUploads(transactions).discard(batch.getId()));
@@ -72,6 +72,7 @@ public final class BatchRunner {
                 moved |= step.test(batch);
             } catch (RuntimeException e) {
                 // One batch must not stop the others.
+ 
                 LOG.warn("a step of batch {} failed, and will be repeated", batch.getId(), e);
             }
         }

@@ -10,7 +10,9 @@ import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -81,6 +83,30 @@ public final class PlainSql {
                 sql,
                 "INSERT INTO " + first.getTable().getName() + " (" + names + ") VALUES " + tuples,
                 rows.stream().flatMap(row -> IntStream.of(columns).mapToObj(row::get)).toArray());
+    }
+
+    /** The rows that wait for the commit, by table. */
+    private record Gathered(Map<Table<?>, List<TableRecord<?>>> rows) {}
+
+    /** From now on, {@link #append} gathers the rows of this transaction, and inserts each table's together before the commit. */
+    public static void gatherAppends(DSLContext sql) {
+        var gathered = new Gathered(new LinkedHashMap<>());
+        sql.data(Gathered.class, gathered);
+        Transactions.beforeCommit(sql, () -> {
+            sql.data().remove(Gathered.class);
+            gathered.rows().values().forEach(rows -> insertAll(sql, rows));
+        });
+    }
+
+    /** Inserts a row that this transaction does not read again. Returns its generated id; null if the row is gathered. */
+    public static @Nullable Long append(DSLContext sql, TableRecord<?> row) {
+        if (sql.data(Gathered.class) instanceof Gathered gathered) {
+            gathered.rows().computeIfAbsent(row.getTable(), table -> new ArrayList<>()).add(row);
+            return null;
+        }
+        List<@Nullable Object> values = new ArrayList<>();
+        String text = "INSERT INTO " + row.getTable().getName() + assignments(values, row);
+        return insert(sql, text, values.toArray());
     }
 
     /** Returns the number of matched rows. */

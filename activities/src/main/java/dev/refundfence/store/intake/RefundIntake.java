@@ -25,6 +25,7 @@ import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.database.OperatorActions;
+import dev.refundfence.store.database.PlainSql;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.Admissions;
 import dev.refundfence.store.job.Holds;
@@ -226,6 +227,7 @@ public final class RefundIntake {
                 sql,
                 batch.scope(),
                 requests.stream().map(request -> request.key().operationKey().value()).toList());
+        PlainSql.gatherAppends(sql);
         DailyLimits.Allowance allowance = limits.new Allowance(sql, batch.scope());
         List<AcceptAnswer> answers = new ArrayList<>();
         for (BatchRequest line : lines) {

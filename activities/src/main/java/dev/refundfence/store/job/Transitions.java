@@ -3,8 +3,10 @@ package dev.refundfence.store.job;
 import dev.refundfence.core.Bounded;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Cause;
+import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.rules.RefundTransitions;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.schema.tables.records.RefundTransitionsRecord;
 import dev.refundfence.sql.DuplicateKeyException;
 import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.database.PlainSql;
@@ -135,19 +137,17 @@ public final class Transitions {
             String actor,
             @Nullable String reason) {
         RefundState from = transition.from();
-        long id = PlainSql.insert(
-                sql,
-                "INSERT INTO refund_transitions (job_id, attempt, from_state, to_state, cause, actor, reason,"
-                        + " at) VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
-                row.getId(),
-                row.getAttempt(),
-                from == null ? null : from.word(),
-                row.getState(),
-                transition.cause().word(),
-                Bounded.text(actor, ACTOR_LENGTH),
-                Bounded.orNull(reason, REASON_LENGTH),
-                row.getUpdatedAt());
-        if (USUAL_CAUSES.contains(transition.cause())) {
+        var moved = new RefundTransitionsRecord();
+        moved.setJobId(row.getId());
+        moved.setAttempt(row.getAttempt());
+        moved.setFromState(from == null ? null : from.word());
+        moved.setToState(row.getState());
+        moved.setCause(transition.cause().word());
+        moved.setActor(Bounded.text(actor, ACTOR_LENGTH));
+        moved.setReason(Bounded.orNull(reason, REASON_LENGTH));
+        moved.setAt(row.getUpdatedAt());
+        Long id = PlainSql.append(sql, moved);
+        if (id != null && USUAL_CAUSES.contains(transition.cause())) {
             Witnesses.witnessTransition(sql, id, row.getUpdatedAt());
         }
         if (transition.event() != null) {

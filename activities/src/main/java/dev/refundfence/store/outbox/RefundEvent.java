@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.refundfence.core.Money;
 import dev.refundfence.rules.Outflow;
+import dev.refundfence.schema.tables.records.OutboxEventsRecord;
 import dev.refundfence.schema.tables.records.OutflowsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.PlainSql;
@@ -54,15 +55,14 @@ public final class RefundEvent {
     }
 
     private static void insert(DSLContext sql, String scope, long jobId, String type, String payload, Instant at) {
-        PlainSql.execute(
-                sql,
-                "INSERT INTO outbox_events (event_id, scope, job_id, type, payload, created_at) VALUES (?, ?, ?, ?, ?, ?)",
-                UUID.randomUUID().toString(),
-                scope,
-                jobId,
-                type,
-                payload,
-                at);
+        var event = new OutboxEventsRecord();
+        event.setEventId(UUID.randomUUID().toString());
+        event.setScope(scope);
+        event.setJobId(jobId);
+        event.setType(type);
+        event.setPayload(payload);
+        event.setCreatedAt(at);
+        PlainSql.append(sql, event);
     }
 
     // Null fields are omitted. Reason and metadata are left out, because they may hold personal data.

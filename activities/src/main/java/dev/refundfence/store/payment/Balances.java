@@ -111,6 +111,7 @@ public final class Balances {
         row.setExcessMinor(0L);
         row.setMarkedDisputed(false);
         row.setDisputeOpen(false);
+        row.setReadVersion(0L);
         row.setPlain(true);
         return row;
     }
