@@ -108,6 +108,11 @@ class DeskSecurity {
         paths.requestMatchers(HttpMethod.POST, "/desk/approvals/reject", "/desk/reject")
                 .hasAnyAuthority("reviewer", "approver");
 
+        paths.requestMatchers(HttpMethod.POST, BatchFileController.UPLOAD).hasAuthority("reviewer");
+        paths.requestMatchers(HttpMethod.POST, "/desk/batch/approve", "/desk/batch/topped-up")
+                .hasAuthority("approver");
+        paths.requestMatchers(HttpMethod.POST, "/desk/batch/pause", "/desk/batch/resume", "/desk/batch/cancel")
+                .hasAnyAuthority("reviewer", "approver");
         paths.anyRequest().denyAll();
     }
 

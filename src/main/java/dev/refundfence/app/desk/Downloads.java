@@ -5,6 +5,7 @@ import dev.refundfence.csv.CsvWriter;
 import dev.refundfence.store.database.OperatorActions;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -32,7 +33,11 @@ class Downloads {
         this.actions = actions;
     }
 
-    /** If {@code rows} fails after the first bytes, the server drops the connection, and the browser discards the file. */
+    /** Writes a whole CSV file. */
+    interface Body {
+        void write(OutputStream bytes) throws IOException;
+    }
+
     void send(
             Reader reader,
             String name,
@@ -40,6 +45,15 @@ class Downloads {
             HttpServletResponse response,
             List<String> header,
             Consumer<CsvWriter> rows) {
+        send(reader, name, query, response, bytes -> {
+            CsvWriter csv = new CsvWriter(bytes, header.toArray(String[]::new));
+            rows.accept(csv);
+            csv.flush();
+        });
+    }
+
+    /** If {@code body} fails after the first bytes, the server drops the connection, and the browser discards the file. */
+    void send(Reader reader, String name, Query query, HttpServletResponse response, Body body) {
         actions.record(
                 new OperatorActions.Action(reader.name(), OperatorActions.Kind.EXPORT, null, query.at(name), null));
         response.setContentType("text/csv;charset=UTF-8");
@@ -47,9 +61,7 @@ class Downloads {
                 HttpHeaders.CONTENT_DISPOSITION,
                 "attachment; filename=\"" + name + "-" + LocalDate.ofInstant(reader.now(), reader.zone()) + ".csv\"");
         try {
-            CsvWriter csv = new CsvWriter(response.getOutputStream(), header.toArray(String[]::new));
-            rows.accept(csv);
-            csv.flush();
+            body.write(response.getOutputStream());
         } catch (IOException | UncheckedIOException gone) {
             LOG.info("the download of {} was stopped", name);
         } catch (RuntimeException failure) {

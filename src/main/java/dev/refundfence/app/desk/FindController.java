@@ -34,8 +34,8 @@ class FindController {
 
     private static final String PATH = "/desk/find";
     private static final int PAGE = 50;
-    private static final List<String> FILTERS =
-            List.of("q", "state", "provider", "scope", "currency", "when", "from", "to", "zone", "after", "sums");
+    private static final List<String> FILTERS = List.of(
+            "q", "state", "provider", "scope", "batch", "currency", "when", "from", "to", "zone", "after", "sums");
     private static final List<String> COLUMNS = List.of(
             "caller",
             "operation_key",
@@ -188,7 +188,7 @@ class FindController {
                 Boolean.TRUE.equals(givenBack),
                 days.start(),
                 days.end(),
-                Ids.ANY);
+                new Ids(null, null, null, query.read("batch", Long::valueOf, "filter.batch")));
     }
 
     private static @Nullable List<Total> totals(@Nullable List<Sum> sums) {

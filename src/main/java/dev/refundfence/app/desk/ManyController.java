@@ -50,7 +50,7 @@ class ManyController {
     private static final Pattern PROPOSAL = Pattern.compile("(\\d{1,18})/(.+)");
     private static final Pattern ID = Pattern.compile("\\d{1,18}");
 
-    private final Batches batches;
+    private final BulkForms forms;
     private final Stories stories;
     private final WorkList work;
     private final Reviews reviews;
@@ -58,13 +58,13 @@ class ManyController {
     private final UndeliveredEvents events;
 
     ManyController(
-            Batches batches,
+            BulkForms forms,
             Stories stories,
             WorkList work,
             Reviews reviews,
             ReviewService service,
             UndeliveredEvents events) {
-        this.batches = batches;
+        this.forms = forms;
         this.stories = stories;
         this.work = work;
         this.reviews = reviews;
@@ -78,14 +78,21 @@ class ManyController {
     /** A result, and its refund as it is now; null if there is none. */
     record Line(Result result, @Nullable Refund refund) {}
 
-    /** The form's fields. {@code selected}: the values of {@link Batches.Row}. */
-    record Form(String cause, List<String> selected, String resolution, String evidence, String reason) {
+    /** The form's fields. {@code selected}: the values of {@link BulkForms.Row}. {@code batch}: null unless only its refunds are listed. */
+    record Form(
+            String cause,
+            @Nullable Long batch,
+            List<String> selected,
+            String resolution,
+            String evidence,
+            String reason) {
 
         static Form of(String cause, MultiValueMap<String, String> fields) {
             UnaryOperator<String> field = name ->
                     Objects.requireNonNullElse(fields.getFirst(name), "").strip();
             return new Form(
                     cause,
+                    ID.matcher(field.apply("batch")).matches() ? Long.valueOf(field.apply("batch")) : null,
                     fields.getOrDefault("selected", List.of()),
                     field.apply("resolution"),
                     field.apply("evidence"),
@@ -94,8 +101,8 @@ class ManyController {
 
         /** Checks every value before anything is stored. */
         List<MatchResult> read(Pattern form) {
-            if (selected.isEmpty() || selected.size() > Batches.MOST_ROWS) {
-                throw DeskProblem.DESK_FORM.because("many.select_some", Batches.MOST_ROWS);
+            if (selected.isEmpty() || selected.size() > BulkForms.MOST_ROWS) {
+                throw DeskProblem.DESK_FORM.because("many.select_some", BulkForms.MOST_ROWS);
             }
             List<Matcher> values =
                     selected.stream().distinct().map(form::matcher).toList();
@@ -109,10 +116,11 @@ class ManyController {
     @GetMapping("/desk/many")
     ModelAndView form(
             @RequestParam String cause,
+            @RequestParam @Nullable Long batch,
             @RequestParam(defaultValue = "true") boolean all,
             @RequestParam(defaultValue = "") String only,
             Reader reader) {
-        return page(new Form(cause, List.of(only), "", "", ""), reader).addObject("all", all && only.isEmpty());
+        return page(new Form(cause, batch, List.of(only), "", "", ""), reader).addObject("all", all && only.isEmpty());
     }
 
     @PostMapping("/desk/many/decide")
@@ -171,7 +179,7 @@ class ManyController {
             String reason = ResolutionBody.text("reason", form.reason());
             int done = switch (cause) {
                 case WaitingRefunds.RETURNED -> work.markHandled(ids(form), reader.name(), reason);
-                case Batches.ORPHANS -> reviews.dismissOrphans(ids(form), reader.name(), reason);
+                case BulkForms.ORPHANS -> reviews.dismissOrphans(ids(form), reader.name(), reason);
                 default ->
                     events.redrive(
                             form.read(Pattern.compile(".{1,64}")).stream()
@@ -210,7 +218,7 @@ class ManyController {
     @PostMapping("/desk/many/results")
     ModelAndView lookAgain(@RequestParam MultiValueMap<String, String> fields) {
         return states(fields.getOrDefault("refund", List.of()).stream()
-                .limit(Batches.MOST_ROWS)
+                .limit(BulkForms.MOST_ROWS)
                 .map(refund -> (refund + "/").split("/", -1))
                 .filter(parts -> Scope.isValid(parts[0]) && OperationKey.isValid(parts[1]))
                 .map(parts -> new Result(parts[0], parts[1], true, false, Told.of("")))
@@ -255,9 +263,9 @@ class ManyController {
                         Words.of("cause", form.cause()),
                         "form",
                         form,
-                        "batch",
-                        batches.of(form.cause(), reader),
+                        "bulk",
+                        forms.of(form.cause(), form.batch(), reader),
                         "allowed",
-                        Batches.isOpenTo(form.cause(), reader)));
+                        BulkForms.isOpenTo(form.cause(), reader)));
     }
 }

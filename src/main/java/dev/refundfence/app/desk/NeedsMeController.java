@@ -2,6 +2,8 @@ package dev.refundfence.app.desk;
 
 import static dev.refundfence.app.desk.Words.say;
 
+import dev.refundfence.store.batch.Batch;
+import dev.refundfence.store.batch.Batches;
 import dev.refundfence.store.job.LowBalances.LowBalance;
 import dev.refundfence.store.job.WaitingRefunds;
 import dev.refundfence.store.operations.BacklogCounts;
@@ -27,12 +29,15 @@ import org.springframework.web.servlet.ModelAndView;
 class NeedsMeController {
 
     private static final int PAGE_SIZE = 50;
+    private static final int MOST_BATCHES = 100;
 
     private final WorkList work;
     private final Reviews reviews;
     private final BacklogCounts backlog;
+    private final Batches batches;
 
-    NeedsMeController(WorkList work, Reviews reviews, BacklogCounts backlog) {
+    NeedsMeController(WorkList work, Reviews reviews, BacklogCounts backlog, Batches batches) {
+        this.batches = batches;
         this.work = work;
         this.reviews = reviews;
         this.backlog = backlog;
@@ -98,19 +103,22 @@ class NeedsMeController {
                         group.getKey(),
                         group.getValue().stream().mapToInt(Total::count).sum(),
                         sums(group.getValue(), reader),
-                        form(group.getKey(), reader)))
+                        form(group.getKey(), null, reader)))
                 .sorted(Comparator.comparingInt(Group::count).reversed())
                 .toList();
     }
 
-    private static @Nullable String form(String cause, Reader reader) {
+    /** Where the reader can decide the refunds of a cause together; null if nowhere. {@code batch}: null for all refunds. */
+    static @Nullable String form(String cause, @Nullable Long batch, Reader reader) {
         if (cause.equals(Reviews.HELD_APPROVAL)) {
             return reader.has("approver") ? "/desk/approvals" : null;
         }
         if (cause.equals(WorkList.LOW_BALANCE)) {
             return reader.has("approver") ? "/desk/providers" : null;
         }
-        return Batches.isOpenTo(cause, reader) ? "/desk/many?cause=" + cause : null;
+        return BulkForms.isOpenTo(cause, reader)
+                ? "/desk/many?cause=" + cause + (batch == null ? "" : "&batch=" + batch)
+                : null;
     }
 
     private static String sums(List<Total> totals, Reader reader) {
@@ -134,17 +142,30 @@ class NeedsMeController {
                         say("low_balance.title", Words.provider(provider)),
                         Words.missingAtLeast(balances, reader),
                         "/desk/providers")));
+        for (Batch batch : batches.open(MOST_BATCHES)) {
+            String link = "/desk/batch?id=" + batch.id();
+            if (batch.pause() != null) {
+                alerts.add(new Alert(say("needs_me.batch_paused", batch.name()), Words.pause(batch), link));
+            } else if (batch.state() == Batch.State.CHECKED && batch.needsApproval()) {
+                String uploader = Objects.requireNonNullElse(
+                        batch.uploadedBy(), batch.scope().value());
+                alerts.add(new Alert(
+                        say("needs_me.batch_waits", batch.name()),
+                        say("batch.uploaded_by", uploader, reader.time(batch.createdAt())),
+                        link));
+            }
+        }
         if (now.orphans() > 0) {
             alerts.add(new Alert(
-                    Words.of("cause", Batches.ORPHANS),
+                    Words.of("cause", BulkForms.ORPHANS),
                     say("needs_me.to_explain", now.orphans()),
-                    "/desk/many?cause=" + Batches.ORPHANS));
+                    "/desk/many?cause=" + BulkForms.ORPHANS));
         }
         if (now.deadEvents() > 0) {
             alerts.add(new Alert(
-                    Words.of("cause", Batches.EVENTS),
+                    Words.of("cause", BulkForms.EVENTS),
                     say("needs_me.to_deliver", reader.count(now.deadEvents(), WaitingRefunds.MOST)),
-                    "/desk/many?cause=" + Batches.EVENTS));
+                    "/desk/many?cause=" + BulkForms.EVENTS));
         }
         return alerts;
     }

@@ -61,9 +61,6 @@ class PaymentController {
         this.refunds = refunds;
     }
 
-    /** A part of the balance. {@code start} and {@code width}: its place in the bar, in percent. */
-    record Part(String label, String style, long minor, double start, double width) {}
-
     @GetMapping("/desk/payment")
     ModelAndView show(
             @RequestParam String scope,
@@ -173,7 +170,7 @@ class PaymentController {
         return DeskProblem.DESK_NOT_FOUND.because("payment.not_found");
     }
 
-    private List<Part> parts(StoredPayment stored) {
+    private List<BarPart> parts(StoredPayment stored) {
         Map<String, Long> outside =
                 balances
                         .outsideMoney(stored.payment().scope(), stored.payment().paymentId(), Integer.MAX_VALUE)
@@ -182,7 +179,7 @@ class PaymentController {
                         .collect(Collectors.toMap(
                                 entry -> entry.outflow().kind().word(), Entry::countedMinor, Long::sum));
         double percent = (stored.payment().captured().minor() + stored.excessMinor()) / 100.0;
-        List<Part> parts = new ArrayList<>();
+        List<BarPart> parts = new ArrayList<>();
         add(parts, say("common.given_back"), "ours", stored.refundedMinor(), percent);
         add(parts, say("payment.on_its_way"), "open", stored.reservedMinor(), percent);
         add(parts, say("payment.by_others"), "others", outside.getOrDefault("refund", 0L), percent);
@@ -199,9 +196,9 @@ class PaymentController {
         return parts;
     }
 
-    private static void add(List<Part> parts, String label, String style, long minor, double percent) {
-        parts.add(new Part(
-                label, style, minor, parts.stream().mapToDouble(Part::width).sum(), minor / percent));
+    private static void add(List<BarPart> parts, String label, String style, long minor, double percent) {
+        parts.add(new BarPart(
+                label, style, minor, parts.stream().mapToDouble(BarPart::width).sum(), minor / percent));
     }
 
     /** The whole payment, unless the provider named the amount of each open dispute in the payment's currency. */

@@ -110,6 +110,10 @@ record Reader(String name, List<String> roles, ZoneId zone, Instant now) {
         return age(Duration.between(time, now));
     }
 
+    public String until(Instant time) {
+        return age(Duration.between(now, time));
+    }
+
     /** The address of a refund's page. */
     public String link(String scope, String key) {
         return "/desk/refund?scope=" + encode(scope) + "&key=" + encode(key);

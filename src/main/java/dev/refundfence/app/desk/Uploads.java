@@ -5,8 +5,7 @@ import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.Part;
 import java.io.IOException;
-import java.util.Collections;
-import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.web.servlet.ServletRegistrationBean;
 import org.springframework.context.annotation.Bean;
@@ -19,9 +18,10 @@ import org.springframework.web.servlet.DispatcherServlet;
 @Configuration(proxyBeanMethods = false)
 class Uploads {
 
-    /** The largest file by path, in bytes. */
-    static final Map<String, Long> LIMITS =
-            Map.of(AskFileController.UPLOAD, 60_000L, ClosingController.UPLOAD, 200_000_000L);
+    /** The largest file, in bytes. */
+    private static final long LARGEST = 200_000_000;
+
+    private static final Set<String> PATHS = Set.of(BatchFileController.UPLOAD, ClosingController.UPLOAD);
 
     // In bytes: the parts' headers and the form's other fields.
     private static final int AROUND_THE_FILE = 2_000;
@@ -29,9 +29,8 @@ class Uploads {
 
     @Bean
     ServletRegistrationBean<DispatcherServlet> uploadServlet(WebApplicationContext context) {
-        var servlet = new ServletRegistrationBean<>(
-                new DispatcherServlet(context), LIMITS.keySet().toArray(String[]::new));
-        long largest = Collections.max(LIMITS.values()) + AROUND_THE_FILE;
+        var servlet = new ServletRegistrationBean<>(new DispatcherServlet(context), PATHS.toArray(String[]::new));
+        long largest = LARGEST + AROUND_THE_FILE;
         servlet.setName("uploads");
         servlet.setMultipartConfig(new MultipartConfigElement("", largest, largest, IN_MEMORY));
         return servlet;
@@ -46,16 +45,15 @@ class Uploads {
 
     /** By the decoded path, as the servlet is chosen. */
     static boolean isUpload(HttpServletRequest request) {
-        return !request.getMethod().equals("GET") && LIMITS.containsKey(request.getServletPath());
+        return !request.getMethod().equals("GET") && PATHS.contains(request.getServletPath());
     }
 
     /** Null if the body is small enough. Browsers always name the length of a form. */
     static ErrorPages.@Nullable Failure tooLarge(HttpServletRequest request) {
-        long limit = LIMITS.getOrDefault(request.getServletPath(), 0L);
         long length = request.getContentLengthLong();
-        String size = limit < 1_000_000 ? limit / 1_000 + " KB" : limit / 1_000_000 + " MB";
-        return length >= 0 && length <= limit + AROUND_THE_FILE
+        return length >= 0 && length <= LARGEST + AROUND_THE_FILE
                 ? null
-                : new ErrorPages.Failure(413, "too_large", Told.of(Words.of("remedy", "too_large", size)));
+                : new ErrorPages.Failure(
+                        413, "too_large", Told.of(Words.of("remedy", "too_large", LARGEST / 1_000_000 + " MB")));
     }
 }

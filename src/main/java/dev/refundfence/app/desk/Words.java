@@ -5,6 +5,9 @@ import dev.refundfence.core.Worded;
 import dev.refundfence.rules.Cause;
 import dev.refundfence.rules.Hold;
 import dev.refundfence.rules.Outflow;
+import dev.refundfence.store.batch.Batch;
+import dev.refundfence.store.batch.BatchReports.Total;
+import dev.refundfence.store.batch.LineResult;
 import dev.refundfence.store.job.LowBalances.LowBalance;
 import dev.refundfence.store.job.WaitingRefunds;
 import dev.refundfence.store.operations.Standstills.Standstill;
@@ -81,6 +84,32 @@ final class Words {
                 .stream()
                 .map(sum -> reader.sum(sum.getValue(), sum.getKey()))
                 .collect(Collectors.joining(" + "));
+    }
+
+    /** A batch's sums over all providers. */
+    public static String totals(List<Total> totals, Reader reader) {
+        return sums(totals.stream().map(Total::amount).toList(), reader);
+    }
+
+    /** Why a paused batch is paused, as a title. */
+    public static String pause(Batch batch) {
+        Batch.Pause pause = Objects.requireNonNull(batch.pause());
+        return pause == Batch.Pause.LOW_BALANCE
+                ? say("low_balance.title", provider(String.valueOf(batch.note())))
+                : of("batch_pause", pause.word(), batch.changedBy());
+    }
+
+    /** For a code that is either a review reason or a failure code. */
+    public static String failure(String code) {
+        return has("cause", code) ? of("cause", code) : StringUtils.capitalize(of("failure", code));
+    }
+
+    /** Why a line of a batch is refused, and how to correct it. */
+    public static Told fix(LineResult line) {
+        String code = String.valueOf(line.code());
+        String kind = has("fix", code) ? "fix" : "request";
+        // The message begins with a column's name, which must keep its spelling.
+        return has(kind, code) ? Told.of(of(kind, code)) : new Told(Told.gist(code), line.message() + ".");
     }
 
     /** {@code 5 refunds wait for €225.00}. */

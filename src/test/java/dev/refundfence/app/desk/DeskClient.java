@@ -3,7 +3,6 @@ package dev.refundfence.app.desk;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.CookieManager;
@@ -104,21 +103,6 @@ public final class DeskClient {
             return call(HttpRequest.newBuilder(URI.create(address + action))
                     .header("Content-Type", "application/x-www-form-urlencoded")
                     .POST(HttpRequest.BodyPublishers.ofString(body)));
-        }
-
-        /** Sends a file of refunds for the shop. */
-        Page upload(String action, byte[] file) {
-            String part = "--edge\r\nContent-Disposition: form-data; name=";
-            String fields = part + "\"_csrf\"\r\n\r\n"
-                    + all("name=\"_csrf\" value=\"([^\"]+)").getFirst() + "\r\n" + part + "\"scope\"\r\n\r\nshop\r\n"
-                    + part + "\"file\"; filename=\"refunds.csv\"\r\n\r\n";
-            ByteArrayOutputStream body = new ByteArrayOutputStream();
-            body.writeBytes(fields.getBytes(UTF_8));
-            body.writeBytes(file);
-            body.writeBytes("\r\n--edge--\r\n".getBytes(UTF_8));
-            return call(HttpRequest.newBuilder(URI.create(address + action))
-                    .header("Content-Type", "multipart/form-data; boundary=edge")
-                    .POST(HttpRequest.BodyPublishers.ofByteArray(body.toByteArray())));
         }
 
         /** As {@link #send}, with evidence and a reason. */

@@ -13,6 +13,8 @@ import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.store.Reports;
 import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.batch.BatchReports;
+import dev.refundfence.store.batch.Batches;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.job.LowBalances;
@@ -99,9 +101,12 @@ final class DeskFixture {
         beans.registerBean(Bulkhead.class, () -> new Bulkhead(Duration.ofSeconds(2)));
         beans.registerBean(RefundQueries.class, () -> refunds);
         beans.registerBean(Resolutions.class, () -> store.resolutions);
-        var registrations = new Registrations(store.transactions, new Providers(Map.of()));
+        var providers = new Providers(Map.of());
+        beans.registerBean(Providers.class, () -> providers);
+        var registrations = new Registrations(store.transactions, providers);
         beans.registerBean(
                 RefundRequests.class, () -> new RefundRequests(store.acceptances, store.payments, registrations));
+        beans.registerBean(Batches.class, () -> new Batches(transactions, StoreFixture.STAFF));
         beans.registerBean(Payments.class, () -> store.payments);
         beans.registerBean(QueuePlaces.class, () -> new QueuePlaces(transactions, StoreFixture::contract));
         beans.registerBean(
@@ -114,6 +119,7 @@ final class DeskFixture {
         List.of(
                         Reviews.class,
                         WorkList.class,
+                        BatchReports.class,
                         AuditLog.class,
                         PaymentQueries.class,
                         RefundSearch.class,

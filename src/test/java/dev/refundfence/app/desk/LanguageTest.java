@@ -2,8 +2,6 @@ package dev.refundfence.app.desk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,22 +66,6 @@ class LanguageTest {
         assertThat(refused.all("<span lang=\"en\">([^<]*)")).contains("Evidence must not be empty.");
         assertThat(form.decide("/desk/decide", "paid_another_way").text()).contains("您的決定已儲存");
         assertThat(ann.open("/desk/nowhere").text()).contains("找不到", "工作台沒有這個網址的頁面");
-    }
-
-    @Test
-    void a_file_in_big5_is_refused_with_the_fix_and_the_same_in_utf_8_is_previewed() {
-        String payment = desk.payment(desk.failed());
-        String file = "operation_key,payment_id,amount,currency,reason\nfile-1," + payment + ",1.00,EUR,late\nfile-2,"
-                + payment + ",x,EUR,商品瑕疵\nfile-3\n";
-        DeskClient.Page form = new DeskClient(desk.address, "ann", "zh-TW").open("/desk/ask/file");
-
-        assertThat(form.upload(AskFileController.UPLOAD, file.getBytes(Charset.forName("Big5")))
-                        .text())
-                .contains("整份都沒有匯入", "CSV UTF-8")
-                .doesNotContain("file-1");
-        assertThat(form.upload(AskFileController.UPLOAD, file.getBytes(StandardCharsets.UTF_8))
-                        .text())
-                .contains("要申請 1 筆退款嗎？", "金額必須大於零", "這一列無法讀取。 It has 1 columns");
     }
 
     @Test

@@ -122,12 +122,12 @@ class WordsTest {
 
     @Test
     void a_list_of_long_texts_is_cut_and_says_so() {
-        var row = new Batches.Row("1", "key", "", "\"".repeat(1_000), null, Instant.EPOCH);
+        var row = new BulkForms.Row("1", "key", "", "\"".repeat(1_000), null, Instant.EPOCH);
 
-        var batch = new Batches.Batch("", "", Collections.nCopies(40, row), List.of(), "");
+        var bulk = new BulkForms.BulkForm("", "", Collections.nCopies(40, row), List.of(), "");
 
-        assertThat(batch.rows()).hasSizeBetween(10, 150_000 / 6_000);
-        assertThat(batch.isFull()).isTrue();
+        assertThat(bulk.rows()).hasSizeBetween(10, 150_000 / 6_000);
+        assertThat(bulk.isFull()).isTrue();
     }
 
     private static ResolutionBody paid(String amount, String currency) {

@@ -10,7 +10,6 @@ import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.Stack;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -72,12 +71,6 @@ class DeskAskIT {
                 .sql("SELECT CONCAT(TIMESTAMPDIFF(MICROSECOND, '1970-01-01', UTC_TIMESTAMP(6)), '-0')")
                 .query(String.class)
                 .single();
-    }
-
-    private static DeskBrowser upload(String text) {
-        ann.open("/desk/ask/file").select("Shop", SCOPE).tabTo(ann.page.locator("#file"));
-        ann.page.setInputFiles("#file", new FilePayload("a.csv", "text/csv", text.getBytes(StandardCharsets.UTF_8)));
-        return ann.press("Preview");
     }
 
     @Test
@@ -169,69 +162,13 @@ class DeskAskIT {
     }
 
     @Test
-    @Tag("long")
-    @Tag("desk")
-    void file_is_previewed_and_only_its_accepted_lines_are_asked_for_once() {
-        List.of("order-8101", "order-8102").forEach(payment -> shop.capture(payment, 5_000, "EUR"));
-        shop.capture("order-8103", 9_000, "JPY");
-        String waiting = "/desk/approvals?after=" + cursorOfNow();
-        String file = """
-                \uFEFFoperation_key;payment_id;amount;currency;reason
-                ticket-1;order-8101;30,00;EUR;missing part
-                ticket-2;order-8101;30,00;EUR;too much with the line before
-                ticket-3;order-8102;12,50;EUR;<img src=x onerror=alert(1)>
-                ticket-4;order-8103;1500;JPY;late delivery
-                ticket-5;order-8104;5;EUR;registered after the preview
-                ticket-1;order-8102;1;EUR;
-                <img src=x>;order-8102;1;EUR;
-                """;
-        assertThat(upload(file).assertAccessible().text())
-                .contains(
-                        "Ask for 3 refunds?",
-                        "Refused 4",
-                        "€42.50",
-                        "JP¥1,500",
-                        "more than is left",
-                        "Line 2 has the same key");
-        assertThat(shop.storedRefunds("ticket-")).isZero();
-        shop.capture("order-8104", 5_000, "EUR");
-
-        assertThat(ann.press("Ask for 3 refunds").text()).contains("3 refunds recorded");
-        ann.page.reload();
-        assertThat(ann.text()).contains("No new refund", "Asked for before 3");
-        assertThat(shop.storedRefunds("ticket-")).isEqualTo(3);
-
-        assertThat(bob.open(waiting).assertAccessible().text()).contains("<img src=x");
-        bob.toggle("ticket-3").type("Reason for rejecting", "not our fault").press("Reject the ticked");
-        assertThat(bob.open(waiting)
-                        .press("Approve all 2 on this page: €30.00 + JP¥1,500")
-                        .text())
-                .contains("2 refunds are approved");
-        List.of("ticket-1", "ticket-4").forEach(key -> shop.awaitState(key, "succeeded"));
-        assertThat(shop.state("ticket-3")).isEqualTo("cancelled");
-        assertThat(shop.movedAtLedger("order-8101")).containsExactly(3_000L);
-        assertThat(bob.open("/desk/audit?key=ticket-3").text())
-                .contains("Rejected a decision Send it ticket-3 €12.50 not our fault");
-    }
-
-    @Test
-    @Tag("long")
-    @Tag("desk")
-    void file_that_is_too_large_or_has_other_columns_is_refused_as_a_whole() {
-        assertThat(upload("x".repeat(70_000)).text()).contains("up to 60 KB");
-        assertThat(upload("key,<img src=x>\n1,2").assertAccessible().text())
-                .contains("missing columns: operation_key", "unknown columns: key, <img src=x>");
-        assertThat(post(ann, "/desk/ask/file/preview", Map.of("scope", SCOPE))).contains("The file was not read");
-    }
-
-    @Test
     void viewer_may_not_ask_approve_or_close_the_day_and_no_file_is_read_before_the_login() {
         try (DeskBrowser viewer = DeskBrowser.withoutJavaScript(stack.applicationUrl())) {
             FormData file = FormData.create().set("file", new FilePayload("a.csv", "text/csv", new byte[1]));
             assertThat(viewer.page
                             .request()
                             .post(
-                                    stack.applicationUrl() + "/desk/ask/file/preview",
+                                    stack.applicationUrl() + "/desk/batches/upload",
                                     RequestOptions.create().setMultipart(file))
                             .url())
                     .contains("/desk/login");
@@ -239,8 +176,12 @@ class DeskAskIT {
                     .contains("Only a reviewer may ask");
             for (String path : List.of(
                     "ask",
-                    "ask/file",
-                    "ask/file/preview",
+                    "batches/upload",
+                    "batch/approve",
+                    "batch/pause",
+                    "batch/resume",
+                    "batch/cancel",
+                    "batch/topped-up",
                     "approvals/approve",
                     "approvals/reject",
                     "close/file",

@@ -142,7 +142,7 @@ class DeskScaleIT {
                         "/refund?scope=shop&key=return-00020011",
                         "/decide?scope=shop&key=return-00020011",
                         "/payment?scope=shop&id=order-00020021",
-                        "/ask/file",
+                        "/batches",
                         "/approvals",
                         "/approval?scope=shop&key=return-00020013",
                         "/audit?who=nobody",
@@ -228,31 +228,6 @@ class DeskScaleIT {
         System.out.printf(Locale.ROOT, "%d ms, %d KB: %s%n", millisSince(begun), page.length() / 1_000, path);
         assertThat(page).hasSizeLessThan(LARGEST_PAGE_BYTES);
         return page;
-    }
-
-    @Test
-    void preview_of_the_largest_file_is_a_small_page() throws Exception {
-        String token = matches(
-                        "name=\"_csrf\" value=\"([^\"]+)", get("/desk/ask/file").body())
-                .getFirst();
-        StringBuilder form =
-                new StringBuilder("--b\r\nContent-Disposition: form-data; name=\"file\"; filename=\"a.csv\"\r\n\r\n"
-                        + "operation_key,payment_id,amount,currency,reason\n");
-        for (int line = 0; line < 500; line++) {
-            form.append(String.format(
-                    Locale.ROOT, "ticket-%d,order-%08d,1.00,EUR,%s\n", line, 1 + line * 70, "r".repeat(82)));
-        }
-        HttpRequest upload = request("/desk/ask/file/preview?scope=shop&_csrf=" + token)
-                .header("Content-Type", "multipart/form-data; boundary=b")
-                .POST(HttpRequest.BodyPublishers.ofString(form + "\r\n--b--\r\n"))
-                .build();
-        for (int i = 0; i < TRIES; i++) {
-            long start = System.nanoTime();
-            String page = CLIENT.send(upload, BodyHandlers.ofString()).body();
-            System.out.printf(
-                    Locale.ROOT, "500 lines previewed in %d ms, %d KB%n", millisSince(start), page.length() / 1_000);
-            assertThat(page).contains("Ask for 500 refunds?").hasSizeLessThan(LARGEST_PAGE_BYTES);
-        }
     }
 
     // The file is larger than the sockets' buffers, so the server cannot finish before the client reads on.

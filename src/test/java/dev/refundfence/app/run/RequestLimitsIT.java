@@ -75,7 +75,7 @@ class RequestLimitsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"POST /desk/close/file", "POST /desk/ask/file/preview"})
+    @ValueSource(strings = {"POST /desk/close/file", "POST /desk/batches/upload"})
     void a_viewers_upload_is_refused_before_it_is_read(String call) {
         String session = RawRequest.session(URL, SharedStack.VIEWER);
 
@@ -83,6 +83,16 @@ class RequestLimitsIT {
                         .response())
                 .startsWith("HTTP/1.1 403")
                 .contains("Your role does not allow this");
+    }
+
+    @Test
+    void a_file_that_is_too_large_is_refused_before_it_is_read() {
+        String session = RawRequest.session(URL, ANN);
+        String form = "Content-Type: multipart/form-data; boundary=b";
+
+        assertThat(begin("POST /desk/batches/upload", session, form, "Content-Length: 201000000")
+                        .response())
+                .startsWith("HTTP/1.1 413");
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.rules.CaseReason;
+import dev.refundfence.store.batch.BatchReports;
 import dev.refundfence.store.job.WaitingRefunds;
 import dev.refundfence.store.outbox.UndeliveredEvents;
 import dev.refundfence.store.query.WorkList;
@@ -35,7 +36,7 @@ import org.springframework.web.util.HtmlUtils;
 
 /** Lists what can be decided together, by cause. Thread-safe. */
 @Component
-final class Batches {
+final class BulkForms {
 
     static final String ORPHANS = "orphans";
     static final String EVENTS = "events";
@@ -54,8 +55,10 @@ final class Batches {
     private final Stories stories;
     private final Reviews reviews;
     private final UndeliveredEvents events;
+    private final BatchReports batches;
 
-    Batches(WorkList work, Stories stories, Reviews reviews, UndeliveredEvents events) {
+    BulkForms(WorkList work, Stories stories, Reviews reviews, UndeliveredEvents events, BatchReports batches) {
+        this.batches = batches;
         this.stories = stories;
         this.work = work;
         this.reviews = reviews;
@@ -70,10 +73,10 @@ final class Batches {
      * @param effect what the button does, where there are no choices
      * @param isFull whether more may wait
      */
-    record Batch(String action, String button, List<Row> rows, List<Choice> choices, String effect, boolean isFull) {
+    record BulkForm(String action, String button, List<Row> rows, List<Choice> choices, String effect, boolean isFull) {
 
         /** Lists the first rows, as many as fit. */
-        Batch(String action, String button, List<Row> rows, List<Choice> choices, String effect) {
+        BulkForm(String action, String button, List<Row> rows, List<Choice> choices, String effect) {
             this(
                     action,
                     button,
@@ -151,17 +154,18 @@ final class Batches {
         };
     }
 
-    Batch of(String cause, Reader reader) {
+    /** {@code batch}: limits the reviews to those of one batch; null for all. */
+    BulkForm of(String cause, @Nullable Long batch, Reader reader) {
         return switch (cause) {
             case OpenReview.PROPOSED ->
-                new Batch(
+                new BulkForm(
                         "/desk/many/approve",
                         say("many.approve"),
                         proposals(reader),
                         List.of(),
                         say("many.approve_effect"));
             case WaitingRefunds.RETURNED ->
-                new Batch(
+                new BulkForm(
                         "/desk/many/clear/returned",
                         say("common.mark_handled"),
                         items(cause).stream()
@@ -175,14 +179,14 @@ final class Batches {
                         List.of(),
                         say("many.clear_effect"));
             case ORPHANS ->
-                new Batch(
+                new BulkForm(
                         "/desk/many/clear/orphans",
                         say("many.dismiss"),
                         orphans(),
                         List.of(),
                         say("many.clear_effect"));
             case EVENTS ->
-                new Batch(
+                new BulkForm(
                         "/desk/many/clear/events",
                         say("many.deliver"),
                         events.dead(null, MOST_ROWS).stream()
@@ -196,7 +200,7 @@ final class Batches {
                                 .toList(),
                         List.of(),
                         say("many.deliver_effect"));
-            default -> decisions(cause, reader);
+            default -> decisions(cause, batch, reader);
         };
     }
 
@@ -207,16 +211,16 @@ final class Batches {
                         .anyMatch(reason -> reason.word().equals(cause));
     }
 
-    private Batch decisions(String cause, Reader reader) {
+    private BulkForm decisions(String cause, @Nullable Long batch, Reader reader) {
         if (!isReview(cause)) {
             throw new ProblemException(RequestProblem.NOT_FOUND, "these cannot be decided together");
         }
         Map<Subject, Standing> standings = new HashMap<>();
-        items(cause)
+        items(cause, batch)
                 .forEach(item ->
                         standings.put(item.subject(), stories.standing(Stories.key(item.scope(), Words.name(item)))));
         // Read again, so that no row is bound to newer facts than it shows.
-        List<OpenReview> items = items(cause).stream()
+        List<OpenReview> items = items(cause, batch).stream()
                 .filter(item -> standings.containsKey(item.subject()))
                 .toList();
         List<Row> rows = new ArrayList<>();
@@ -235,7 +239,7 @@ final class Batches {
                 .filter(Resolution::isAllowedInBulk)
                 .map(offer -> Choice.of(offer, say("many.its_amount"), offer != Resolution.LOOK_UP_AGAIN))
                 .toList();
-        return new Batch("/desk/many/decide", say("many.decide"), rows, choices, "");
+        return new BulkForm("/desk/many/decide", say("many.decide"), rows, choices, "");
     }
 
     private List<Row> proposals(Reader reader) {
@@ -293,6 +297,17 @@ final class Batches {
 
     private List<OpenReview> items(String cause) {
         return work.page(cause, WorkList.Order.AGE, 0, MOST_ROWS);
+    }
+
+    // A refund whose decision waits for an approval is still in review, but is listed under another cause.
+    private List<OpenReview> items(String cause, @Nullable Long batch) {
+        return batch == null
+                ? items(cause)
+                : batches.refundsOf(batch, WaitingRefunds.REVIEW + cause, WaitingRefunds.MOST).stream()
+                        .flatMap(key -> Stream.ofNullable(work.find(key)))
+                        .filter(item -> item.cause().equals(cause))
+                        .limit(MOST_ROWS)
+                        .toList();
     }
 
     private static Row row(String value, OpenReview item, String detail, String warning, Reader reader) {

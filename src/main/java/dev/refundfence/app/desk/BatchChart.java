@@ -1,0 +1,118 @@
+package dev.refundfence.app.desk;
+
+import dev.refundfence.store.batch.BatchReports.Point;
+import dev.refundfence.store.batch.BatchReports.Progress;
+import dev.refundfence.store.batch.LineResult.Outcome;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+
+/**
+ * Draws a started batch: a bar of its lines by outcome, and a plot of its ended refunds over time in a box of 240 by 40 units. The plot
+ * reaches from the start to the expected end, and its top is all payable lines. Templates call the public methods.
+ *
+ * @param points not empty
+ */
+record BatchChart(Progress progress, List<Point> points) {
+
+    private static final double WIDTH = 240;
+    private static final double HEIGHT = 40;
+
+    // What has ended grows from the left.
+    private static final List<Outcome> ORDER = List.of(
+            Outcome.PAID,
+            Outcome.FAILED,
+            Outcome.CANCELLED,
+            Outcome.NEEDS_PERSON,
+            Outcome.WAITING,
+            Outcome.SKIPPED,
+            Outcome.REFUSED);
+
+    /** The outcomes that at least one line has. */
+    public List<BarPart> parts() {
+        List<BarPart> parts = new ArrayList<>();
+        double start = 0;
+        for (Outcome outcome : ORDER) {
+            double width = 100.0 * lines(outcome) / progress.batch().lines();
+            if (width > 0) {
+                parts.add(new BarPart(
+                        Words.of("line_outcome", outcome.word()), outcome.word(), lines(outcome), start, width));
+            }
+            start += width;
+        }
+        return parts;
+    }
+
+    public int paid() {
+        return lines(Outcome.PAID);
+    }
+
+    /** The lines that were neither refused nor skipped. */
+    public int payable() {
+        return progress.batch().lines() - lines(Outcome.REFUSED) - lines(Outcome.SKIPPED);
+    }
+
+    /** The payable lines that have ended without a payment. */
+    public int unpaid() {
+        return lines(Outcome.FAILED) + lines(Outcome.CANCELLED);
+    }
+
+    /** The payable lines that have not ended. */
+    public int open() {
+        return payable() - paid() - unpaid();
+    }
+
+    private int lines(Outcome outcome) {
+        return progress.lines().getOrDefault(outcome, 0);
+    }
+
+    public Instant start() {
+        return points.getFirst().at();
+    }
+
+    public Instant end() {
+        return Objects.requireNonNullElse(
+                progress.expectedEnd(), points.getLast().at());
+    }
+
+    /** The corners of the area under the paid refunds. */
+    public String paidArea() {
+        return area(Point::paid);
+    }
+
+    /** The corners of the area under all ended refunds, which the paid ones cover in part. */
+    public String endedArea() {
+        return area(point -> point.paid() + point.unpaid());
+    }
+
+    /** The line from now to the expected end, where no line waits any more. */
+    public String forecast() {
+        Point now = points.getLast();
+        int ended = now.paid() + now.unpaid();
+        return corner(now.at(), ended) + " " + corner(end(), ended + lines(Outcome.WAITING));
+    }
+
+    private String area(ToIntFunction<Point> lines) {
+        return points.stream()
+                        .map(point -> corner(point.at(), lines.applyAsInt(point)))
+                        .collect(Collectors.joining(" "))
+                + " " + corner(points.getLast().at(), 0);
+    }
+
+    private String corner(Instant at, int lines) {
+        return String.format(
+                Locale.ROOT,
+                "%.2f,%.2f",
+                WIDTH * millisUntil(at) / Math.max(1, millisUntil(end())),
+                HEIGHT - HEIGHT * lines / Math.max(1, payable()));
+    }
+
+    private long millisUntil(Instant time) {
+        return Duration.between(start(), time).toMillis();
+    }
+}

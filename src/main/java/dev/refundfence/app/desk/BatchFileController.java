@@ -1,0 +1,84 @@
+package dev.refundfence.app.desk;
+
+import static dev.refundfence.app.desk.Words.say;
+
+import dev.refundfence.app.batch.BatchFiles;
+import dev.refundfence.app.batch.RefusedFileException;
+import dev.refundfence.app.settings.RefundsProperties;
+import dev.refundfence.store.batch.Batch;
+import dev.refundfence.store.batch.BatchUploads.Uploaded;
+import dev.refundfence.store.batch.Batches;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import jakarta.servlet.http.Part;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
+
+/** Uploads a file of refunds as a batch, and downloads its result. Neither is held in memory. */
+@Controller
+class BatchFileController {
+
+    static final String UPLOAD = "/desk/batches/upload";
+
+    private final BatchFiles files;
+    private final Batches batches;
+    private final Downloads downloads;
+    private final Set<String> scopes;
+
+    BatchFileController(BatchFiles files, Batches batches, Downloads downloads, RefundsProperties properties) {
+        this.files = files;
+        this.batches = batches;
+        this.downloads = downloads;
+        this.scopes = new TreeSet<>(properties.clients().keySet());
+    }
+
+    @GetMapping("/desk/batches/new")
+    String form(Model model) {
+        model.addAttribute("scopes", scopes);
+        return "batch-upload";
+    }
+
+    @PostMapping(UPLOAD)
+    String upload(
+            @RequestParam String scope,
+            HttpServletRequest request,
+            Reader reader,
+            Model model,
+            RedirectAttributes redirect)
+            throws IOException, ServletException {
+        Part file = Uploads.file(request);
+        if (file == null || file.getSubmittedFileName() == null) {
+            throw DeskProblem.DESK_FORM.because("batch_upload.no_file");
+        }
+        try (InputStream bytes = file.getInputStream()) {
+            Uploaded uploaded = files.upload(scope, reader.name(), file.getSubmittedFileName(), bytes);
+            if (!uploaded.isNew()) {
+                Notice.done(redirect, say("batch_upload.same_file"));
+            }
+            return BatchPagesController.back(uploaded.batch().id());
+        } catch (RefusedFileException refused) {
+            Told why = new Told(Told.gist(refused.code().word()), Told.sentence(String.valueOf(refused.getMessage())));
+            model.addAttribute("scope", scope)
+                    .addAttribute(Notice.ATTRIBUTE, Notice.refusal(why.after(say("batch_upload.refused"))));
+            return form(model);
+        }
+    }
+
+    @GetMapping("/desk/batch.csv")
+    void result(@RequestParam long id, Reader reader, HttpServletResponse response) {
+        Batch batch = batches.find(id)
+                .filter(BatchFiles::hasResult)
+                .orElseThrow(() -> DeskProblem.DESK_NOT_FOUND.because("batch.no_result"));
+        downloads.send(reader, "batch-" + id, new Query(Map.of()), response, bytes -> files.writeResult(batch, bytes));
+    }
+}

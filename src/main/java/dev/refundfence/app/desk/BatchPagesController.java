@@ -1,0 +1,244 @@
+package dev.refundfence.app.desk;
+
+import static dev.refundfence.app.desk.Words.say;
+
+import dev.refundfence.app.operator.ProviderService;
+import dev.refundfence.app.operator.ResolutionBody;
+import dev.refundfence.store.batch.Batch;
+import dev.refundfence.store.batch.BatchReports;
+import dev.refundfence.store.batch.BatchReports.Preview;
+import dev.refundfence.store.batch.BatchReports.Progress;
+import dev.refundfence.store.batch.BatchReports.Total;
+import dev.refundfence.store.batch.Batches;
+import dev.refundfence.store.batch.Batches.Actor;
+import dev.refundfence.store.batch.Batches.Answer;
+import dev.refundfence.store.batch.LineResult;
+import dev.refundfence.store.batch.Verdict;
+import dev.refundfence.store.job.WaitingRefunds;
+import dev.refundfence.store.query.WorkList;
+import jakarta.servlet.http.HttpServletResponse;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.ModelAndView;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
+
+/** Lists batches, previews one until its approval, shows its progress afterwards, and carries out what operators decide about it. */
+@Controller
+class BatchPagesController {
+
+    private static final int PAGE = 50;
+    private static final int PREVIEWED_LINES = 10;
+    private static final int PLOT_STEPS = 80;
+
+    // Counting a batch's lines takes longer the more it has, so the page of a large one asks less often.
+    private static final int LEAST_POLL_SECONDS = 2;
+    private static final int LINES_PER_POLL_SECOND = 50_000;
+
+    private final Batches batches;
+    private final BatchReports reports;
+    private final ProviderService providers;
+
+    BatchPagesController(Batches batches, BatchReports reports, ProviderService providers) {
+        this.batches = batches;
+        this.reports = reports;
+        this.providers = providers;
+    }
+
+    /** A batch's refunds that need a person for one cause. {@code form}: where the reader can decide them together, or null. */
+    record Group(String cause, int count, @Nullable String form) {
+
+        static Group of(BatchReports.Group group, long batch, Reader reader) {
+            String cause = group.cause().equals(WaitingRefunds.TOP_UP)
+                    ? WorkList.LOW_BALANCE
+                    : group.cause().replaceFirst("^" + WaitingRefunds.REVIEW, "");
+            return new Group(cause, group.lines(), NeedsMeController.form(cause, batch, reader));
+        }
+    }
+
+    @GetMapping("/desk/batches")
+    String list(@RequestParam @Nullable Long before, Model model) {
+        List<Batch> page = batches.list(null, before, PAGE);
+        model.addAttribute("batches", page)
+                .addAttribute("isFirst", before == null)
+                .addAttribute(
+                        "older",
+                        page.size() < PAGE
+                                ? null
+                                : "/desk/batches?before=" + page.getLast().id());
+        return "batches";
+    }
+
+    /** The page of a batch that is being checked or paid refreshes itself, unless it is {@code still}. */
+    @GetMapping("/desk/batch")
+    ModelAndView show(@RequestParam long id, @RequestParam(defaultValue = "false") boolean still, Reader reader) {
+        Batch batch = find(id);
+        if (batch.digest() != null && batch.startedAt() == null) {
+            return preview(reports.preview(id));
+        }
+        ModelAndView page = progress("batch", batch, reader);
+        if (batch.endedAt() == null && !still) {
+            page.addObject("refresh", "/desk/batch/progress?id=" + id + "&seen=" + stage(batch))
+                    .addObject("every", LEAST_POLL_SECONDS + batch.lines() / LINES_PER_POLL_SECOND);
+        }
+        return batch.startedAt() == null
+                ? page
+                : page.addObject("totals", reports.preview(id).totals());
+    }
+
+    /** The figures alone, so that a form keeps what was typed. Another stage has other forms, so then the whole page is loaded again. */
+    @GetMapping("/desk/batch/progress")
+    ModelAndView refresh(
+            @RequestParam long id, @RequestParam String seen, Reader reader, HttpServletResponse response) {
+        Batch batch = find(id);
+        if (!stage(batch).equals(seen)) {
+            response.setHeader("HX-Refresh", "true");
+        }
+        return progress("batch-parts :: live", batch, reader);
+    }
+
+    private static String stage(Batch batch) {
+        return batch.state() + "-" + batch.changedAt().toEpochMilli() + "-" + (batch.endedAt() != null);
+    }
+
+    private ModelAndView progress(String view, Batch batch, Reader reader) {
+        ModelAndView page = new ModelAndView(view, "batch", batch);
+        if (batch.startedAt() == null) {
+            return page;
+        }
+        Progress progress = reports.progress(batch.id());
+        return page.addObject("chart", new BatchChart(progress, reports.series(batch.id(), PLOT_STEPS)))
+                .addObject(
+                        "groups",
+                        progress.needsPerson().stream()
+                                .map(group -> Group.of(group, batch.id(), reader))
+                                .toList());
+    }
+
+    private ModelAndView preview(Preview preview) {
+        long id = preview.batch().id();
+        return new ModelAndView("batch-preview", "batch", preview.batch())
+                .addObject("totals", preview.totals())
+                .addObject("duration", preview.duration())
+                .addObject(
+                        "payable",
+                        preview.totals().stream().mapToInt(Total::lines).sum())
+                .addObject(
+                        "counts",
+                        preview.lines().entrySet().stream()
+                                .collect(
+                                        Collectors.toMap(count -> count.getKey().word(), count -> count.getValue())))
+                .addObject("repeated", reports.lines(id, Verdict.LOOKS_REPEATED, 0, PREVIEWED_LINES))
+                .addObject("refused", reports.lines(id, Verdict.REFUSED, 0, PREVIEWED_LINES))
+                .addObject("ready", reports.lines(id, Verdict.READY, 0, PREVIEWED_LINES / 2));
+    }
+
+    @GetMapping("/desk/batch/lines")
+    String lines(
+            @RequestParam long id,
+            @RequestParam @Nullable Verdict verdict,
+            @RequestParam(defaultValue = "0") int after,
+            Model model) {
+        Batch batch = find(id);
+        List<LineResult> lines = reports.lines(id, verdict, after, PAGE);
+        model.addAttribute("batch", batch)
+                .addAttribute("verdict", verdict)
+                .addAttribute("verdicts", Verdict.values())
+                .addAttribute("lines", lines)
+                .addAttribute(
+                        "next", lines.size() < PAGE ? null : lines.getLast().line());
+        return "batch-lines";
+    }
+
+    /** {@code repeatsMeant}: whether the approver has confirmed the lines that look like a repeated run. */
+    @PostMapping("/desk/batch/approve")
+    String approve(
+            @RequestParam long id,
+            @RequestParam String digest,
+            @RequestParam(defaultValue = "false") boolean repeatsMeant,
+            Reader reader,
+            RedirectAttributes redirect) {
+        if (!repeatsMeant
+                && !reports.lines(find(id).id(), Verdict.LOOKS_REPEATED, 0, 1).isEmpty()) {
+            Notice.refused(redirect, say("batch.repeats_unconfirmed"));
+            return back(id);
+        }
+        return tell(id, batches.start(id, Actor.operator(reader.name()), digest), say("batch.approved"), redirect);
+    }
+
+    @PostMapping("/desk/batch/pause")
+    String pause(@RequestParam long id, Reader reader, RedirectAttributes redirect) {
+        return tell(id, batches.pause(id, Actor.operator(reader.name()), null), null, redirect);
+    }
+
+    /** {@code seen}: when the pause that the page showed began. A later pause may have a cause that the reader does not know. */
+    @PostMapping("/desk/batch/resume")
+    String resume(@RequestParam long id, @RequestParam Instant seen, Reader reader, RedirectAttributes redirect) {
+        Batch batch = find(id);
+        if (batch.pause() != null && !batch.changedAt().equals(seen)) {
+            Notice.refused(redirect, say("batch.paused_again"));
+            return back(id);
+        }
+        return tell(id, batches.resume(id, Actor.operator(reader.name())), null, redirect);
+    }
+
+    @PostMapping("/desk/batch/topped-up")
+    String toppedUp(
+            @RequestParam long id,
+            @RequestParam String provider,
+            @RequestParam String reason,
+            Reader reader,
+            RedirectAttributes redirect) {
+        ProvidersPageController.change(
+                say("low_balance.sending", Words.provider(provider)),
+                () -> providers.reportTopUp(provider, reason, reader.name()),
+                reader,
+                redirect);
+        return back(id);
+    }
+
+    @GetMapping("/desk/batch/cancel")
+    ModelAndView confirmCancel(@RequestParam long id, Reader reader) {
+        return progress("batch-cancel", find(id), reader);
+    }
+
+    /** {@code started}: whether the confirmation was that of a started batch, whose cancelled lines need new keys. */
+    @PostMapping("/desk/batch/cancel")
+    String cancel(
+            @RequestParam long id,
+            @RequestParam boolean started,
+            @RequestParam String reason,
+            Reader reader,
+            RedirectAttributes redirect) {
+        if (!started && find(id).startedAt() != null) {
+            Notice.refused(redirect, say("batch_cancel.started_meanwhile"));
+            return "redirect:/desk/batch/cancel?id=" + id;
+        }
+        String why = ResolutionBody.text("reason", reason.strip());
+        return tell(id, batches.cancel(id, Actor.operator(reader.name()), why), null, redirect);
+    }
+
+    /** {@code done}: null if the batch's page says enough. */
+    private static String tell(long id, Answer answer, @Nullable String done, RedirectAttributes redirect) {
+        if (answer instanceof Answer.Refused refused) {
+            Notice.refused(redirect, Words.of("obstacle", refused.obstacle().word()));
+        } else if (done != null) {
+            Notice.done(redirect, done);
+        }
+        return back(id);
+    }
+
+    static String back(long id) {
+        return "redirect:/desk/batch?id=" + id;
+    }
+
+    private Batch find(long id) {
+        return batches.find(id).orElseThrow(() -> DeskProblem.DESK_NOT_FOUND.because("obstacle.not_found"));
+    }
+}

@@ -1,0 +1,132 @@
+package dev.refundfence.app.desk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.activity.BatchProviders;
+import dev.refundfence.activity.Providers;
+import dev.refundfence.activity.Registrations;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.batch.Batch;
+import dev.refundfence.store.batch.BatchLine;
+import dev.refundfence.store.batch.BatchRunner;
+import dev.refundfence.store.batch.BatchUploads;
+import dev.refundfence.store.batch.Batches;
+import dev.refundfence.store.operations.ProviderControls;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A batch's page says why the batch waits, and a form that was read before a change does nothing. Ann uploads, and Bob approves. */
+@Tag("service")
+class BatchPagesTest {
+
+    private final DeskFixture desk = DeskFixture.shared();
+    private final StoreFixture store = desk.store;
+    private final DeskClient ann = desk.as("ann");
+    private final DeskClient bob = desk.as("bob");
+
+    private final String payment = store.payment();
+    private final long id = upload();
+    private final String page = "/desk/batch?id=" + id;
+
+    @AfterEach
+    void leaveTheInbox() {
+        set("ended_at = UTC_TIMESTAMP(6)");
+    }
+
+    @Test
+    void the_preview_follows_the_check_and_says_whether_the_balance_covers_the_batch() {
+        assertThat(ann.open(page).text()).contains("0 of 2 lines checked");
+        check();
+        assertThat(ann.open(page).text()).contains("1 refund for €15.00", "look in the provider's dashboard");
+        assertThat(ann.open("/desk/batch/lines?id=" + id).text())
+                .contains("€15.00 Will be paid", "3 Refused operation_key is missing");
+
+        set("totals = JSON_SET(totals, '$[0].balanceMinor', 1000)");
+        assertThat(ann.open(page).text()).contains("€10.00 €5.00 short", "does not cover this batch");
+        set("totals = JSON_SET(totals, '$[0].balanceMinor', 1500)");
+        assertThat(ann.open(page).text()).contains("Enough").doesNotContain("does not cover");
+    }
+
+    @Test
+    void the_uploader_cannot_approve() {
+        check();
+        assertThat(ann.open(page).send("/desk/batch/approve").text()).contains("The batch was not approved");
+        assertThat(batch().state()).isEqualTo(Batch.State.CHECKED);
+    }
+
+    @Test
+    void a_cancel_that_was_confirmed_before_the_approval_is_asked_again() {
+        check();
+        DeskClient.Page confirmation = ann.open("/desk/batch/cancel?id=" + id);
+        bob.open(page).send("/desk/batch/approve");
+
+        DeskClient.Page again = confirmation.send("/desk/batch/cancel", "reason", "wrong file");
+        assertThat(again.text()).contains("started meanwhile", "Will not be paid");
+        assertThat(batch().state()).isEqualTo(Batch.State.RUNNING);
+        assertThat(again.send("/desk/batch/cancel", "reason", "wrong file").text())
+                .contains("Cancelled by ann", "wrong file");
+    }
+
+    @Test
+    void a_resume_does_not_end_a_pause_that_its_page_did_not_show() {
+        check();
+        DeskClient.Page first = bob.open(page).send("/desk/batch/approve").send("/desk/batch/pause");
+        ann.open(page).send("/desk/batch/resume").send("/desk/batch/pause");
+
+        assertThat(first.send("/desk/batch/resume").text()).contains("paused again", "Paused by ann");
+        assertThat(batch().state()).isEqualTo(Batch.State.PAUSED);
+    }
+
+    @Test
+    void every_pause_has_its_cause_and_its_next_step_and_is_in_the_inbox() {
+        check();
+        bob.open(page).send("/desk/batch/approve").send("/desk/batch/pause");
+        for (Batch.Pause pause : Batch.Pause.values()) {
+            set("pause = '" + pause.word() + "', note = 'ledger'");
+
+            assertThat(Words.has("batch_step", pause.word())).as(pause.word()).isTrue();
+            assertThat(bob.open(page).text()).contains(Words.pause(batch()), Words.of("batch_step", pause.word()));
+            assertThat(bob.open("/desk").text()).contains(payment + ".csv is paused", Words.pause(batch()));
+        }
+    }
+
+    private long upload() {
+        var request =
+                new BatchLine.Request(new OperationKey("k-" + payment), payment, 1_500L, "EUR", null, null, Map.of());
+        var file = new BatchUploads.File(StoreFixture.SHOP, "ann", payment + ".csv", List.of("payment_id"), ",");
+        List<BatchLine> lines = List.of(
+                new BatchLine.Parsed(2, List.of(payment), request),
+                new BatchLine.Faulty(3, List.of(""), null, "key_invalid", "operation_key is missing"));
+        return new BatchUploads(store.transactions)
+                .upload(file, lines.iterator(), payment)
+                .batch()
+                .id();
+    }
+
+    private void check() {
+        var none = new Providers(Map.of());
+        var providers = new BatchProviders(
+                new Registrations(store.transactions, none), none, new ProviderControls(store.transactions));
+        var runner = new BatchRunner(
+                store.transactions,
+                StoreFixture.intake(store.transactions, StoreFixture::contract),
+                providers,
+                Duration.ZERO);
+        while (batch().state() == Batch.State.CHECKING) {
+            assertThat(runner.check()).isTrue();
+        }
+    }
+
+    private Batch batch() {
+        return new Batches(store.transactions, StoreFixture.STAFF).find(id).orElseThrow();
+    }
+
+    private void set(String columns) {
+        store.rows.execute("UPDATE batches SET " + columns + " WHERE id = " + id);
+    }
+}

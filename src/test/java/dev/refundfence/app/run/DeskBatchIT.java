@@ -1,0 +1,198 @@
+package dev.refundfence.app.run;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.options.FilePayload;
+import dev.refundfence.core.Money;
+import dev.refundfence.services.StackOperators.Operator;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A support person refunds a cancelled event in a real browser, from the spreadsheet's file to the result. Stripe's records judge. */
+@EndToEndTest
+@Tag("slow")
+class DeskBatchIT {
+
+    private static final String SCOPE = "gallery";
+
+    // As Excel saves "CSV UTF-8" in Germany.
+    private static final String HEADER =
+            "\uFEFFoperation_key;payment_id;provider;provider_payment_id;captured;amount;reason;currency\r\n";
+
+    private static DeskScene scene;
+
+    @BeforeAll
+    static void start() {
+        DeskBrowser.assumeInstalled();
+        scene = new DeskScene(SCOPE);
+    }
+
+    @AfterAll
+    static void close() {
+        if (scene != null) {
+            scene.close();
+        }
+    }
+
+    @Test
+    void a_cancelled_festival_is_paid_once_with_one_approval_and_one_top_up() throws IOException {
+        List<String> tickets = keys("festival-", 80);
+        tickets.forEach(key -> scene.stripe.capture(DeskScene.atStripe(key), 8_950, "eur"));
+        scene.refunded("festival-early", new Money(4_000, "EUR"), "asked by phone");
+        String declined = tickets.get(20);
+        scene.stripe.refuseNext(DeskScene.atStripe(declined), "\"code\":\"account_invalid\"");
+        List<String> unfunded = tickets.subList(50, 80);
+        unfunded.forEach(key -> scene.stripe.lackFunds(DeskScene.atStripe(key)));
+        String file = HEADER
+                + tickets.stream()
+                        .map(key -> "%s;order-%s;stripe;%s;89,50;all;=1+1;EUR\r\n"
+                                .formatted(key, key, DeskScene.atStripe(key)))
+                        .collect(Collectors.joining())
+                + "festival-again;pay-festival-early;;;;40,00;;EUR\r\n"
+                + "festival-more;pay-festival-early;;;;30,00;;EUR\r\n"
+                + "festival-typo;fair-77;;;;12,50;;EUR\r\n"
+                + "<img src=x>;fair-78;;;;1;;EUR\r\n";
+
+        try (DeskBrowser ann = scene.ann();
+                DeskBrowser bob = scene.bob()) {
+            ann.open("/desk/batches").follow("Upload a file").assertAccessible().picture("batch-upload");
+            assertThat(upload(ann, "key,<img src=x>\r\n1,2\r\n".getBytes(UTF_8)).text())
+                    .contains("nothing of it is paid", "missing columns: operation_key", "<img src=x>");
+            awaitText(upload(ann, file.getBytes(UTF_8)), "81 refunds for €7,200.00");
+            assertThat(ann.assertAccessible().text())
+                    .contains(
+                            "1 line may pay a customer a second time",
+                            "3 lines are refused",
+                            "counting the lines above",
+                            "No such payment is known",
+                            "another person must approve it")
+                    .doesNotContain("Approve and send");
+            String page = ann.page.url().substring(scene.stack.applicationUrl().length());
+            assertThat(scene.shop.storedRefunds("festival-")).isOne();
+            // Too late: the approver is shown this line as refused.
+            scene.shop.capture("fair-77", 5_000, "EUR");
+
+            bob.open("/desk").follow("Batch festival.csv waits for approval").picture("batch-preview");
+            bob.page.evaluate("document.querySelector('#meant').required = false");
+            assertThat(bob.press("Approve and send €7,200.00").text()).contains("The batch was not approved");
+            bob.toggle("I have checked").press("Approve and send €7,200.00");
+
+            // Her page follows by itself.
+            awaitText(ann.open(page), "Our balance at Stripe is too low");
+            awaitText(ann, "Provider declines for now");
+            ann.assertAccessible().picture("batch-paused");
+            assertThat(bob.open("/desk").text()).contains("Batch festival.csv is paused");
+            unfunded.forEach(key -> scene.stripe.topUp(DeskScene.atStripe(key)));
+            bob.open(page).type("How the balance at Stripe was topped up", "transfer 4711");
+            bob.press("Report the top-up and go on");
+            awaitText(ann, "80 of 81 refunds paid");
+
+            ann.follow("Decide together for “Provider declines for now");
+            assertThat(DeskScene.decide(ann, "Send it again", "Decide the selected"))
+                    .contains("1 of 1 saved");
+            bob.open(scene.page("refund", declined)).press("Approve: ").follow("Batch " + page.replaceAll("\\D", ""));
+            awaitText(ann.open(page), "Finished");
+            List<String> result =
+                    ann.assertAccessible().picture("batch-finished").download("Download the result");
+
+            assertThat(result).hasSize(85).noneMatch(line -> line.contains(";=1+1"));
+            assertThat(result).filteredOn(line -> line.contains(";paid;")).hasSize(81);
+            assertThat(result).filteredOn(line -> line.contains(";refused;")).hasSize(3);
+            assertThat(ann.follow("Find its refunds").text()).contains("€7,200.00", "81 refunds");
+            assertThat(bob.open("/desk/audit?action=export").text()).contains("batch-" + page.replaceAll("\\D", ""));
+            assertThat(upload(ann, file.getBytes(UTF_8)).text()).contains("no second one was made", "Finished");
+
+            String corrected = file.replace("<img src=x>", "festival-last");
+            awaitText(upload(ann, corrected.getBytes(UTF_8)), "1 refund for €12.50");
+            assertThat(ann.text()).contains("Asked for before 81");
+            assertThat(ann.follow("Cancel the batch")
+                            .type("Reason", "paid by transfer")
+                            .press("Cancel the batch")
+                            .text())
+                    .contains("Nothing was paid");
+            ann.open("/desk/batches").assertAccessible().picture("batch-list");
+        }
+        assertThat(tickets).allSatisfy(key -> assertThat(scene.moved(key)).containsExactly(8_950L));
+        assertThat(scene.moved("festival-early")).containsExactly(4_000L, 4_000L);
+        assertThat(scene.shop.movedAtLedger("fair-77")).isEmpty();
+    }
+
+    @Test
+    void in_chinese_a_batch_is_paused_resumed_and_cancelled_and_pays_nothing() throws IOException {
+        List<String> tickets = keys("concert-", 5);
+        tickets.forEach(key -> scene.stripe.capture(DeskScene.atStripe(key), 300_000, "twd"));
+        String file = "operation_key,provider,provider_payment_id,captured,amount,reason,currency\r\n"
+                + tickets.stream()
+                        .map(key -> key + ",stripe," + DeskScene.atStripe(key) + ",3000,\"1,500\",演唱會取消,TWD\r\n")
+                        .collect(Collectors.joining())
+                + "concert-x,stripe,pi_concertx,3000,全部,演唱會取消,TWD\r\n";
+
+        scene.shop.allowSendsTo("stripe", false);
+        try (DeskBrowser ann = inChinese(scene.stack.operators().first());
+                DeskBrowser bob = inChinese(scene.stack.operators().second())) {
+            assertThat(upload(ann, "演唱會.csv", file.getBytes(Charset.forName("Big5")), "商店", "上傳並檢查")
+                            .text())
+                    .contains("整份檔案不受理", "CSV UTF-8");
+            awaitText(upload(ann, "演唱會.csv", file.getBytes(UTF_8), "商店", "上傳並檢查"), "5 筆退款，共 NT$7,500");
+            assertThat(ann.text()).contains("金額必須大於零", "必須由其他人覆核");
+
+            bob.open("/desk").follow("批次 演唱會.csv 待覆核").assertAccessible().picture("batch-preview-zh");
+            bob.press("核准並送出 NT$7,500").assertAccessible().picture("batch-running-zh");
+            assertThat(bob.press("暫停").text()).contains("暫停了這個批次");
+            assertThat(bob.press("恢復送出").text()).contains("支付中");
+            bob.follow("所有列").assertAccessible().follow("回到批次");
+            assertThat(bob.follow("取消批次")
+                            .assertAccessible()
+                            .picture("batch-cancel-zh")
+                            .text())
+                    .contains("目前已退款的 0 筆", "最多 5 筆");
+            bob.type("原因", "改為延期").press("確定取消批次");
+            scene.shop.allowSendsTo("stripe", true);
+
+            awaitText(bob, "下載結果");
+            assertThat(bob.download("下載結果"))
+                    .filteredOn(line -> line.contains("演唱會取消,TWD,cancelled,"))
+                    .hasSize(5);
+        } finally {
+            scene.shop.allowSendsTo("stripe", true);
+        }
+        assertThat(tickets).allSatisfy(key -> assertThat(scene.moved(key)).isEmpty());
+    }
+
+    private static List<String> keys(String prefix, int count) {
+        return IntStream.range(1001, 1001 + count).mapToObj(i -> prefix + i).toList();
+    }
+
+    private static DeskBrowser inChinese(Operator operator) {
+        return DeskBrowser.inLanguage(scene.stack.applicationUrl(), "zh-TW")
+                .open("/desk/login")
+                .type("帳號", operator.name())
+                .type("密碼", operator.secret())
+                .press("登入");
+    }
+
+    private static DeskBrowser upload(DeskBrowser person, byte[] file) {
+        return upload(person, "festival.csv", file, "Shop", "Upload and check");
+    }
+
+    private static DeskBrowser upload(DeskBrowser person, String name, byte[] file, String shop, String button) {
+        person.open("/desk/batches/new").select(shop, SCOPE).tabTo(person.page.locator("#file"));
+        person.page.setInputFiles("#file", new FilePayload(name, "text/csv", file));
+        return person.press(button);
+    }
+
+    /** Reloads nothing, so it passes only if the page refreshes itself. */
+    private static void awaitText(DeskBrowser person, String text) {
+        assertThat(person.page.locator("main")).containsText(text);
+        person.page.waitForLoadState();
+    }
+}
