@@ -152,7 +152,7 @@ public final class Registrations {
         String name = payment.at().provider();
         ProviderContract contract = providers.get(name).contract();
         if (!contract.showsOutflows()) {
-            return intake.register(payment, new History(refunds, contract, null));
+            return intake.register(payment, new History(refunds, contract));
         }
         List<String> ids = refunds.stream()
                 .flatMap(refund -> Stream.ofNullable(refund.providerRefundId()))
@@ -164,7 +164,9 @@ public final class Registrations {
         if (asked.result().read() instanceof PaymentRead.NoAnswer missing) {
             throw unread(name, missing.notSent());
         }
-        RegisterAnswer answer = intake.register(payment, new History(refunds, contract, asked.result()));
+        var shown = (PaymentRead.Shown) asked.result().read();
+        RegisterAnswer answer = intake.register(
+                payment, new History(refunds, contract, shown, asked.result().refunds()));
         if (answer instanceof RegisterAnswer.Refused) {
             return answer;
         }

@@ -70,17 +70,18 @@ class OrderServiceStepsTest {
                 .isEqualTo(RegisterResult.of(RegisterResult.REGISTERED));
         assertThat(payments.register(payment("paid", "ledger", 5000)))
                 .isEqualTo(RegisterResult.of(RegisterResult.SAME));
-        assertThat(payments.register(payment("paid", "ledger", 5001)))
-                .isEqualTo(new RegisterResult(
-                        "refused",
-                        "payment_conflict",
-                        "payment_id stands for another payment: 50.00 EUR, taken with ledger as wallet/paid"));
+        assertThat(payments.register(at("paid", "wallet/another")))
+                .isEqualTo(
+                        new RegisterResult(
+                                "refused",
+                                "payment_conflict",
+                                "payment_id stands for another payment: 50.00 EUR, taken with ledger as wallet/paid; if that was a mistake, send a correction"));
         assertThat(payments.register(at("again", "wallet/paid")))
                 .isEqualTo(new RegisterResult(
                         "refused",
                         "payment_conflict",
-                        "provider_payment_id is registered already, as payment_id paid; one payment has one balance: ask for"
-                                + " refunds of that one"));
+                        "provider_payment_id is registered already, as payment_id paid; one payment has one balance: register further"
+                                + " captures and ask for refunds under that id"));
         assertThat(payments.register(at("formless", "no-slash")).code()).isEqualTo("body_invalid");
         assertThat(payments.register(payment("other", "nobody", 5000)).code()).isEqualTo("provider_unknown");
         assertThat(payments.register(payment("wrong", "ledger", 0)).code()).isEqualTo("amount_invalid");

@@ -30,7 +30,7 @@ class RegistrationsTest {
     @ParameterizedTest
     @ValueSource(strings = {"XXX", "XTS", "XAU", "USN", "DEM", "HRK", "VEF"})
     void new_payment_needs_a_currency_that_is_in_use(String currency) {
-        assertThat(register("pay-" + currency, currency))
+        assertThat(register("pay-" + currency, "wallet/" + currency, currency))
                 .isInstanceOfSatisfying(
                         RegisterAnswer.Refused.class,
                         refused -> assertThat(refused.code()).isEqualTo(RefusalCode.CURRENCY_INVALID));
@@ -41,17 +41,17 @@ class RegistrationsTest {
         String payment = store.payment(100, "HRK");
         RefundRequest refund = StoreFixture.request("kuna", payment, new Money(50, "HRK"));
 
-        assertThat(register(payment, "HRK")).isInstanceOf(RegisterAnswer.Same.class);
+        assertThat(register(payment, "debit-" + payment, "HRK")).isInstanceOf(RegisterAnswer.Same.class);
         assertThat(store.acceptances.accept(refund)).isInstanceOf(AcceptAnswer.Accepted.class);
         assertThat(new RefundQueries(store.transactions).find(refund.key())).isNotNull();
     }
 
-    private static RegisterAnswer register(String id, String currency) {
+    private static RegisterAnswer register(String id, String atProvider, String currency) {
         return new Registrations(store.transactions, new FakeProvider().alone())
                 .register(new PaymentRequest(
                         StoreFixture.SHOP,
                         id,
-                        new PaymentRequest.At("ledger", null, "debit-" + id),
+                        new PaymentRequest.At("ledger", null, atProvider),
                         new Money(100, currency)));
     }
 }

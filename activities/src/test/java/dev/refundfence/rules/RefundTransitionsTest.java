@@ -76,6 +76,7 @@ class RefundTransitionsTest {
         String expected = switch (row.cause()) {
             case ACCEPTED -> "refund.accepted";
             case PAID_ANOTHER_WAY, ALREADY_PAID -> "refund.paid_another_way";
+            case DECLARED -> null;
             default -> ofState;
         };
 

@@ -134,10 +134,14 @@ class IntakeTest {
     }
 
     @Test
-    void payment_is_registered_once_and_never_changed() {
+    void payment_is_registered_once_and_can_only_grow() {
         assertThat(shop.pay(pay, 100).status()).isEqualTo(201);
         assertThat(shop.pay(pay, 100).status()).isEqualTo(200);
-        assertThat(shop.pay(pay, 101).brief()).isEqualTo("409 payment_conflict");
+        assertThat(shop.pay(pay, 101).body().path("captured_minor").asLong()).isEqualTo(101);
+        assertThat(shop.pay(pay, 100).body().path("captured_minor").asLong()).isEqualTo(101);
+        assertThat(shop.put("/v1/payments/" + pay, OrdersCaller.paymentBody("another/" + pay, 101))
+                        .brief())
+                .isEqualTo("409 payment_conflict");
         OrdersCaller other = fixture.as(IntakeFixture.OTHER);
         assertThat(other.pay(pay, 100).brief()).isEqualTo("409 payment_conflict");
         assertThat(other.put("/v1/payments/" + pay, OrdersCaller.paymentBody("its-own/" + pay, 101))

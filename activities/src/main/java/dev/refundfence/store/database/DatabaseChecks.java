@@ -1,7 +1,7 @@
 package dev.refundfence.store.database;
 
+import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
-import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.sql.TransactionRunner;
 import java.util.ArrayList;
@@ -73,10 +73,9 @@ public final class DatabaseChecks {
         return isDenied(DSL.deleteFrom(PROVIDER_OBSERVATIONS).where(DSL.falseCondition()));
     }
 
-    /** Whether the user can change a refund's amount, because somebody granted it more than the migration does. */
+    /** Whether the user can change whose a payment is, because somebody granted it more than the migration does. */
     public boolean canChangeOrders() {
-        return !isDenied(
-                DSL.update(REFUND_JOBS).set(REFUND_JOBS.AMOUNT_MINOR, 1L).where(DSL.falseCondition()));
+        return !isDenied(DSL.update(PAYMENTS).set(PAYMENTS.SCOPE, "").where(DSL.falseCondition()));
     }
 
     private boolean isDenied(Query withoutEffect) {

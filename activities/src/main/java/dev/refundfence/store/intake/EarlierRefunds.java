@@ -10,7 +10,6 @@ import dev.refundfence.core.Scope;
 import dev.refundfence.provider.AccountTerms;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderEvent;
-import dev.refundfence.provider.ProviderGateway.PaymentResult;
 import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ShownRefund;
@@ -73,18 +72,16 @@ final class EarlierRefunds {
     private final boolean nothingWasAsked;
 
     private EarlierRefunds(LockedPayment payment, History history) {
-        PaymentResult shown = history.shown();
+
         this.payment = payment;
         this.history = history;
-        this.read = shown == null ? null : (PaymentRead.Shown) shown.read();
+        this.read = history.read();
         this.total = read == null ? null : read.total();
         this.known = inBooks(payment, read != null);
         this.nothingWasAsked = payment.allBooks().hasOnlyHistory();
-        if (shown != null) {
-            shown.refunds().stream()
-                    .filter(entry -> entry.refund() != null)
-                    .forEach(entry -> addListed(Objects.requireNonNull(entry.refund()), ownKey(entry)));
-        }
+        history.listed().stream()
+                .filter(entry -> entry.refund() != null)
+                .forEach(entry -> addListed(Objects.requireNonNull(entry.refund()), ownKey(entry)));
         if (total != null) {
             total.listed().forEach((id, minor) -> addListed(succeeded(id, minor, null), null));
         }

@@ -1,17 +1,26 @@
 package dev.refundfence.store.intake;
 
 import dev.refundfence.core.EarlierRefund;
+import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
-import dev.refundfence.provider.ProviderGateway.PaymentResult;
+import dev.refundfence.provider.ProviderEvent;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A payment's earlier refunds, as its caller declares them and as its provider shows them.
  *
- * @param shown a read of the payment that the provider has answered; null if the provider cannot be asked
+ * @param read the provider's answer about the payment; null if the provider cannot be asked
+ * @param listed the refunds that the provider has listed with that answer
  */
 public record History(
         List<EarlierRefund> declared,
         ProviderContract contract,
-        @Nullable PaymentResult shown) {}
+        PaymentRead.@Nullable Shown read,
+        List<ProviderEvent> listed) {
+
+    /** For a provider that cannot be asked. */
+    public History(List<EarlierRefund> declared, ProviderContract contract) {
+        this(declared, contract, null, List.of());
+    }
+}

@@ -120,7 +120,7 @@ class TransitionsTest {
                 new Money(5_000, "EUR"));
         var earlier = new EarlierRefund(1_500, null, null, "old-key");
         store.paymentIntake.register(
-                payment, new History(List.of(earlier), StoreFixture.contract(StoreFixture.LEDGER), null));
+                payment, new History(List.of(earlier), StoreFixture.contract(StoreFixture.LEDGER)));
         return store.transactions.read(
                 sql -> Jobs.find(sql, new RefundKey(StoreFixture.SHOP, new OperationKey("old-key")))
                         .getId());

@@ -117,12 +117,11 @@ class BookAuditTest {
     }
 
     @Test
-    void payment_is_registered_once_and_never_changes() {
+    void payment_is_registered_once_and_a_late_repeat_does_not_lower_it() {
         Payment payment = payment("pay-books", 10_000);
         assertThat(store.paymentIntake.register(payment)).isInstanceOf(RegisterAnswer.Registered.class);
         assertThat(store.paymentIntake.register(payment)).isInstanceOf(RegisterAnswer.Same.class);
-        assertThat(store.paymentIntake.register(payment("pay-books", 10_001)))
-                .isInstanceOf(RegisterAnswer.Refused.class);
+        assertThat(store.paymentIntake.register(payment("pay-books", 9_999))).isInstanceOf(RegisterAnswer.Same.class);
         StoredPayment stored =
                 store.payments.find(StoreFixture.SHOP, "pay-books").orElseThrow();
         assertThat(stored.payment()).isEqualTo(payment);
