@@ -3,6 +3,7 @@ package dev.refundfence.app.run;
 import dev.refundfence.client.RefundClient;
 import dev.refundfence.client.testkit.FakeRefundClient;
 import dev.refundfence.core.Money;
+import java.time.Instant;
 import java.util.List;
 
 /** The test kit's fake passes the suite of the real clients. */
@@ -49,5 +50,20 @@ class FakeRefundClientTest extends RefundClientSuite {
     @Override
     void dispute() {
         fake.dispute(id);
+    }
+
+    @Override
+    void captureAtStripe(Money total) {
+        fake.capture(intent, total);
+    }
+
+    @Override
+    void refundElsewhere(Money amount, Instant at) {
+        // The fake believes what is declared.
+    }
+
+    @Override
+    List<Long> paidAtStripe() {
+        return paid();
     }
 }

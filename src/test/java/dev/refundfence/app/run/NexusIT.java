@@ -55,7 +55,9 @@ public class NexusIT {
         public String run(String endpoint) {
             var refunds = new NexusRefundClient(endpoint, SCOPE, SharedStack.SECRET + SCOPE);
             List<Object> heard = new ArrayList<>();
-            heard.add(refunds.register(new NewPayment("far", "ledger", "wallet-far/far", new Money(9_000, "EUR"))));
+            // The refund that is kept carries the whole capture, and would not fit without it.
+            var payment = new NewPayment("far", "ledger", "wallet-far/far", new Money(9_000, "EUR"));
+            heard.add(refunds.register(new NewPayment("far", "ledger", "wallet-far/far", new Money(1_000, "EUR"))));
             heard.add(refunds.request(new NewRefund("undone", "far", new Money(100, "EUR"))));
             heard.add(refunds.status("never").isEmpty());
             try {
@@ -69,7 +71,8 @@ public class NexusIT {
             } catch (TimeoutException open) {
                 heard.add(refunds.cancel("undone"));
             }
-            heard.add(refunds.request(new NewRefund("kept", "far", new Money(3_000, "EUR"), "Miller", Map.of())));
+            heard.add(refunds.request(
+                    new NewRefund("kept", payment, new Money(3_000, "EUR")).withReason("Miller", Map.of())));
             try {
                 Refund refund = refunds.await("kept", java.time.Duration.ofDays(30));
                 heard.add(refund.state() + " " + refund.moved() + " "

@@ -12,8 +12,10 @@ import dev.refundfence.client.Refund;
 import dev.refundfence.client.Refund.State;
 import dev.refundfence.client.RefundClient;
 import dev.refundfence.client.Registration;
+import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
@@ -29,6 +31,9 @@ abstract class RefundClientSuite {
 
     /** Of a payment of 100.00 EUR. It has a capital and signs that a path or a workflow id might change. */
     final String id = UUID.randomUUID() + ":A@b";
+
+    /** Stripe's id of a second payment, which is not registered yet. */
+    final String intent = "pi_" + UUID.randomUUID().toString().replace("-", "");
 
     private RefundClient refunds;
     private NewPayment payment;
@@ -51,6 +56,15 @@ abstract class RefundClientSuite {
     abstract void comeBack(String key);
 
     abstract void dispute();
+
+    /** Captures {@link #intent} at Stripe, or more of it; {@code total} includes what was captured before. */
+    abstract void captureAtStripe(Money total);
+
+    /** Another system refunds that much of {@link #intent}. */
+    abstract void refundElsewhere(Money amount, Instant at);
+
+    /** What Stripe has paid out for {@link #intent} at our request, in minor units. */
+    abstract List<Long> paidAtStripe();
 
     @BeforeEach
     void register() {
@@ -80,10 +94,70 @@ abstract class RefundClientSuite {
     void a_payment_has_one_id_and_an_id_one_payment() {
         assertThat(refunds.register(payment)).isEqualTo(new Registration.Same());
         assertThat(List.of(
-                        refunds.register(new NewPayment(id, "ledger", payment.providerPaymentId(), euros(99))),
+                        refunds.register(new NewPayment(id, "ledger", payment.providerPaymentId() + 2, euros(100))),
                         refunds.register(new NewPayment(id + 2, "ledger", payment.providerPaymentId(), euros(100)))))
                 .extracting("code")
                 .containsOnly("payment_conflict");
+    }
+
+    @Test
+    void a_further_capture_raises_the_amount_and_a_late_repeat_does_not_lower_it() {
+        var first = new NewPayment(id + 2, "ledger", payment.providerPaymentId() + 2, euros(40));
+        var both = new NewPayment(id + 2, "ledger", first.providerPaymentId(), euros(100));
+        refunds.register(first);
+
+        assertThat(List.of(refunds.register(both), refunds.register(first))).containsOnly(new Registration.Same());
+
+        assertThat(refusal(new NewRefund(id, first, euros(101)))).isEqualTo("exceeds_refundable");
+        assertThat(refunds.request(new NewRefund(id + 2, first, euros(100)))).isEqualTo(new Acceptance.Accepted());
+    }
+
+    @Test
+    void an_earlier_refund_counts_and_a_request_under_its_old_key_pays_nothing() throws Exception {
+        Instant then = Instant.now().minus(Duration.ofDays(200));
+        captureAtStripe(euros(100));
+        refundElsewhere(euros(30), then);
+        var old = new NewPayment(id + 2, "stripe", intent, euros(100));
+        var wrong = old.withEarlierRefunds(List.of(new EarlierRefund(10_001, then, null, id)));
+        var right = old.withEarlierRefunds(List.of(new EarlierRefund(3_000, then, null, id)));
+
+        assertThat(refunds.register(wrong)).hasFieldOrPropertyWithValue("code", "history_invalid");
+        assertThat(refusal(new NewRefund(id, wrong, euros(30)))).isEqualTo("history_invalid");
+        assertThat(refunds.request(new NewRefund(id, right, euros(30)))).isEqualTo(new Acceptance.AlreadyAccepted());
+        assertThat(refunds.register(right)).isEqualTo(new Registration.Same());
+
+        assertThat(refunds.await(id, PATIENCE))
+                .extracting(Refund::state, Refund::moved)
+                .containsExactly(State.SUCCEEDED, euros(30));
+        assertThat(refusal(new NewRefund(id + 2, old, euros(71)))).isEqualTo("exceeds_refundable");
+        refunds.request(new NewRefund(id + 3, old, euros(70)));
+        assertThat(refunds.await(id + 3, PATIENCE).state()).isEqualTo(State.SUCCEEDED);
+        assertThat(paidAtStripe()).containsExactly(7_000L);
+    }
+
+    @Test
+    void one_call_with_the_providers_id_is_enough_and_the_provider_shows_a_further_capture() throws Exception {
+        captureAtStripe(euros(40));
+        var order = new NewRefund(id, new NewPayment("stripe", intent), euros(30));
+        assertThat(refunds.request(order)).isEqualTo(new Acceptance.Accepted());
+        assertThat(refunds.request(order)).isEqualTo(new Acceptance.AlreadyAccepted());
+        refunds.await(id, PATIENCE);
+
+        captureAtStripe(euros(100));
+        var underOwnId = new NewPayment(id + 2, "stripe", intent, euros(40));
+        assertThat(refunds.request(new NewRefund(id + 2, underOwnId, euros(70))))
+                .isEqualTo(new Acceptance.Accepted());
+
+        assertThat(refunds.await(id + 2, PATIENCE).order().paymentId()).isEqualTo(intent);
+        assertThat(paidAtStripe()).containsExactly(3_000L, 7_000L);
+    }
+
+    @Test
+    void a_carried_payment_that_contradicts_the_registered_one_is_refused() {
+        var other = new NewPayment(id, "ledger", payment.providerPaymentId() + 2, euros(100));
+
+        assertThat(refusal(new NewRefund(id, other, euros(30)))).isEqualTo("payment_conflict");
+        assertThat(refunds.status(id)).isEmpty();
     }
 
     @Test

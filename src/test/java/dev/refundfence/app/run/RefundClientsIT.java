@@ -8,12 +8,13 @@ import dev.refundfence.client.RefundClient;
 import dev.refundfence.core.Money;
 import dev.refundfence.workflow.contract.TemporalRefundClient;
 import java.net.URI;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
-/** Both transports pass the suite, against the running application and the ledger. */
+/** Both transports pass the suite, against the running application with the ledger and a fake Stripe. */
 @EndToEndTest
 @Tag("slow")
 class RefundClientsIT {
@@ -44,7 +45,33 @@ class RefundClientsIT {
 
         private final String debit = id.substring(0, id.indexOf(':'));
 
+        private long capturedAtStripe;
+        private int refundsElsewhere;
+
         abstract RefundClient client(String secret);
+
+        @Override
+        void captureAtStripe(Money total) {
+            if (capturedAtStripe == 0) {
+                SharedStack.STRIPE.captureFirstPart(intent, total.minor(), 10_000, total.currency());
+            } else {
+                SharedStack.STRIPE.captureMore(intent, total.minor() - capturedAtStripe);
+            }
+            capturedAtStripe = total.minor();
+        }
+
+        @Override
+        void refundElsewhere(Money amount, Instant at) {
+            SharedStack.STRIPE.refundByOtherSystem(intent, amount.minor(), at, false);
+            refundsElsewhere++;
+        }
+
+        @Override
+        List<Long> paidAtStripe() {
+            return SharedStack.STRIPE.moved(intent).stream()
+                    .skip(refundsElsewhere)
+                    .toList();
+        }
 
         @Override
         RefundClient client() {

@@ -5,6 +5,7 @@ import dev.refundfence.workflow.contract.PaymentOrder;
 import dev.refundfence.workflow.contract.PaymentWorkflow;
 import dev.refundfence.workflow.contract.PaymentWorkflow.PaymentActivity;
 import dev.refundfence.workflow.contract.PaymentWorkflow.RegisterResult;
+import io.temporal.activity.ActivityOptions;
 import io.temporal.workflow.Workflow;
 import org.jspecify.annotations.Nullable;
 
@@ -18,9 +19,12 @@ public final class PaymentWorkflowImpl implements PaymentWorkflow {
                     RefusalCode.BODY_INVALID,
                     "the order must be a JSON object with the fields and types of PaymentOrder");
         }
-        return Workflow.newActivityStub(
-                        PaymentActivity.class,
-                        RefundSteps.options("register " + order.paymentId()).build())
-                .register(order);
+        ActivityOptions.Builder options = RefundSteps.options("register " + order.paymentId());
+        // Not for every payment, because the time-out is also the delay after a worker's death.
+        if (order.capturedMinor() == null
+                || (order.earlierRefunds() != null && !order.earlierRefunds().isEmpty())) {
+            options.setStartToCloseTimeout(RefundSteps.INTAKE_TIMEOUT);
+        }
+        return Workflow.newActivityStub(PaymentActivity.class, options.build()).register(order);
     }
 }

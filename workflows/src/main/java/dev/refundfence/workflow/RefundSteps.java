@@ -16,6 +16,12 @@ import java.util.function.Function;
 final class RefundSteps {
     // Longer than a lock wait and a reconnect.
     private static final Duration STEP_TIMEOUT = Duration.ofSeconds(10);
+
+    /**
+     * For a step that may read a payment at its provider, in several requests that each have their own time-out. A step that timed out
+     * first would be repeated for as long as the provider is slow, and could store a refund after its caller was told that there is none.
+     */
+    static final Duration INTAKE_TIMEOUT = Duration.ofMinutes(5);
     // A longer wait between retries becomes a durable timer, which does not occupy a worker.
     private static final Duration LONGEST_LOCAL_WAIT = Duration.ofMillis(500);
     private static final RetryOptions RETRY_FOREVER = RetryOptions.newBuilder()
@@ -32,6 +38,11 @@ final class RefundSteps {
     /** A local activity for a database step, retried without limit. */
     static RefundActivities step(String summary) {
         return Workflow.newLocalActivityStub(RefundActivities.class, stepOptions(summary));
+    }
+
+    /** Like {@link #step}, with {@link #INTAKE_TIMEOUT}. A dead worker is still noticed after the workflow task's time-out. */
+    static RefundActivities intake(String summary) {
+        return Workflow.newLocalActivityStub(RefundActivities.class, local(summary, INTAKE_TIMEOUT, RETRY_FOREVER));
     }
 
     static LocalActivityOptions stepOptions(String summary) {

@@ -1,5 +1,6 @@
 package dev.refundfence.workflow;
 
+import static dev.refundfence.workflow.RefundSteps.intake;
 import static dev.refundfence.workflow.RefundSteps.step;
 
 import dev.refundfence.refund.AcceptAnswer;
@@ -80,7 +81,8 @@ final class RunRequests {
         }
         accepting++;
         try {
-            AcceptAnswer answer = step("accept " + RefundOrders.describe(order)).accept(order);
+            AcceptAnswer answer =
+                    intake("accept " + RefundOrders.describe(order)).accept(order);
             woken |= ClientResults.isStored(answer);
             view.accepted(answer);
             return answer;

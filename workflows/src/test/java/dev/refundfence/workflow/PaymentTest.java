@@ -1,16 +1,27 @@
 package dev.refundfence.workflow;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.refundfence.client.Acceptance;
 import dev.refundfence.client.NewPayment;
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.client.NoAnswerException;
 import dev.refundfence.client.Registration;
 import dev.refundfence.core.Money;
+import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.workflow.contract.PaymentOrder;
 import dev.refundfence.workflow.contract.PaymentWorkflow.RegisterResult;
 import dev.refundfence.workflow.contract.TaskQueues;
+import io.temporal.activity.Activity;
 import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -45,6 +56,32 @@ class PaymentTest {
 
         assertThat(fixture.refunds.register(payment))
                 .isEqualTo(new Registration.Refused("provider_unknown", "provider: none"));
+    }
+
+    @Test
+    void an_outage_of_the_provider_is_no_refusal() {
+        script.on("register", RegisterResult.refused(RefusalCode.PROVIDER_UNAVAILABLE, "stripe has not answered"));
+
+        assertThatThrownBy(() -> fixture.refunds.register(payment)).isInstanceOf(NoAnswerException.class);
+    }
+
+    @Test
+    void a_step_that_asks_the_provider_outlasts_the_providers_own_time_outs() {
+        var unpriced = new NewPayment("stripe", fixture.key);
+        List<Duration> limits = new CopyOnWriteArrayList<>();
+        Function<Object, Object> recordLimit = order -> {
+            limits.add(Activity.getExecutionContext().getInfo().getStartToCloseTimeout());
+            return order instanceof PaymentOrder
+                    ? RegisterResult.of(RegisterResult.REGISTERED)
+                    : new AcceptAnswer.Refused(RefusalCode.PROVIDER_UNAVAILABLE, "no answer");
+        };
+        script.on("register", recordLimit).on("accept", recordLimit, recordLimit);
+
+        fixture.refunds.register(unpriced);
+        assertThat(fixture.refunds.request(new NewRefund(fixture.key, unpriced, payment.captured())))
+                .isEqualTo(new Acceptance.Deferred("provider_unavailable", "no answer"));
+
+        assertThat(limits).hasSizeGreaterThan(1).containsOnly(RefundSteps.INTAKE_TIMEOUT);
     }
 
     @Test

@@ -12,8 +12,8 @@ public sealed interface Acceptance {
     record AlreadyAccepted() implements Acceptance {}
 
     /**
-     * Not accepted yet, for example because the payment is not registered or today's limit is reached. Ask again later with the
-     * same key, and never with a new one.
+     * Not accepted yet, for example because the payment is not registered, its provider does not answer, or today's limit is reached. Ask
+     * again later with the same key, and never with a new one.
      *
      * @param code a stable word, such as {@code payment_unknown} (docs/reference/errors.md)
      * @param message names the field and the fix
@@ -40,6 +40,9 @@ public sealed interface Acceptance {
                 "idempotency_key_invalid",
                 "body_invalid",
                 "body_too_large",
+                "payment_conflict",
+                "history_invalid",
+                "currency_invalid",
                 "currency_mismatch",
                 "amount_invalid",
                 "payment_disputed",

@@ -1,6 +1,7 @@
 package dev.refundfence.client;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Scope;
 import dev.refundfence.signature.Signable;
 import dev.refundfence.signature.Signer;
@@ -69,23 +70,42 @@ public final class HttpRefundClient implements RefundClient {
 
     @Override
     public Registration register(NewPayment payment) {
+        Reply reply = call("PUT", "/v1/payments/" + payment.paymentId(), null, json(body(payment)));
+        if (reply.confirms("payment_id", payment.paymentId())) {
+            return reply.status() == 201 ? new Registration.Registered() : new Registration.Same();
+        }
+        return Registration.ofRefusal(reply.refusal(), reply.detail());
+    }
+
+    private static Map<String, @Nullable Object> body(NewPayment payment) {
         Map<String, @Nullable Object> body = new LinkedHashMap<>();
         body.put("provider", payment.provider());
         body.put("provider_account", payment.providerAccount());
         body.put("provider_payment_id", payment.providerPaymentId());
-        body.put("captured_minor", payment.captured().minor());
-        body.put("currency", payment.captured().currency());
-        Reply reply = call("PUT", "/v1/payments/" + payment.paymentId(), null, json(body));
-        if (reply.confirms("payment_id", payment.paymentId())) {
-            return reply.status() == 201 ? new Registration.Registered() : new Registration.Same();
+        if (payment.captured() != null) {
+            body.put("captured_minor", payment.captured().minor());
+            body.put("currency", payment.captured().currency());
         }
-        return new Registration.Refused(reply.refusal(), reply.detail());
+        body.put(
+                "earlier_refunds",
+                payment.earlierRefunds().stream().map(HttpRefundClient::entry).toList());
+        return body;
+    }
+
+    private static Map<String, @Nullable Object> entry(EarlierRefund refund) {
+        Map<String, @Nullable Object> entry = new LinkedHashMap<>();
+        entry.put("amount_minor", refund.amountMinor());
+        entry.put("refunded_at", Objects.toString(refund.refundedAt(), null));
+        entry.put("provider_refund_id", refund.providerRefundId());
+        entry.put("operation_key", refund.operationKey());
+        return entry;
     }
 
     @Override
     public Acceptance request(NewRefund refund) {
         Map<String, @Nullable Object> body = new LinkedHashMap<>();
         body.put("payment_id", refund.paymentId());
+        body.put("payment", refund.payment() == null ? null : body(refund.payment()));
         body.put("amount_minor", refund.amount().minor());
         body.put("currency", refund.amount().currency());
         body.put("reason", refund.reason());
@@ -210,8 +230,11 @@ public final class HttpRefundClient implements RefundClient {
         }
 
         // The JDK may itself send a request again, whose nonce the service has then seen.
+        // A provider's outage is passed on at once, so that it does not hold up the caller's work at other providers.
         boolean asksForARepeat() {
-            return status >= 500 || status == 429 || code().equals("replayed_request");
+            return (status >= 500 && !code().equals("provider_unavailable"))
+                    || status == 429
+                    || code().equals("replayed_request");
         }
 
         /** Empty unless it is one of the service's refusals. */

@@ -1,31 +1,64 @@
 package dev.refundfence.client;
 
+import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A captured payment, as a caller registers it.
+ * A captured payment, as a caller registers it or sends it with a refund. Immutable.
  *
  * @param paymentId the caller's own id of the payment; it has the form of a refund's key
  * @param provider the provider's name in the service's settings, such as {@code stripe}
  * @param providerAccount the merchant account that took it; null for the one that is configured now
- * @param providerPaymentId the provider's id of the payment, such as {@code pi_…}
- * @param captured more than zero
+ * @param providerPaymentId the provider's id of the payment, such as {@code pi_…}, in any form that the provider's page gives
+ * @param captured all that was captured so far, more than zero; null to have the provider asked, where its page says that it can be
+ * @param earlierRefunds all refunds of the payment that other systems have made (docs/how-to/change-over.md); may be empty
  */
 public record NewPayment(
-        String paymentId, String provider, @Nullable String providerAccount, String providerPaymentId, Money captured) {
+        String paymentId,
+        String provider,
+        @Nullable String providerAccount,
+        String providerPaymentId,
+        @Nullable Money captured,
+        List<EarlierRefund> earlierRefunds) {
 
     /** Throws {@link IllegalArgumentException}, with the field and the fix, for a malformed id or amount. */
     public NewPayment {
         Fields.requireName("paymentId", paymentId);
         Objects.requireNonNull(provider, "provider");
         Objects.requireNonNull(providerPaymentId, "providerPaymentId");
-        Fields.requireAmount("captured", captured);
+        if (captured != null) {
+            Fields.requireAmount("captured", captured);
+        }
+        earlierRefunds = List.copyOf(earlierRefunds);
     }
 
-    /** Of the provider's configured account. */
-    public NewPayment(String paymentId, String provider, String providerPaymentId, Money captured) {
-        this(paymentId, provider, null, providerPaymentId, captured);
+    /** Of the provider's configured account, and without earlier refunds. */
+    public NewPayment(String paymentId, String provider, String providerPaymentId, @Nullable Money captured) {
+        this(paymentId, provider, null, providerPaymentId, captured, List.of());
+    }
+
+    /** For a caller that knows only the provider's id. That id also serves as {@link #paymentId}, and the provider is asked for the amount. */
+    public NewPayment(String provider, String providerPaymentId) {
+        this(providerPaymentId, provider, providerPaymentId, null);
+    }
+
+    /** A copy with these {@link #earlierRefunds}. */
+    public NewPayment withEarlierRefunds(List<EarlierRefund> refunds) {
+        return new NewPayment(paymentId, provider, providerAccount, providerPaymentId, captured, refunds);
+    }
+
+    /** Whether {@code other} has the same provider, account, provider's id and currency. An account or a currency that is left out matches any. */
+    public boolean isSameAtProviderAs(NewPayment other) {
+        return provider.equals(other.provider)
+                && providerPaymentId.equals(other.providerPaymentId)
+                && (providerAccount == null
+                        || other.providerAccount == null
+                        || providerAccount.equals(other.providerAccount))
+                && (captured == null
+                        || other.captured == null
+                        || captured.currency().equals(other.captured.currency()));
     }
 }

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param reason the caller's free text, of at most {@value #MAX_REASON} characters; null if none
  * @param metadata the caller's labels; may be empty
  * @param bulk see {@link #asBulk}
+ * @param payment the payment with this {@code paymentId}, which is then registered first; null if it is registered already
  */
 public record NewRefund(
         String key,
@@ -22,7 +23,8 @@ public record NewRefund(
         Money amount,
         @Nullable String reason,
         Map<String, String> metadata,
-        boolean bulk) {
+        boolean bulk,
+        @Nullable NewPayment payment) {
 
     /** The maximum length of a reason, in characters. */
     public static final int MAX_REASON = 500;
@@ -36,13 +38,16 @@ public record NewRefund(
             throw new IllegalArgumentException(
                     "reason must have at most " + MAX_REASON + " characters; it has " + reason.length());
         }
+        if (payment != null && !payment.paymentId().equals(paymentId)) {
+            throw new IllegalArgumentException("paymentId must be that of the payment, " + payment.paymentId());
+        }
         metadata = Map.copyOf(metadata);
     }
 
     /** A single refund, which is not bulk. */
     public NewRefund(
             String key, String paymentId, Money amount, @Nullable String reason, Map<String, String> metadata) {
-        this(key, paymentId, amount, reason, metadata, false);
+        this(key, paymentId, amount, reason, metadata, false, null);
     }
 
     /** A single refund without reason and metadata. */
@@ -50,17 +55,29 @@ public record NewRefund(
         this(key, paymentId, amount, null, Map.of());
     }
 
+    /** A single refund that carries its payment, so that no registration is needed before it. */
+    public NewRefund(String key, NewPayment payment, Money amount) {
+        this(key, payment.paymentId(), amount, null, Map.of(), false, payment);
+    }
+
+    /** A copy with this reason and metadata. */
+    public NewRefund withReason(@Nullable String reason, Map<String, String> metadata) {
+        return new NewRefund(key, paymentId, amount, reason, metadata, bulk, payment);
+    }
+
     /**
      * A copy that is marked as one of many, such as the 10,000 tickets of a cancelled festival. When the provider's rate limit is
      * used up, single refunds overtake bulk refunds. Nothing else differs.
      */
     public NewRefund asBulk() {
-        return new NewRefund(key, paymentId, amount, reason, metadata, true);
+        return new NewRefund(key, paymentId, amount, reason, metadata, true, payment);
     }
 
     /** Whether {@code other} orders the same money, so that it is a repeat if it has the same key. */
     public boolean hasTermsOf(NewRefund other) {
-        return paymentId.equals(other.paymentId) && amount.equals(other.amount);
+        return paymentId.equals(other.paymentId)
+                && amount.equals(other.amount)
+                && (payment == null || other.payment == null || payment.isSameAtProviderAs(other.payment));
     }
 
     /** Omits reason and metadata, which may hold personal data. */

@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A refund at one moment. Immutable.
  *
- * @param order what was requested, with the reason, metadata and {@code bulk} of the first request
+ * @param order what was requested, with the reason, metadata and {@code bulk} of the first request. It carries no payment. If
+ *     the request did, the payment id is the one under which the service knows that payment, which may differ
  * @param moved what the customer got, if it has succeeded; else null. It differs from the order if the provider paid another amount
  *     and operators booked that
  * @param providerRefundId the provider's id of the refund; null while none is known
@@ -87,7 +88,8 @@ public record Refund(
                         new Money(fields.whole("amount_minor"), currency),
                         fields.optional("reason"),
                         fields.labels("metadata"),
-                        fields.isTrue("bulk")),
+                        fields.isTrue("bulk"),
+                        null),
                 state,
                 state == State.SUCCEEDED
                         ? new Money(

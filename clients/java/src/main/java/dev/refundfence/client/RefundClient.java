@@ -18,10 +18,14 @@ import java.util.concurrent.TimeoutException;
  */
 public interface RefundClient {
 
-    /** Registers a captured payment, so that it can be refunded. */
+    /**
+     * Registers a captured payment, so that it can be refunded. A repeat with a higher amount registers a further capture, and one with
+     * further earlier refunds adds those. A repeat never lowers the amount and never removes a refund. It also throws
+     * {@link NoAnswerException} if the provider must be asked and does not answer.
+     */
     Registration register(NewPayment payment);
 
-    /** Requests a refund, and waits until it is stored or refused, not until it is paid. */
+    /** Registers the payment that the refund carries, if any, and requests the refund. Waits until it is stored or refused, not until it is paid. */
     Acceptance request(NewRefund refund);
 
     /** The refund as the service's database has it now; empty if this caller has none with that key. */

@@ -92,6 +92,17 @@ class HttpRefundClientTest {
     }
 
     @Test
+    void an_outage_of_the_provider_defers_a_refund_and_leaves_a_registration_unanswered() throws IOException {
+        String outage = "503 {\"code\":\"provider_unavailable\",\"detail\":\"why\"}";
+        RefundClient client = answeredWith(outage, outage);
+
+        assertThat(client.request(ORDER)).isEqualTo(new Acceptance.Deferred("provider_unavailable", "why"));
+        assertThatThrownBy(() -> client.register(new NewPayment("stripe", "pi_1")))
+                .isInstanceOf(NoAnswerException.class)
+                .hasMessageStartingWith("provider_unavailable");
+    }
+
+    @Test
     void a_refusal_that_is_newer_than_this_client_is_not_final() throws IOException {
         assertThat(answeredWith("422 {\"code\":\"new_rule\",\"detail\":\"why\"}")
                         .request(ORDER))

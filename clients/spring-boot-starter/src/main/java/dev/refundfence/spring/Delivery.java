@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -80,7 +81,7 @@ final class Delivery {
         } catch (NoAnswerException away) {
             unanswered(claim, away.what());
         } catch (RuntimeException | Error e) {
-            LOG.error("{} {} failed, and is tried again", claim.kind(), claim.name(), e);
+            LOG.error("{} failed, and is tried again", claim.label(), e);
             // Only the type, because a listener's message may hold personal data.
             outbox.retry(claim, e.getClass().getName() + "; see the log", false, pause(claim));
         }
@@ -118,12 +119,17 @@ final class Delivery {
     private void request(Claim claim, NewRefund order) {
         Acceptance answer = client.request(order);
         Optional<Refund> stored = status(order.key());
-        if (stored.isPresent() && stored.get().order().hasTermsOf(order)) {
+        if (stored.isPresent() && isOf(order, answer, stored.get())) {
             tell(claim, stored.get());
         } else if (answer instanceof Acceptance.Conflict conflict) {
             refuse(claim, "operation_key_conflict: " + conflict.message());
         } else if (answer instanceof Acceptance.Refused refused) {
             refuse(claim, refused.code() + ": " + refused.message());
+        } else if (answer instanceof Acceptance.Deferred deferred
+                && order.payment() != null
+                && Set.of("payment_unknown", "provider_unknown").contains(deferred.code())) {
+            // The carried payment may be wrong, so the shop must be able to correct it. It is still tried again.
+            refuse(claim, deferred.code() + ": " + deferred.message());
         } else if (answer instanceof Acceptance.Deferred deferred) {
             if (deferred.code().equals("payment_unknown")) {
                 outbox.registerAgain(order.paymentId());
@@ -132,6 +138,21 @@ final class Delivery {
         } else {
             retry(claim, "the refund service has accepted it, and does not know it");
         }
+    }
+
+    /**
+     * Whether the refund under the order's key is that order. A carried payment may be stored under another id, such as ch_1 under pi_1.
+     * Only the service's answer then tells that refund from one of another payment.
+     */
+    private static boolean isOf(NewRefund order, Acceptance answer, Refund stored) {
+        boolean isStored = answer instanceof Acceptance.Accepted
+                || answer instanceof Acceptance.AlreadyAccepted
+                || (answer instanceof Acceptance.Refused refused
+                        && refused.code().equals(stored.failureCode()));
+        return stored.order().hasTermsOf(order)
+                || (order.payment() != null
+                        && isStored
+                        && stored.order().amount().equals(order.amount()));
     }
 
     private Optional<Refund> status(String key) {
@@ -183,12 +204,12 @@ final class Delivery {
     }
 
     private void retry(Claim claim, String problem) {
-        LOG.warn("{} {} waits: {}", claim.kind(), claim.name(), problem);
+        LOG.warn("{} waits: {}", claim.label(), problem);
         outbox.retry(claim, problem, false, pause(claim));
     }
 
     private void refuse(Claim claim, String problem) {
-        LOG.error("{} {} is refused; correct it under the same key or id: {}", claim.kind(), claim.name(), problem);
+        LOG.error("{} is refused; correct it under the same key or id: {}", claim.label(), problem);
         outbox.retry(claim, problem, true, pause(claim));
     }
 

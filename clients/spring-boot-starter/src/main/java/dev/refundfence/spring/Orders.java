@@ -3,9 +3,12 @@ package dev.refundfence.spring;
 import com.fasterxml.jackson.jr.ob.JSON;
 import dev.refundfence.client.NewPayment;
 import dev.refundfence.client.NewRefund;
+import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -17,11 +20,7 @@ final class Orders {
     private Orders() {}
 
     static String json(NewPayment payment) {
-        Map<String, @Nullable Object> body = body(payment.paymentId(), payment.captured());
-        body.put("provider", payment.provider());
-        body.put("provider_account", payment.providerAccount());
-        body.put("provider_payment_id", payment.providerPaymentId());
-        return write(body);
+        return write(body(payment));
     }
 
     static String json(NewRefund refund) {
@@ -30,6 +29,7 @@ final class Orders {
         body.put("reason", refund.reason());
         body.put("metadata", new TreeMap<>(refund.metadata()));
         body.put("bulk", refund.bulk());
+        body.put("payment", refund.payment() == null ? null : json(refund.payment()));
         return write(body);
     }
 
@@ -40,7 +40,12 @@ final class Orders {
                 text(body, "provider"),
                 (String) body.get("provider_account"),
                 text(body, "provider_payment_id"),
-                amount(body));
+                body.containsKey("minor") ? amount(body) : null,
+                body.get("earlier_refunds") instanceof List<?> entries
+                        ? entries.stream()
+                                .map(entry -> earlierRefund((Map<?, ?>) entry))
+                                .toList()
+                        : List.of());
     }
 
     static NewRefund refund(String json) {
@@ -55,18 +60,50 @@ final class Orders {
                 amount(body),
                 (String) body.get("reason"),
                 metadata,
-                Boolean.TRUE.equals(body.get("bulk")));
+                Boolean.TRUE.equals(body.get("bulk")),
+                body.get("payment") instanceof String payment ? payment(payment) : null);
     }
 
-    private static Map<String, @Nullable Object> body(String paymentId, Money amount) {
-        return new TreeMap<>(Map.of("payment_id", paymentId, "minor", amount.minor(), "currency", amount.currency()));
+    private static EarlierRefund earlierRefund(Map<?, ?> entry) {
+        return new EarlierRefund(
+                Long.parseLong(text(entry, "minor")),
+                entry.get("refunded_at") instanceof String at ? Instant.parse(at) : null,
+                (String) entry.get("provider_refund_id"),
+                (String) entry.get("key"));
+    }
+
+    private static Map<String, @Nullable Object> entry(EarlierRefund refund) {
+        Map<String, @Nullable Object> entry = new TreeMap<>();
+        entry.put("minor", refund.amountMinor());
+        entry.put("refunded_at", Objects.toString(refund.refundedAt(), null));
+        entry.put("provider_refund_id", refund.providerRefundId());
+        entry.put("key", refund.operationKey());
+        return entry;
+    }
+
+    private static Map<String, @Nullable Object> body(NewPayment payment) {
+        Map<String, @Nullable Object> body = body(payment.paymentId(), payment.captured());
+        body.put("provider", payment.provider());
+        body.put("provider_account", payment.providerAccount());
+        body.put("provider_payment_id", payment.providerPaymentId());
+        body.put(
+                "earlier_refunds",
+                payment.earlierRefunds().stream().map(Orders::entry).toList());
+        return body;
+    }
+
+    private static Map<String, @Nullable Object> body(String paymentId, @Nullable Money amount) {
+        return new TreeMap<>(
+                amount == null
+                        ? Map.of("payment_id", paymentId)
+                        : Map.of("payment_id", paymentId, "minor", amount.minor(), "currency", amount.currency()));
     }
 
     private static Money amount(Map<String, Object> body) {
         return new Money(Long.parseLong(text(body, "minor")), text(body, "currency"));
     }
 
-    private static String text(Map<String, Object> body, String field) {
+    private static String text(Map<?, ?> body, String field) {
         return Objects.requireNonNull(body.get(field), field).toString();
     }
 

@@ -27,11 +27,13 @@ final class Outbox {
     private static final int LONGEST_PROBLEM = 500;
     private static final String FENCE = " WHERE kind = ? AND name = ? AND attempt = ?";
 
-    // A refund waits for its payment's registration: if that is refused, the id may name another payment.
+    // A refund waits for its payment's registrations: one may raise the amount or declare this very refund, and if one
+    // is
+    // refused, the id may name another payment.
     private static final String NEXT_DUE = """
-            SELECT kind, name, body, delivered, heard, attempt, waiting_since, created_at FROM refund_outbox o
+            SELECT kind, name, payment_id, body, delivered, heard, attempt, waiting_since, created_at FROM refund_outbox o
             WHERE due_at <= ? AND (kind = 'payment' OR delivered OR NOT EXISTS (SELECT 1 FROM refund_outbox p
-                WHERE p.kind = 'payment' AND p.name = o.payment_id AND NOT p.delivered))
+                WHERE p.kind = 'payment' AND p.payment_id = o.payment_id AND NOT p.delivered))
             ORDER BY due_at LIMIT 1 FOR UPDATE SKIP LOCKED""";
 
     private final DataSource database;
@@ -51,12 +53,22 @@ final class Outbox {
     record Claim(
             String kind,
             String name,
+            String paymentId,
             String body,
             boolean delivered,
             @Nullable String heard,
             long attempt,
             Duration waited,
-            Duration age) {}
+            Duration age) {
+
+        /** For the log: the kind, and the refund's key or the payment's id. */
+        String label() {
+            return kind + " " + (kind.equals(PAYMENT) ? paymentId : name);
+        }
+    }
+
+    /** One version of a payment. {@code refused}: whether the service has refused it. */
+    record Registration(String name, String body, boolean refused) {}
 
     /** The rows that are undelivered or have a problem. {@code problems}: those of the oldest few, each with its row's name. */
     record Backlog(long rows, Duration longestWait, List<String> problems) {}
@@ -143,7 +155,7 @@ final class Outbox {
                     now);
         }
         boolean waitsInVain = !jdbc.queryForList(
-                        "SELECT 1 FROM refund_outbox o JOIN refund_outbox p ON p.kind = 'payment' AND p.name = o.payment_id"
+                        "SELECT 1 FROM refund_outbox o JOIN refund_outbox p ON p.kind = 'payment' AND p.payment_id = o.payment_id"
                                 + " WHERE o.kind = ? AND o.name = ? AND p.refused",
                         kind,
                         name)
@@ -162,6 +174,19 @@ final class Outbox {
         return Objects.requireNonNull(jdbc.queryForObject(read + " FOR UPDATE", String.class, kind, name));
     }
 
+    /** That payment's rows, as the caller's transaction sees them. Takes no lock. */
+    List<Registration> registrations(String paymentId) {
+        return jdbc.query(
+                "SELECT name, body, refused FROM refund_outbox WHERE kind = 'payment' AND payment_id = ?",
+                (row, number) -> new Registration(row.getString(1), row.getString(2), row.getBoolean(3)),
+                paymentId);
+    }
+
+    /** In the caller's transaction. A row that the service has taken meanwhile stays. */
+    void deleteIfRefused(Registration row) {
+        jdbc.update("DELETE FROM refund_outbox WHERE kind = 'payment' AND name = ? AND refused", row.name());
+    }
+
     /** Takes the row that has been due longest at {@code dueBy}, and hides it from other relays for {@code lease}; null if none is due. */
     @Nullable
     Claim claim(long dueBy, Duration lease) {
@@ -172,6 +197,7 @@ final class Outbox {
                     (row, number) -> new Claim(
                             row.getString("kind"),
                             row.getString("name"),
+                            row.getString("payment_id"),
                             row.getString("body"),
                             row.getBoolean("delivered"),
                             row.getString("heard"),
@@ -230,7 +256,7 @@ final class Outbox {
     void registerAgain(String paymentId) {
         long now = clock.millis();
         inOwn(() -> jdbc.update(
-                "UPDATE refund_outbox SET delivered = FALSE, waiting_since = ?, due_at = ? WHERE kind = 'payment' AND name = ? AND delivered",
+                "UPDATE refund_outbox SET delivered = FALSE, waiting_since = ?, due_at = ? WHERE kind = 'payment' AND payment_id = ? AND delivered",
                 now,
                 now,
                 paymentId));
@@ -264,7 +290,8 @@ final class Outbox {
     Backlog backlog() {
         String waiting = " FROM refund_outbox WHERE waiting_since IS NOT NULL";
         List<String> problems = jdbc.query(
-                "SELECT kind, name, problem" + waiting + " AND problem IS NOT NULL ORDER BY waiting_since LIMIT 5",
+                "SELECT kind, CASE kind WHEN 'payment' THEN payment_id ELSE name END, problem" + waiting
+                        + " AND problem IS NOT NULL ORDER BY waiting_since LIMIT 5",
                 (row, number) -> row.getString(1) + " " + row.getString(2) + ": " + row.getString(3));
         return Objects.requireNonNull(jdbc.queryForObject(
                 "SELECT COUNT(*), MIN(waiting_since)" + waiting,

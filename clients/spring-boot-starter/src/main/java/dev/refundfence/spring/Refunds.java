@@ -3,6 +3,9 @@ package dev.refundfence.spring;
 import dev.refundfence.client.NewPayment;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.UUID;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -16,7 +19,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * connection to the table that the relay reads. So it throws after the commit, in a transaction of another database, and for a tenant with a
  * table of its own. It throws {@link IllegalArgumentException} for a malformed order.
  *
- * <p>A repeat with the same values does nothing. Other values are taken only for an order that the service has refused as wrong. Once a
+ * <p>A repeat with the same values does nothing. A refund's key takes other values only if the service has refused the order as wrong. Once a
  * row is deleted ({@code refund-fence.outbox.retention}), only the service recognises a repeat, and still pays nothing twice. Thread-safe.
  */
 public final class Refunds {
@@ -30,16 +33,42 @@ public final class Refunds {
     }
 
     /**
-     * Registers a captured payment. Its refunds are sent once the service has it.
+     * Registers a captured payment, a further capture of it, or further earlier refunds. No refund of the payment is sent until the service
+     * has every registration that is committed. A registration that the service has refused is replaced by this one.
      *
-     * @throws KeyReusedException if this id was registered with other values
+     * @throws KeyReusedException if this id was registered for another payment at the provider, or in another currency
      */
     public void register(NewPayment payment) {
-        NewPayment stored =
-                Orders.payment(add(Outbox.PAYMENT, payment.paymentId(), payment.paymentId(), Orders.json(payment)));
-        if (!stored.equals(payment)) {
-            throw new KeyReusedException("payment " + payment.paymentId() + " is already registered as " + stored);
+        outbox.requireTransaction();
+        List<Outbox.Registration> before = outbox.registrations(payment.paymentId());
+        boolean allRefused = before.stream().allMatch(Outbox.Registration::refused);
+        for (Outbox.Registration row : before) {
+            NewPayment other = Orders.payment(row.body());
+            boolean isSame = other.isSameAtProviderAs(payment);
+            if (!row.refused() && !isSame) {
+                throw new KeyReusedException("payment " + payment.paymentId() + " is already registered as " + other);
+            }
+            if (row.refused() && (isSame || allRefused) && corrects(payment, other)) {
+                outbox.deleteIfRefused(row);
+            }
         }
+        // Each version has its own row, so none is lost. The service takes them in any order.
+        String body = Orders.json(payment);
+        add(
+                Outbox.PAYMENT,
+                UUID.nameUUIDFromBytes(body.getBytes(StandardCharsets.UTF_8)).toString(),
+                payment.paymentId(),
+                body);
+    }
+
+    /**
+     * A registration without earlier refunds does not correct one that has some. Example: a refund of 30.00 under the key return-1 is declared
+     * with a wrong date. If the shop's next routine registration replaced that, a replay of return-1 would pay the 30.00 again.
+     */
+    private static boolean corrects(NewPayment payment, NewPayment refused) {
+        return !payment.equals(refused)
+                && (!payment.earlierRefunds().isEmpty()
+                        || refused.earlierRefunds().isEmpty());
     }
 
     /** As {@link #request(NewRefund)}, without reason and metadata. */
@@ -48,7 +77,7 @@ public final class Refunds {
     }
 
     /**
-     * Decides a refund.
+     * Decides a refund. A payment that it carries is registered when the refund is sent.
      *
      * @throws KeyReusedException if its key was used for another payment or amount
      */
@@ -57,6 +86,13 @@ public final class Refunds {
         if (!stored.hasTermsOf(refund)) {
             throw new KeyReusedException(
                     "this is " + refund + ", but its key already names " + stored + ", which may be paid");
+        }
+        // The row keeps the first request, so what a repeat adds needs a row of its own.
+        NewPayment carried = refund.payment();
+        if (carried != null
+                && (stored.payment() == null
+                        || !stored.payment().earlierRefunds().containsAll(carried.earlierRefunds()))) {
+            register(carried);
         }
     }
 

@@ -2,7 +2,7 @@
 CREATE TABLE IF NOT EXISTS refund_outbox (
     -- 'payment' or 'refund'.
     kind          VARCHAR(8)   NOT NULL,
-    -- The payment's id, or the refund's key. Case matters.
+    -- The refund's key, or a hash of the payment's body. Case matters.
     name          VARCHAR(128) NOT NULL,
     payment_id    VARCHAR(128) NOT NULL,
     -- The order, as JSON.
@@ -25,6 +25,7 @@ CREATE TABLE IF NOT EXISTS refund_outbox (
     -- When due_at last became null. The retention counts from then.
     finished_at   BIGINT       NULL,
     PRIMARY KEY (kind, name),
+    INDEX refund_outbox_payment (payment_id, kind),
     INDEX refund_outbox_due (due_at),
     INDEX refund_outbox_waiting (waiting_since),
     INDEX refund_outbox_finished (finished_at)

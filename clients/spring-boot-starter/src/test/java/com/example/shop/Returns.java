@@ -1,6 +1,7 @@
 package com.example.shop;
 
 import dev.refundfence.client.NewPayment;
+import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.spring.Refunds;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
@@ -18,8 +19,7 @@ class Returns {
 
     @Transactional
     public void takeBack(String returnId) {
-        refunds.register(
-                new NewPayment("order-1001", "ledger", "wallet-order-1001/order-1001", new Money(8_400, "EUR")));
-        refunds.request("return-" + returnId, "order-1001", new Money(3_000, "EUR"));
+        var payment = new NewPayment("order-1001", "ledger", "wallet-order-1001/order-1001", new Money(8_400, "EUR"));
+        refunds.request(new NewRefund("return-" + returnId, payment, new Money(3_000, "EUR")));
     }
 }

@@ -9,6 +9,7 @@ import dev.refundfence.client.NewRefund;
 import dev.refundfence.client.Refund;
 import dev.refundfence.client.RefundClient;
 import dev.refundfence.client.testkit.FakeRefundClient;
+import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -297,6 +298,125 @@ abstract class OutboxSuite {
     }
 
     @Test
+    void no_refund_overtakes_a_further_capture_or_further_earlier_refunds() {
+        relay.drain();
+        commit(() -> {
+            refunds.request("old", "pay", euros(30));
+            refunds.request("large", "pay", euros(120));
+            refunds.register(withEarlier("old", 30));
+            refunds.register(new NewPayment("pay", "stripe", "pi_1", euros(150)));
+            refunds.register(PAYMENT);
+        });
+        service.providerGoesDown(true);
+        relay.drain();
+        assertThat(heard()).isEmpty();
+        assertThat(problems()).singleElement().asString().startsWith("payment pay: provider_unavailable");
+
+        service.providerGoesDown(false);
+        relay.drain();
+
+        assertThat(service.paid()).map(NewRefund::key).containsExactly("large");
+        assertThat(heard()).containsExactlyInAnyOrder("old SUCCEEDED", "large SUCCEEDED");
+    }
+
+    @Test
+    void earlier_refunds_that_are_refused_hold_refunds_back_until_other_earlier_refunds_replace_them() {
+        commit(() -> refunds.register(withEarlier("old", 300)));
+        request("old", 30);
+        relay.drain();
+        commit(() -> refunds.register(PAYMENT));
+        relay.drain();
+        assertThat(problems()).singleElement().asString().startsWith("payment pay: history_invalid");
+
+        commit(() -> refunds.register(withEarlier("old", 30)));
+        relay.drain();
+
+        assertThat(service.paid()).isEmpty();
+        assertThat(heard()).containsExactly("old SUCCEEDED");
+    }
+
+    @Test
+    void a_refund_that_carries_its_payment_waits_for_the_provider_and_is_heard_under_the_payments_stored_id() {
+        var byProvidersId = new NewPayment("stripe", "pi_1");
+        service.capture("pi_1", euros(100));
+        relay.drain();
+        commit(() -> {
+            refunds.request(new NewRefund("fits", byProvidersId, euros(30)));
+            refunds.request(new NewRefund("too-much", byProvidersId, euros(101)));
+        });
+        service.providerGoesDown(true);
+        relay.drain();
+        assertThat(problems()).hasSize(2).asString().contains("fits: provider_unavailable");
+
+        service.providerGoesDown(false);
+        relay.drain();
+
+        assertThat(service.paid()).containsExactly(new NewRefund("fits", "pay", euros(30)));
+        assertThat(heard()).containsExactlyInAnyOrder("fits SUCCEEDED", "too-much FAILED");
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void a_key_that_the_service_knows_for_another_payment_is_a_problem_although_the_payment_is_carried() {
+        service.register(PAYMENT);
+        service.request(new NewRefund("one", "pay", euros(30)));
+        commit(() ->
+                refunds.request(new NewRefund("one", new NewPayment("pay-2", "stripe", "pi_2", euros(50)), euros(30))));
+
+        relay.drain();
+
+        assertThat(heard()).isEmpty();
+        assertThat(problems()).singleElement().asString().contains("operation_key_conflict");
+    }
+
+    @Test
+    void a_carried_payment_can_be_corrected_only_after_the_service_has_not_found_it() {
+        service.capture("pi_2", euros(50));
+        var right = new NewRefund("one", new NewPayment("pay-2", "stripe", "pi_2", null), euros(30));
+        commit(() ->
+                refunds.request(new NewRefund("one", new NewPayment("pay-2", "stripe", "pi_typo", null), euros(30))));
+        assertThatThrownBy(() -> commit(() -> refunds.request(right))).isInstanceOf(KeyReusedException.class);
+        relay.drain();
+
+        commit(() -> refunds.request(right));
+        relay.drain();
+
+        assertThat(heard()).containsExactly("one SUCCEEDED");
+    }
+
+    @Test
+    void earlier_refunds_that_only_a_repeated_request_carries_count_too() {
+        commit(() -> refunds.request(new NewRefund("old", PAYMENT, euros(30))));
+        commit(() -> refunds.request(new NewRefund("old", withEarlier("old", 30), euros(30))));
+
+        relay.drain();
+
+        assertThat(service.paid()).isEmpty();
+        assertThat(heard()).containsExactly("old SUCCEEDED");
+    }
+
+    @Test
+    void a_row_keeps_every_field_of_a_carried_payment() {
+        var payment = new NewPayment(
+                "pay",
+                "stripe",
+                "acct_1",
+                "pi_1",
+                null,
+                List.of(
+                        new EarlierRefund(3_000, Instant.parse("2026-06-14T09:30:00Z"), "re_1", "old"),
+                        new EarlierRefund(1, null, null, null)));
+        var order = new NewRefund("one", payment, euros(30))
+                .withReason("broken", Map.of("ticket", "7"))
+                .asBulk();
+
+        assertThat(Orders.refund(Orders.json(order)))
+                .isEqualTo(order)
+                .extracting(NewRefund::payment)
+                .isEqualTo(payment);
+    }
+
+    @Test
     void a_damaged_row_and_a_failing_listener_block_no_other_refund() {
         List.of("damaged", "unwelcome", "fine").forEach(key -> request(key, 10));
         jdbc.update("UPDATE refund_outbox SET body = '{' WHERE name = 'damaged'");
@@ -463,6 +583,10 @@ abstract class OutboxSuite {
 
     private List<Object> problems() {
         return List.copyOf((List<?>) health().getDetails().get("problems"));
+    }
+
+    private static NewPayment withEarlier(String key, long euros) {
+        return PAYMENT.withEarlierRefunds(List.of(new EarlierRefund(100 * euros, null, null, key)));
     }
 
     private static Money euros(long euros) {

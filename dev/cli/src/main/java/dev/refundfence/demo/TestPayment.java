@@ -64,29 +64,30 @@ final class TestPayment implements Callable<Integer> {
         if (!id.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,39}")) {
             throw new IllegalArgumentException("ID must be 1 to 40 letters, digits, dots, hyphens or underscores");
         }
-        var payment = new NewPayment(id, "ledger", "wallet-" + id + "/" + id, Money.typed(amount, currency));
+        Money captured = Money.typed(amount, currency);
+        var payment = new NewPayment(id, "ledger", "wallet-" + id + "/" + id, captured);
         Map<String, String> addresses = StackState.running(LocalStack.folder())
                 .orElseThrow(() -> new ServiceMissingException("no stack is running; start it with ./refunds up"))
                 .addresses();
         URI application = URI.create(Objects.requireNonNull(addresses.get("application")));
-        // First, because it refuses an id that has another amount.
+        var ledger = new LedgerShop(
+                Objects.requireNonNull(addresses.get("ledger")),
+                new Signer("refunds", SigningSecret.of(LoginFile.ledgerSecret(LocalStack.folder()))));
+        // First, because the ledger refuses an id that has another amount. A registration would take it for a further capture.
+        ledger.take(new PaidOrder(
+                id, "ledger", payment.providerPaymentId(), captured.minor(), currency));
         if (new HttpRefundClient(application, StackClient.SCOPE, LoginFile.clientSecret(LocalStack.folder()))
                         .register(payment)
                 instanceof Registration.Refused refused) {
             throw new IllegalArgumentException(refused.message());
         }
-        var ledger = new LedgerShop(
-                Objects.requireNonNull(addresses.get("ledger")),
-                new Signer("refunds", SigningSecret.of(LoginFile.ledgerSecret(LocalStack.folder()))));
-        ledger.take(new PaidOrder(
-                id, "ledger", payment.providerPaymentId(), payment.captured().minor(), currency));
         ledger.setFaults(id, faults());
         if (fate == Fate.DECLINED) {
             ledger.settle(id);
         }
         System.out.printf(
                 "payment %s of %s is registered for caller %s, with provider ledger as %s%n",
-                id, payment.captured(), StackClient.SCOPE, payment.providerPaymentId());
+                id, captured, StackClient.SCOPE, payment.providerPaymentId());
         return ExitStatus.DONE;
     }
 

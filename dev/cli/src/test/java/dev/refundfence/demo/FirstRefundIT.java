@@ -3,9 +3,6 @@ package dev.refundfence.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.refundfence.client.HttpRefundClient;
-import dev.refundfence.client.NewPayment;
-import dev.refundfence.core.Money;
 import dev.refundfence.demo.ShopFiles.PaidOrder;
 import dev.refundfence.services.Folders;
 import dev.refundfence.services.LoginFile;
@@ -14,7 +11,6 @@ import dev.refundfence.services.PythonPackages;
 import dev.refundfence.services.StackState;
 import dev.refundfence.signature.Signer;
 import dev.refundfence.signature.SigningSecret;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -117,12 +113,8 @@ class FirstRefundIT {
         List<String> payments = IntStream.range(0, REFUNDS / REFUNDS_OF_A_PAYMENT)
                 .mapToObj(number -> transport + "-" + number)
                 .toList();
-        var caller = new HttpRefundClient(
-                URI.create(addresses().get("application")), "shop", LoginFile.clientSecret(project.stack()));
         List<ExampleShop.Return> returns = new ArrayList<>();
         for (String payment : payments) {
-            caller.register(
-                    new NewPayment(payment, "ledger", order(payment).providerPaymentId(), new Money(10_000, "EUR")));
             ledger().take(order(payment));
             for (int i = 0; i < REFUNDS_OF_A_PAYMENT; i++) {
                 returns.add(new ExampleShop.Return(

@@ -1,5 +1,7 @@
 package com.example.shop;
 
+import dev.refundfence.client.NewPayment;
+import dev.refundfence.client.NewRefund;
 import dev.refundfence.client.Refund;
 import dev.refundfence.core.Money;
 import dev.refundfence.spring.RefundListener;
@@ -31,8 +33,10 @@ class Returns implements RefundListener {
     @PutMapping
     @Transactional
     public void takeBack(
-            @PathVariable String id, @RequestParam String order, @RequestParam long cents, @RequestParam int items) {
-        refunds.request(id, order, new Money(cents, "EUR"));
+            @PathVariable String id,
+            @RequestParam String order, @RequestParam long paid, @RequestParam long cents, @RequestParam int items) {
+        var payment = new NewPayment(order, "ledger", "wallet-" + order + "/" + order, new Money(paid, "EUR"));
+        refunds.request(new NewRefund(id, payment, new Money(cents, "EUR")));
         database.update("INSERT INTO returns VALUES (?, ?, ?) ON DUPLICATE KEY UPDATE id = id", id, order, items);
     }
 

@@ -8,7 +8,9 @@ import dev.refundfence.client.NoAnswerException;
 import dev.refundfence.client.Refund;
 import dev.refundfence.client.RefundClient;
 import dev.refundfence.client.Registration;
+import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.workflow.contract.AwaitWorkflow.AwaitOrder;
+import dev.refundfence.workflow.contract.PaymentWorkflow.RegisterResult;
 import dev.refundfence.workflow.contract.StatusWorkflow.StatusOrder;
 import io.temporal.failure.CanceledFailure;
 import io.temporal.failure.NexusOperationFailure;
@@ -28,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class NexusRefundClient implements RefundClient {
 
     private static final int TRIES = 2;
+    private static final long LONGEST_PAUSE_SECONDS = 300;
 
     private final RefundService service;
     private final SignedOrders orders;
@@ -46,9 +49,22 @@ public final class NexusRefundClient implements RefundClient {
         this.orders = new SignedOrders(scope, secret);
     }
 
+    /** Waits out an outage of the provider, as every call waits out one of the service. */
     @Override
     public Registration register(NewPayment payment) {
-        return orders.register(payment, (order, parsed) -> call(() -> service.register(order)));
+        return orders.register(payment, (order, parsed) -> registerUntilAnswered(order));
+    }
+
+    // A failure in the service's handler would be retried too, but would open Nexus's circuit breaker for all other
+    // calls.
+    private RegisterResult registerUntilAnswered(PaymentOrder order) {
+        for (long seconds = 1; ; seconds = Math.min(2 * seconds, LONGEST_PAUSE_SECONDS)) {
+            RegisterResult result = call(() -> service.register(order));
+            if (!RefusalCode.PROVIDER_UNAVAILABLE.word().equals(result.code())) {
+                return result;
+            }
+            Workflow.sleep(Duration.ofSeconds(seconds));
+        }
     }
 
     @Override

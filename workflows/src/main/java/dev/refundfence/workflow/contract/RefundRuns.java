@@ -96,7 +96,9 @@ final class RefundRuns {
         WorkflowOptions options = WorkflowOptions.newBuilder()
                 .setTaskQueue(TaskQueues.REFUNDS)
                 .setWorkflowId(WorkflowIds.newOf(request))
-                .setStaticSummary("PAYMENT " + request.captured() + " as " + request.paymentId())
+                .setStaticSummary("PAYMENT "
+                        + Objects.toString(
+                                request.captured(), "at " + request.at().provider()) + " as " + request.paymentId())
                 .build();
         return runOnce(client.newWorkflowStub(PaymentWorkflow.class, options), order, RegisterResult.class);
     }

@@ -36,14 +36,7 @@ final class SignedOrders {
     }
 
     Registration register(NewPayment payment, BiFunction<PaymentOrder, PaymentRequest, RegisterResult> send) {
-        PaymentOrder order = new PaymentOrder(
-                scope.value(),
-                payment.paymentId(),
-                payment.provider(),
-                payment.providerAccount(),
-                payment.providerPaymentId(),
-                payment.captured().minor(),
-                payment.captured().currency());
+        PaymentOrder order = PaymentOrders.of(request(payment));
         PaymentOrders.ParseResult parsed = PaymentOrders.parse(order);
         if (parsed instanceof PaymentOrders.Refused malformed) {
             return new Registration.Refused(malformed.code().word(), malformed.message());
@@ -54,7 +47,7 @@ final class SignedOrders {
             case RegisterResult.REGISTERED -> new Registration.Registered();
             case RegisterResult.SAME -> new Registration.Same();
             case RegisterResult.REFUSED ->
-                new Registration.Refused(signed(result.code()), String.valueOf(result.message()));
+                Registration.ofRefusal(signed(result.code()), String.valueOf(result.message()));
             default -> throw unknownResult(result.answer());
         };
     }
@@ -64,7 +57,8 @@ final class SignedOrders {
                 key(refund.key()),
                 refund.paymentId(),
                 refund.amount(),
-                new RefundRequest.Extras(refund.reason(), refund.metadata(), refund.bulk()));
+                new RefundRequest.Extras(refund.reason(), refund.metadata(), refund.bulk()),
+                refund.payment() == null ? null : request(refund.payment()));
         AcceptResult result = send.apply(signer.protect(RefundOrders.of(request), request), request);
         return switch (result.answer()) {
             case AcceptResult.ACCEPTED -> new Acceptance.Accepted();
@@ -73,6 +67,15 @@ final class SignedOrders {
                 Acceptance.ofRefusal(signed(result.code()), String.valueOf(result.message()));
             default -> throw unknownResult(result.answer());
         };
+    }
+
+    private PaymentRequest request(NewPayment payment) {
+        return new PaymentRequest(
+                scope,
+                payment.paymentId(),
+                new PaymentRequest.At(payment.provider(), payment.providerAccount(), payment.providerPaymentId()),
+                payment.captured(),
+                payment.earlierRefunds());
     }
 
     /** {@code send} gets the signature. */

@@ -13,8 +13,8 @@ import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
 import dev.refundfence.workflow.contract.StatusWorkflow.StatusOrder;
 import io.temporal.client.WorkflowClient;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -40,7 +40,7 @@ public final class TemporalRefundClient implements RefundClient {
 
     private final RefundRuns runs;
     private final SignedOrders orders;
-    private final Map<List<Object>, CompletableFuture<AcceptResult>> requesting = new ConcurrentHashMap<>();
+    private final Map<String, CompletableFuture<AcceptResult>> requesting = new ConcurrentHashMap<>();
 
     /** With a time-out of one minute. */
     public TemporalRefundClient(WorkflowClient client, String scope, String secret) {
@@ -90,7 +90,8 @@ public final class TemporalRefundClient implements RefundClient {
 
     // Temporal admits ten updates at a time for one run, so identical requests that overlap share one.
     private AcceptResult acceptOnce(RefundOrder order, RefundRequest request) {
-        List<Object> same = List.of(request.key(), request.hash());
+        // The signature covers the key, the amount and the carried payment.
+        String same = Objects.requireNonNull(order.signature());
         var own = new CompletableFuture<AcceptResult>();
         CompletableFuture<AcceptResult> first = requesting.putIfAbsent(same, own);
         if (first != null) {

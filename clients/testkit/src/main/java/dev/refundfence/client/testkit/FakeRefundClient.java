@@ -10,6 +10,8 @@ import dev.refundfence.client.Refund;
 import dev.refundfence.client.Refund.State;
 import dev.refundfence.client.RefundClient;
 import dev.refundfence.client.Registration;
+import dev.refundfence.core.EarlierRefund;
+import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A refund service in memory. It has the real rules for repeats, conflicts, balances and stored refusals, and passes the same suite
- * as the real clients. It knows no approvals, daily limits or refunds made elsewhere, and takes any provider.
+ * as the real clients. It knows no approvals or daily limits, takes any provider, and believes a payment's earlier refunds.
  *
  * <p>An accepted refund succeeds at once, unless the test has chosen another fate for its key or has paused sends. A control that
  * does not fit its refund's state throws {@link IllegalStateException}. Thread-safe.
@@ -35,15 +37,31 @@ public final class FakeRefundClient implements RefundClient {
 
     private static final Fate SUCCESS = new Fate(State.SUCCEEDED, null);
 
-    private final Map<String, NewPayment> payments = new HashMap<>();
+    /** {@code earlierMinor}: the sum of its earlier refunds. */
+    private record Payment(NewPayment named, Money captured, long earlierMinor) {}
+
+    private final Map<String, Payment> payments = new HashMap<>();
+    private final Map<String, Money> capturedAtProvider = new HashMap<>();
+    private final Set<String> earlierKeys = new HashSet<>();
     private final Set<String> disputed = new HashSet<>();
     private final Map<String, Refund> refunds = new LinkedHashMap<>();
     private final Map<String, Acceptance> storedRefusals = new HashMap<>();
     private final Map<String, Fate> fates = new HashMap<>();
     private boolean sendsPaused;
     private boolean down;
+    private boolean providerDown;
     private boolean refusesCredentials;
     private boolean losesNextReply;
+
+    /** The provider shows this as all that was captured of its payment, which can then be named without an amount. */
+    public synchronized void capture(String providerPaymentId, Money total) {
+        capturedAtProvider.put(providerPaymentId, total);
+    }
+
+    /** While the provider is down, a payment without an amount or with earlier refunds cannot be registered. */
+    public synchronized void providerGoesDown(boolean isDown) {
+        providerDown = isDown;
+    }
 
     /** The provider declines this refund with that code: when it is sent, or now if it is in review. */
     public synchronized void fail(String key, String code) {
@@ -98,41 +116,25 @@ public final class FakeRefundClient implements RefundClient {
         refusesCredentials = refuses;
     }
 
-    /** The refunds that have succeeded and not come back, in the order of their requests. */
+    /** The refunds that have succeeded and not come back, in the order of their requests. Each is a {@link Refund#order}. Earlier refunds are not among them. */
     public synchronized List<NewRefund> paid() {
         return refunds.values().stream()
-                .filter(refund -> refund.state() == State.SUCCEEDED)
+                .filter(refund -> refund.state() == State.SUCCEEDED && !earlierKeys.contains(refund.key()))
                 .map(Refund::order)
                 .toList();
     }
 
     @Override
     public Registration register(NewPayment payment) {
-        return call(() -> {
-            if (payment.equals(payments.get(payment.paymentId()))) {
-                return new Registration.Same();
-            }
-            if (payments.containsKey(payment.paymentId())
-                    || payments.values().stream().anyMatch(other -> isSameAtProvider(payment, other))) {
-                return new Registration.Refused(
-                        "payment_conflict", "payment_id names another payment, or this payment has another id");
-            }
-            payments.put(payment.paymentId(), payment);
-            return new Registration.Registered();
-        });
+        Registration result = call(() -> store(payment.paymentId(), payment));
+        return result instanceof Registration.Refused refused
+                ? Registration.ofRefusal(refused.code(), refused.message())
+                : result;
     }
 
     @Override
     public Acceptance request(NewRefund order) {
-        return call(() -> {
-            Refund stored = refunds.get(order.key());
-            if (stored == null) {
-                return accept(order);
-            }
-            return stored.order().hasTermsOf(order)
-                    ? storedRefusals.getOrDefault(order.key(), new Acceptance.AlreadyAccepted())
-                    : new Acceptance.Conflict("the key already names " + stored.order());
-        });
+        return call(() -> order.payment() == null ? acceptOnce(order) : acceptWith(order.payment(), order));
     }
 
     @Override
@@ -172,8 +174,93 @@ public final class FakeRefundClient implements RefundClient {
         return result;
     }
 
+    private Registration store(String id, NewPayment payment) {
+        Payment stored = payments.get(id);
+        if (stored == null ? ownerOf(payment) != null : !stored.named().isSameAtProviderAs(payment)) {
+            return new Registration.Refused(
+                    "payment_conflict", "payment_id names another payment, or this payment has another id");
+        }
+        if (providerDown
+                && (payment.captured() == null || !payment.earlierRefunds().isEmpty())) {
+            return new Registration.Refused("provider_unavailable", "the fake provider is down");
+        }
+        Money given =
+                payment.captured() == null ? capturedAtProvider.get(payment.providerPaymentId()) : payment.captured();
+        if (given == null) {
+            return new Registration.Refused(
+                    "payment_unknown", "provider_payment_id: the test has not called capture for it");
+        }
+        Money captured = stored == null ? given : larger(stored.captured(), given);
+        List<Refund> keyed = payment.earlierRefunds().stream()
+                .filter(earlier -> earlier.operationKey() != null)
+                .map(earlier -> succeeded(id, earlier, captured.currency()))
+                .toList();
+        long earlierMinor = Math.max(
+                stored == null ? 0 : stored.earlierMinor(),
+                payment.earlierRefunds().stream()
+                        .mapToLong(EarlierRefund::amountMinor)
+                        .sum());
+        if (earlierMinor > captured.minor() || keyed.stream().anyMatch(this::contradictsItsKey)) {
+            return new Registration.Refused(
+                    "history_invalid", "earlier_refunds: they exceed what was captured, or a key names another refund");
+        }
+        var named = new NewPayment(
+                id, payment.provider(), payment.providerAccount(), payment.providerPaymentId(), captured, List.of());
+        payments.put(id, new Payment(named, captured, earlierMinor));
+        keyed.forEach(this::declare);
+        return stored == null ? new Registration.Registered() : new Registration.Same();
+    }
+
+    private static Refund succeeded(String paymentId, EarlierRefund earlier, String currency) {
+        var order = new NewRefund(
+                Objects.requireNonNull(earlier.operationKey()), paymentId, new Money(earlier.amountMinor(), currency));
+        return new Refund(order, State.SUCCEEDED, order.amount(), earlier.providerRefundId(), null, null);
+    }
+
+    private boolean contradictsItsKey(Refund earlier) {
+        return !refunds.getOrDefault(earlier.key(), earlier).order().hasTermsOf(earlier.order());
+    }
+
+    /** If both systems have got a request, and it is not sent here yet, operators decide. */
+    private void declare(Refund earlier) {
+        Refund asked = refunds.putIfAbsent(earlier.key(), earlier);
+        if (asked == null) {
+            earlierKeys.add(earlier.key());
+        } else if (asked.state() == State.READY) {
+            move(asked, new Fate(State.MANUAL_REVIEW, null));
+        }
+    }
+
+    /** Two ids name one payment if at most one of them is the caller's own. */
+    private Acceptance acceptWith(NewPayment payment, NewRefund order) {
+        String owner = ownerOf(payment);
+        String id = owner != null && List.of(owner, payment.paymentId()).contains(payment.providerPaymentId())
+                ? owner
+                : payment.paymentId();
+        if (store(id, payment) instanceof Registration.Refused refused && !isStored(order, id)) {
+            return Acceptance.ofRefusal(refused.code(), "payment: " + refused.message());
+        }
+        return acceptOnce(
+                new NewRefund(order.key(), id, order.amount(), order.reason(), order.metadata(), order.bulk(), null));
+    }
+
+    private boolean isStored(NewRefund order, String paymentId) {
+        Refund stored = refunds.get(order.key());
+        return stored != null && stored.order().hasTermsOf(new NewRefund(order.key(), paymentId, order.amount()));
+    }
+
+    private Acceptance acceptOnce(NewRefund order) {
+        Refund stored = refunds.get(order.key());
+        if (stored == null) {
+            return accept(order);
+        }
+        return stored.order().hasTermsOf(order)
+                ? storedRefusals.getOrDefault(order.key(), new Acceptance.AlreadyAccepted())
+                : new Acceptance.Conflict("the key already names " + stored.order());
+    }
+
     private Acceptance accept(NewRefund order) {
-        NewPayment payment = payments.get(order.paymentId());
+        Payment payment = payments.get(order.paymentId());
         if (payment == null) {
             return Acceptance.ofRefusal("payment_unknown", "payment_id: register the payment first");
         }
@@ -185,7 +272,10 @@ public final class FakeRefundClient implements RefundClient {
         if (disputed.contains(order.paymentId())) {
             return storeRefusal(order, "payment_disputed", "payment_id: the payment is disputed");
         }
-        if (order.amount().minor() > payment.captured().minor() - taken(order.paymentId())) {
+        Money captured = larger(
+                payment.captured(),
+                capturedAtProvider.getOrDefault(payment.named().providerPaymentId(), payment.captured()));
+        if (order.amount().minor() > captured.minor() - payment.earlierMinor() - taken(order.paymentId())) {
             return storeRefusal(order, "exceeds_refundable", "amount_minor: more than is left of the payment");
         }
         Refund ready = new Refund(order, State.READY, null, null, null, null);
@@ -205,6 +295,7 @@ public final class FakeRefundClient implements RefundClient {
         Set<State> released = Set.of(State.FAILED, State.RETURNED, State.CANCELLED);
         return refunds.values().stream()
                 .filter(refund -> refund.order().paymentId().equals(paymentId) && !released.contains(refund.state()))
+                .filter(refund -> !earlierKeys.contains(refund.key()))
                 .mapToLong(refund -> refund.order().amount().minor())
                 .sum();
     }
@@ -246,9 +337,18 @@ public final class FakeRefundClient implements RefundClient {
         return refund;
     }
 
-    private static boolean isSameAtProvider(NewPayment one, NewPayment other) {
-        return one.provider().equals(other.provider())
-                && Objects.equals(one.providerAccount(), other.providerAccount())
-                && one.providerPaymentId().equals(other.providerPaymentId());
+    /** The id under which the provider's payment is registered; null if it is not. */
+    private @Nullable String ownerOf(NewPayment payment) {
+        return payments.values().stream()
+                .map(Payment::named)
+                .filter(other -> other.provider().equals(payment.provider())
+                        && other.providerPaymentId().equals(payment.providerPaymentId()))
+                .map(NewPayment::paymentId)
+                .findAny()
+                .orElse(null);
+    }
+
+    private static Money larger(Money one, Money other) {
+        return other.minor() > one.minor() ? other : one;
     }
 }
