@@ -49,6 +49,7 @@ public final class HistoryMatching {
         List<BiPredicate<EarlierRefund, Known>> surestFirst = List.of(
                 (refund, other) -> other.reference().equals(refund.providerRefundId()),
                 (refund, other) -> mayBeTheSame(refund, other, currency)
+                        && (other.counts() || other.isExpected())
                         && other.operationKey() != null
                         && other.operationKey().equals(refund.operationKey()),
                 (refund, other) -> mayBeTheSame(refund, other, currency)

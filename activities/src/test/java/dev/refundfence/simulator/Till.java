@@ -10,6 +10,7 @@ import dev.refundfence.activity.ProviderCall;
 import dev.refundfence.activity.Providers;
 import dev.refundfence.activity.Registrations;
 import dev.refundfence.activity.WithoutTemporal;
+import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
@@ -58,6 +59,7 @@ final class Till {
     final Transactions transactions;
 
     private final Account account;
+    private final Money captured;
     private final Providers providers;
     private final Claims claims;
     private final ProviderCall call;
@@ -89,6 +91,7 @@ final class Till {
                 StoreFixture.STAFF,
                 new DailyLimits(Map.of()));
         payment = account.capture(captured);
+        this.captured = dollars(captured);
         assertThat(register(PAYMENT, payment, dollars(captured))).isInstanceOf(RegisterAnswer.Registered.class);
     }
 
@@ -96,6 +99,14 @@ final class Till {
         return new Registrations(transactions, providers)
                 .register(
                         new PaymentRequest(SHOP, id, new PaymentRequest.At(account.name, null, atProvider), captured));
+    }
+
+    /** Registers the payment again, with its history. */
+    RegisterAnswer declare(EarlierRefund... history) {
+        tick();
+        var at = new PaymentRequest.At(account.name, null, payment);
+        return new Registrations(transactions, providers)
+                .register(new PaymentRequest(SHOP, PAYMENT, at, captured, List.of(history)));
     }
 
     private static Money dollars(long whole) {

@@ -1,0 +1,160 @@
+package dev.refundfence.activity;
+
+import static dev.refundfence.refund.RefusalCode.PAYMENT_CONFLICT;
+import static dev.refundfence.store.StoreFixture.SHOP;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.EarlierRefund;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.Scope;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.PaymentRequest;
+import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.store.intake.RegisterAnswer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A registration can grow or be corrected, and no refund then leaves twice or leaves the wrong payment. */
+@Tag("service")
+class CorrectionTest extends PaymentWithAPast {
+
+    private final String wrongId = key("wrong");
+
+    private RegisterAnswer correct(long minor) {
+        return registrations.correct(payment(id, euros(minor)));
+    }
+
+    @Test
+    void a_further_capture_raises_the_amount_and_a_late_repeat_does_not_lower_it() {
+        registrations.register(payment(id, euros(4_000)));
+        register();
+        registrations.register(payment(id, euros(4_000)));
+
+        assertThat(books.balance().refundableMinor()).isEqualTo(10_000);
+    }
+
+    @Test
+    void the_provider_is_asked_for_a_further_capture_before_a_refund_is_refused() {
+        registrations.register(payment(id, euros(4_000)));
+
+        assertThat(work(accepted("second-parcel", 6_000))).isEqualTo("succeeded");
+    }
+
+    @Test
+    void a_refund_is_not_refused_for_good_while_the_provider_cannot_be_asked() {
+        registrations.register(payment(id, euros(4_000)));
+        isDown = true;
+        assertThat(ask("second-parcel", 6_000)).isInstanceOf(AcceptAnswer.Refused.class);
+        isDown = false;
+
+        assertThat(ask("second-parcel", 6_000)).isInstanceOf(AcceptAnswer.Accepted.class);
+    }
+
+    @Test
+    void a_registration_does_not_change_the_currency_or_the_id() {
+        register();
+
+        assertRefusedWhole(
+                () -> registrations.register(payment(id, new Money(20_000, "USD"))), PAYMENT_CONFLICT, "correction");
+        assertRefusedWhole(
+                () -> registrations.register(payment(wrongId, euros(20_000))), PAYMENT_CONFLICT, "correction");
+    }
+
+    @Test
+    void a_waiting_refund_follows_the_corrected_id() {
+        registrations.register(payment(wrongId, euros(10_000)));
+        long job = accepted("waits", 3_000);
+
+        correct(10_000);
+
+        assertThat(work(job)).isEqualTo("succeeded");
+        assertThat(sentTo).containsExactly(id);
+    }
+
+    @Test
+    void a_read_of_the_wrong_payment_allows_no_send_to_the_right_one() {
+        provider.make(null, 3_000);
+        registrations.register(payment(wrongId, euros(10_000)));
+        long job = accepted("paid-in-the-dashboard", 3_000);
+        duringRead = () -> correct(10_000);
+
+        assertThat(work(job)).isEqualTo("manual_review");
+        assertThat(sentTo).isEmpty();
+    }
+
+    @Test
+    void the_payment_gives_up_the_wrong_ids_money_and_takes_over_the_right_ones() {
+        registrations.register(payment(wrongId, euros(10_000)));
+        webhook(provider.make(null, 3_000));
+
+        correct(10_000);
+        assertThat(books.balance().refundableMinor()).isEqualTo(7_000);
+
+        registrations.correct(payment(wrongId, euros(10_000)));
+        assertThat(books.balance().refundableMinor()).isEqualTo(10_000);
+    }
+
+    @Test
+    void the_id_stays_once_a_refund_was_sent() {
+        registrations.register(payment(wrongId, euros(10_000)));
+        work(accepted("sent", 3_000));
+
+        assertRefusedWhole(() -> correct(10_000), PAYMENT_CONFLICT, "was sent");
+    }
+
+    @Test
+    void the_id_stays_once_it_has_a_history() {
+        isReadable = false;
+        registrations.register(payment(wrongId, euros(10_000), new EarlierRefund(3_000, null, null, null)));
+
+        assertRefusedWhole(() -> correct(10_000), PAYMENT_CONFLICT, "earlier refunds");
+    }
+
+    @Test
+    void the_currency_stays_while_a_refund_is_open() {
+        register();
+        accepted("open", 3_000);
+
+        assertRefusedWhole(
+                () -> registrations.correct(payment(id, new Money(10_000, "USD"))), PAYMENT_CONFLICT, "open refund");
+    }
+
+    @Test
+    void the_amount_does_not_fall_below_what_has_left() {
+        register();
+        work(accepted("sent", 3_000));
+
+        assertRefusedWhole(() -> correct(2_999), RefusalCode.AMOUNT_INVALID, "1 too low");
+        assertThat(correct(3_000)).isInstanceOf(RegisterAnswer.Same.class);
+    }
+
+    @Test
+    void a_waiting_refund_that_no_longer_fits_is_sent_only_after_the_amount_has_grown_again() {
+        register();
+        long job = accepted("waits", 3_000);
+
+        correct(2_000);
+        assertThat(work(job)).isEqualTo("manual_review");
+
+        register();
+        assertThat(work(job)).isEqualTo("succeeded");
+    }
+
+    @Test
+    void a_correction_cannot_take_another_callers_payment_by_its_charge_id() {
+        register();
+        var stranger = new Scope("stranger");
+        registrations.register(new PaymentRequest(stranger, id, at(wrongId), euros(10_000)));
+
+        assertRefusedWhole(
+                () -> registrations.correct(new PaymentRequest(stranger, id, at(charge), euros(99_999))),
+                PAYMENT_CONFLICT,
+                "another caller");
+    }
+
+    @Test
+    void only_a_registered_payment_can_be_corrected() {
+        assertRefusedWhole(() -> correct(10_000), RefusalCode.PAYMENT_UNKNOWN, "register it first");
+        assertThat(store.payments.find(SHOP, id)).isEmpty();
+    }
+}
