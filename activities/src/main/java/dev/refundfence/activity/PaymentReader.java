@@ -38,7 +38,13 @@ public final class PaymentReader {
      * total of one that breaks off or lists too little is stored as a hint, and the refunds that an insufficient list lacks are polled by their ids.
      */
     public PaymentRead readBeforePaying(PaymentQuery query) {
-        PaymentResult result = read(query);
+        return storeAndFollowUp(ask(query, List.of()));
+    }
+
+    /** The second half of {@link #readBeforePaying}. */
+    PaymentRead storeAndFollowUp(Asked asked) {
+        PaymentQuery query = asked.query();
+        PaymentResult result = store(asked);
         PaymentRead read = result.read();
         var origin = Origin.ofWebhooks(
                 query.provider(),

@@ -11,6 +11,7 @@ import dev.refundfence.provider.UnreadPaymentException;
 import dev.refundfence.refund.PaymentRequest;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.rules.SendRules;
+import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.intake.History;
@@ -47,7 +48,7 @@ public final class Registrations {
     private static final int CALLS_AT_ONCE = 4;
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(2);
     // Measured at Stripe, which takes the most.
-    private static final int REQUESTS_FOR_A_HISTORY = 4;
+    private static final int REQUESTS_FOR_A_READ = 4;
 
     private final Payments payments;
     private final PaymentIntake intake;
@@ -55,6 +56,7 @@ public final class Registrations {
     private final ProviderControls controls;
     private final PaymentReader reader;
     private final ReadQuota quota;
+    private final OperatorActions actions;
     private final Map<String, Semaphore> calls = new ConcurrentHashMap<>();
 
     public Registrations(Transactions transactions, Providers providers) {
@@ -64,6 +66,7 @@ public final class Registrations {
         this.controls = new ProviderControls(transactions);
         this.reader = new PaymentReader(providers, controls, new EvidenceInbox(transactions));
         this.quota = new ReadQuota(transactions);
+        this.actions = new OperatorActions(transactions);
     }
 
     /** Registers the payment under the request's id, or brings the stored one up to date. */
@@ -149,21 +152,14 @@ public final class Registrations {
     }
 
     private RegisterAnswer registerWithHistory(Payment payment, List<EarlierRefund> refunds) {
-        String name = payment.at().provider();
-        ProviderContract contract = providers.get(name).contract();
+        ProviderContract contract = providers.get(payment.at().provider()).contract();
         if (!contract.showsOutflows()) {
             return intake.register(payment, new History(refunds, contract));
         }
         List<String> ids = refunds.stream()
                 .flatMap(refund -> Stream.ofNullable(refund.providerRefundId()))
                 .toList();
-        PaymentReader.Asked asked = inTurn(
-                name,
-                contract.goesByDifference() ? contract.requestsPerSend() : REQUESTS_FOR_A_HISTORY,
-                () -> reader.ask(payment.query(0, null, null), ids));
-        if (asked.result().read() instanceof PaymentRead.NoAnswer missing) {
-            throw unread(name, missing.notSent());
-        }
+        PaymentReader.Asked asked = read(payment, ids);
         var shown = (PaymentRead.Shown) asked.result().read();
         RegisterAnswer answer = intake.register(
                 payment, new History(refunds, contract, shown, asked.result().refunds()));
@@ -172,6 +168,82 @@ public final class Registrations {
         }
         // What the provider shows beyond the declaration counts too.
         reader.store(asked);
+        return withCurrentBalance(answer, payment);
+    }
+
+    /** Whether {@link #lookUp} can ask this provider. Adyen, for example, has no request that shows a payment. */
+    public boolean canLookUp(String provider) {
+        ProviderGateway gateway = providers.find(provider);
+        return gateway != null && gateway.contract().terms().readsPayment();
+    }
+
+    /**
+     * As {@link #findOrRegister}, for an operator who is about to decide on a refund. For example, support has only ch_1 of an order that the
+     * shop never registered. Stripe shows pi_1 with 100.00 captured and 30.00 refunded, so the answer has 70.00 left.
+     *
+     * <p>The provider is always read, and its refunds, disputes and further captures are stored. Nothing is stored unless it answers.
+     * Operators see every caller's payments, so a registered payment is returned whoever owns it, and keeps its owner and its id. Each
+     * call that the provider answers is recorded in the audit log.
+     *
+     * @param request without an amount or earlier refunds
+     */
+    public RegisterAnswer lookUp(PaymentRequest request, String operator) {
+        return RegisterAnswer.of(() -> {
+            PaymentRequest.At at = request.at();
+            // At a provider without keys, a higher amount is no further capture but the caller's mistake, such as
+            // dollars for cents. That must go on stopping refunds.
+            Payment shown = registeredAt(
+                            new Payment.At(at.provider(), gateway(at).account(), at.providerPaymentId()))
+                    .filter(registered -> !mayHaveGrown(registered))
+                    .orElseGet(() -> identify(request));
+            Payment known = registeredAt(shown.at()).orElse(null);
+            String newId = hasOwnId(request) ? request.paymentId() : shown.at().providerPaymentId();
+            Payment payment = known == null
+                    ? new Payment(request.scope(), newId, shown.at(), shown.captured())
+                    : raised(known, shown.captured());
+            intake.requireNoConflict(payment);
+            PaymentReader.Asked asked = read(payment, List.of());
+            actions.record(new OperatorActions.Action(
+                    operator,
+                    known == null ? OperatorActions.Kind.REGISTER_PAYMENT : OperatorActions.Kind.READ_PAYMENT,
+                    new OperatorActions.About(payment.scope().value(), null, payment.paymentId(), payment.captured()),
+                    payment.scope() + ", " + at.provider() + " " + at.providerPaymentId(),
+                    null));
+            RegisterAnswer answer = intake.register(payment);
+            if (answer instanceof RegisterAnswer.Refused) {
+                return answer;
+            }
+            reader.storeAndFollowUp(asked);
+            return withCurrentBalance(answer, payment);
+        });
+    }
+
+    private Optional<Payment> registeredAt(Payment.At at) {
+        return payments.find(at).map(StoredPayment::payment);
+    }
+
+    /** A lower amount or another currency is left for the caller to correct. */
+    private static Payment raised(Payment known, Money captured) {
+        return covers(captured, known.captured())
+                ? new Payment(known.scope(), known.paymentId(), known.at(), captured)
+                : known;
+    }
+
+    /** The provider's answer, which is not stored yet. Throws a {@link RefusedException} if it does not show the payment. */
+    private PaymentReader.Asked read(Payment payment, List<String> furtherRefundIds) {
+        String name = payment.at().provider();
+        ProviderContract contract = providers.get(name).contract();
+        PaymentReader.Asked asked = inTurn(
+                name,
+                contract.goesByDifference() ? contract.requestsPerSend() : REQUESTS_FOR_A_READ,
+                () -> reader.ask(payment.query(0, null, null), furtherRefundIds));
+        if (asked.result().read() instanceof PaymentRead.NoAnswer missing) {
+            throw unread(name, missing.notSent());
+        }
+        return asked;
+    }
+
+    private RegisterAnswer withCurrentBalance(RegisterAnswer answer, Payment payment) {
         StoredPayment stored =
                 payments.find(payment.scope(), payment.paymentId()).orElseThrow();
         return answer instanceof RegisterAnswer.Same

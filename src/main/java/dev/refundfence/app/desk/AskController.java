@@ -139,6 +139,7 @@ class AskController {
         }
         List<StoredPayment> meant = candidates(form);
         model.addAttribute("known", meant.size() == 1 ? meant.getFirst() : null);
+        model.addAttribute("isUnknown", meant.isEmpty() && !form.payment().isEmpty());
         model.addAttribute("form", form).addAttribute("sent", sent).addAttribute("scopes", search.scopes());
         return "ask";
     }

@@ -2,12 +2,14 @@ package dev.refundfence.app.desk;
 
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.csv.CsvWriter;
+import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.query.AuditLog;
 import dev.refundfence.store.query.AuditLog.Entry;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -34,26 +36,9 @@ class AuditLogController {
             "evidence",
             "payment_id");
 
-    /** The log's words, in the order of the filter's list. */
-    private static final List<String> ACTIONS = List.of(
-            "ask",
-            "resolve",
-            "propose_resolution",
-            "approve_resolution",
-            "reject_resolution",
-            "handle_return",
-            "dismiss_orphan",
-            "pause",
-            "resume",
-            "set_rate_limit",
-            "import_settlement",
-            "explain_difference",
-            "redrive",
-            "unwedge",
-            "adopt_database",
-            "confirm_not_restored",
-            "export",
-            "log_in");
+    private static final List<String> ACTIONS = Stream.of(OperatorActions.Kind.values())
+            .map(OperatorActions.Kind::word)
+            .toList();
 
     private final AuditLog log;
     private final Downloads downloads;

@@ -63,25 +63,28 @@ class FindController {
         this.downloads = downloads;
     }
 
-    /** One currency's sums in minor units. {@code givenBack} includes {@code cameBack}, so that a past day's sum never changes. */
+    /** One currency's sums in minor units. {@code givenBack} includes {@code cameBack}, so that a past day's sum never changes. Only {@code declared} has the earlier refunds that other systems made. */
     record Total(
             String currency,
             long count,
             BigInteger givenBack,
             BigInteger cameBack,
+            BigInteger declared,
             BigInteger open,
             BigInteger notPaid) {
 
         static Total of(String currency, List<Sum> all) {
             List<Sum> sums =
                     all.stream().filter(sum -> sum.currency().equals(currency)).toList();
+            List<Sum> ours = sums.stream().filter(sum -> !sum.declared()).toList();
             return new Total(
                     currency,
                     sums.stream().mapToLong(Sum::count).sum(),
-                    add(sums, Set.of(RefundState.SUCCEEDED, RefundState.RETURNED)::contains),
-                    add(sums, RefundState.RETURNED::equals),
-                    add(sums, state -> !state.isClosed()),
-                    add(sums, Set.of(RefundState.FAILED, RefundState.CANCELLED)::contains));
+                    add(ours, Set.of(RefundState.SUCCEEDED, RefundState.RETURNED)::contains),
+                    add(ours, RefundState.RETURNED::equals),
+                    add(sums.stream().filter(Sum::declared).toList(), any -> true),
+                    add(ours, state -> !state.isClosed()),
+                    add(ours, Set.of(RefundState.FAILED, RefundState.CANCELLED)::contains));
         }
 
         private static BigInteger add(List<Sum> sums, Predicate<RefundState> which) {

@@ -2,6 +2,7 @@ package dev.refundfence.app.desk;
 
 import static dev.refundfence.app.desk.Words.say;
 
+import dev.refundfence.activity.Registrations;
 import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.Scope;
@@ -47,13 +48,16 @@ class PaymentController {
     private final RefundSearch refunds;
     private final Resolutions resolutions;
     private final ReviewService service;
+    private final Registrations registrations;
 
     PaymentController(
             PaymentQueries payments,
             Payments balances,
             RefundSearch refunds,
             Resolutions resolutions,
-            ReviewService service) {
+            ReviewService service,
+            Registrations registrations) {
+        this.registrations = registrations;
         this.resolutions = resolutions;
         this.service = service;
         this.payments = payments;
@@ -119,7 +123,10 @@ class PaymentController {
         return new ModelAndView("payment")
                 .addObject("details", details)
                 .addObject("stored", details.stored())
-                .addObject("parts", parts(details.stored()))
+                .addObject("parts", parts(details.stored(), standing))
+                .addObject(
+                        "canLookUp",
+                        registrations.canLookUp(details.stored().payment().at().provider()))
                 .addObject(
                         "disputedMinor",
                         disputedMinor(standing, details.stored().payment().captured()))
@@ -173,7 +180,7 @@ class PaymentController {
         return DeskProblem.DESK_NOT_FOUND.because("payment.not_found");
     }
 
-    private List<Part> parts(StoredPayment stored) {
+    private List<Part> parts(StoredPayment stored, Standing standing) {
         Map<String, Long> outside =
                 balances
                         .outsideMoney(stored.payment().scope(), stored.payment().paymentId(), Integer.MAX_VALUE)
@@ -181,11 +188,18 @@ class PaymentController {
                         .filter(entry -> entry.outflow().counts())
                         .collect(Collectors.toMap(
                                 entry -> entry.outflow().kind().word(), Entry::countedMinor, Long::sum));
+        // An earlier refund with a key is booked like one of ours, but another system has made it.
+        long declared = standing.outflows().stream()
+                .filter(entry -> entry.operationKey() != null)
+                .map(Entry::outflow)
+                .filter(outflow -> outflow.isHistory() && outflow.counts())
+                .mapToLong(outflow -> Objects.requireNonNull(outflow.amount()).minor())
+                .sum();
         double percent = (stored.payment().captured().minor() + stored.excessMinor()) / 100.0;
         List<Part> parts = new ArrayList<>();
-        add(parts, say("common.given_back"), "ours", stored.refundedMinor(), percent);
+        add(parts, say("common.given_back"), "ours", stored.refundedMinor() - declared, percent);
         add(parts, say("payment.on_its_way"), "open", stored.reservedMinor(), percent);
-        add(parts, say("payment.by_others"), "others", outside.getOrDefault("refund", 0L), percent);
+        add(parts, say("payment.by_others"), "others", outside.getOrDefault("refund", 0L) + declared, percent);
         if (outside.containsKey("transfer")) {
             add(parts, say("payment.transferred"), "transfer", outside.get("transfer"), percent);
         }

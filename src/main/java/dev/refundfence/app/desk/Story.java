@@ -204,9 +204,9 @@ record Story(
         return RefundState.of(refund().state()) == RefundState.MANUAL_REVIEW;
     }
 
-    /** Whether this id is ours, and stands for one that the provider does not have. */
-    public boolean isLocal(@Nullable String providerRefundId) {
-        return Reads.of(details) != null && Reads.localId(refund()).equals(providerRefundId);
+    /** Whether another system has made it, and its caller has declared it as an earlier refund of the payment. */
+    public boolean isDeclared() {
+        return passed(Cause.DECLARED);
     }
 
     /** The state, as its badge shows it. */

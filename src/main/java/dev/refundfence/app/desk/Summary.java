@@ -5,6 +5,7 @@ import static dev.refundfence.app.desk.Words.say;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.provider.BankDetailsWait;
 import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Cause;
 import dev.refundfence.store.job.WaitingRefunds;
@@ -14,6 +15,7 @@ import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.review.Reviews.OpenReview;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A refund in three parts that support can read to a customer. It must never claim more than the evidence shows. */
@@ -50,7 +52,7 @@ record Summary(String known, String unknown, String next) {
                     say("summary.nothing_needed"));
         }
         return switch (RefundState.of(refund.state())) {
-            case SUCCEEDED -> refunded(refund, closed, reader);
+            case SUCCEEDED -> story.isDeclared() ? declared(story, amount, reader) : refunded(refund, closed, reader);
             case FAILED, RETURNED -> unpaid(story, amount);
             case CANCELLED ->
                 new Summary(
@@ -75,10 +77,28 @@ record Summary(String known, String unknown, String next) {
                     say("summary.what_received"),
                     story.standing().disputed() ? say("summary.wait_for_dispute") : say("summary.check_other_money"));
         }
-        String next = say("summary.new_refund");
+        String next = StopReason.PAYMENT_CURRENCY_DIFFERS
+                        .name()
+                        .equalsIgnoreCase(story.refund().failureCode())
+                ? say("summary.correct_currency")
+                : say("summary.new_refund");
         return returned
                 ? new Summary(Words.sentences(known, say("summary.not_received")), say("summary.can_receive"), next)
                 : new Summary(known, say("summary.nothing_open"), next);
+    }
+
+    /** The refund's own times may be those of the declaration, so only its outflow has the date. */
+    private static Summary declared(Story story, String amount, Reader reader) {
+        String known = story.standing().outflows().stream()
+                .flatMap(own -> Stream.ofNullable(own.outflow().madeBy()))
+                .findFirst()
+                .map(made -> say("summary.declared_on", amount, reader.day(made)))
+                .orElseGet(() -> say("summary.declared", amount));
+        String reference = story.refund().bankReference();
+        return new Summary(
+                known,
+                say("summary.when_arrived"),
+                reference == null ? say("summary.ask_for_reference") : say("summary.trace", reference));
     }
 
     private static Summary refunded(Refund refund, String closed, Reader reader) {

@@ -4,6 +4,7 @@ import static dev.refundfence.app.desk.Words.say;
 
 import dev.refundfence.app.desk.Story.Background;
 import dev.refundfence.core.Money;
+import dev.refundfence.rules.Cause;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.query.RefundDetails.Claim;
@@ -62,11 +63,13 @@ final class Timeline {
             RefundDetails details, Standing standing, Background background, List<Event> others, Reader reader) {
         Timeline line = new Timeline(details, reader);
         Refund refund = details.refund();
+        boolean isDeclared =
+                details.transitions().stream().anyMatch(change -> change.cause().equals(Cause.DECLARED.word()));
         line.add(
                 refund.createdAt(),
                 "",
                 say(
-                        "timeline.asked",
+                        isDeclared ? "timeline.declared" : "timeline.asked",
                         Objects.requireNonNullElse(details.requestedBy(), refund.scope()),
                         reader.money(refund.amountMinor(), refund.currency())),
                 background.reason());
@@ -194,7 +197,10 @@ final class Timeline {
 
     private void suspect(Outflow outflow) {
         Instant since = outflow.countedAt();
-        if (since != null && since.isAfter(details.refund().createdAt())) {
+        // An earlier refund had left before it was declared.
+        if (!outflow.isHistory()
+                && since != null
+                && since.isAfter(details.refund().createdAt())) {
             add(since, "warn", say("timeline.other_money"), Words.outflow(outflow, reader));
         }
     }

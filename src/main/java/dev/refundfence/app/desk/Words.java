@@ -2,6 +2,7 @@ package dev.refundfence.app.desk;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.Worded;
+import dev.refundfence.provider.ShownRefund;
 import dev.refundfence.rules.Cause;
 import dev.refundfence.rules.Hold;
 import dev.refundfence.rules.Outflow;
@@ -21,6 +22,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.util.StringUtils;
 
@@ -160,6 +162,11 @@ final class Words {
         return Objects.requireNonNullElse(item.operationKey(), say("common.about_payment", item.paymentId()));
     }
 
+    /** Whether this id of a refund is ours, and stands for one that nobody has named. */
+    public static boolean isLocal(@Nullable String providerRefundId) {
+        return providerRefundId != null && providerRefundId.startsWith(ShownRefund.LOCAL);
+    }
+
     /** A provider's configured name, with a capital, or as its customers know it. */
     public static String provider(String name) {
         return has("brand", name) ? of("brand", name) : StringUtils.capitalize(name);
@@ -198,7 +205,7 @@ final class Words {
         return list(roles.stream().map(role -> of("role", role)));
     }
 
-    private static String list(Stream<String> items) {
+    static String list(Stream<String> items) {
         return items.reduce((some, next) -> say("format.list", some, next)).orElse("");
     }
 

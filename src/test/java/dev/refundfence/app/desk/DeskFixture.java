@@ -102,6 +102,7 @@ final class DeskFixture {
         var registrations = new Registrations(store.transactions, new Providers(Map.of()));
         beans.registerBean(
                 RefundRequests.class, () -> new RefundRequests(store.acceptances, store.payments, registrations));
+        beans.registerBean(Registrations.class, () -> registrations);
         beans.registerBean(Payments.class, () -> store.payments);
         beans.registerBean(QueuePlaces.class, () -> new QueuePlaces(transactions, StoreFixture::contract));
         beans.registerBean(

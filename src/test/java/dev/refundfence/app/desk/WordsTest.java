@@ -10,6 +10,7 @@ import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.rules.CaseReason;
 import dev.refundfence.rules.Hold;
 import dev.refundfence.rules.Outflow;
+import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.job.WaitingRefunds;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.settlement.DifferenceKind;
@@ -44,6 +45,8 @@ class WordsTest {
         assertThat(Outflow.State.values()).allSatisfy(state -> assertThat(keys).contains("state." + state.word()));
         assertThat(Outflow.Source.values())
                 .allSatisfy(source -> assertThat(keys).contains("source." + source.word()));
+        assertThat(OperatorActions.Kind.values())
+                .allSatisfy(kind -> assertThat(keys).contains("action." + kind.word()));
         for (Hold hold : Hold.values()) {
             assertThat(keys)
                     .contains(

@@ -239,6 +239,7 @@ class DeskAskIT {
                     .contains("Only a reviewer may ask");
             for (String path : List.of(
                     "ask",
+                    "ask/provider",
                     "ask/file",
                     "ask/file/preview",
                     "approvals/approve",

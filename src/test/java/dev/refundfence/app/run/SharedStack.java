@@ -85,6 +85,7 @@ final class SharedStack {
                                         "standstill",
                                         "boutique",
                                         "gallery",
+                                        "antiques",
                                         "cases",
                                         "by-hand",
                                         "disputes",

@@ -26,6 +26,10 @@ public final class OperatorActions {
         ASK,
         /** Corrected a payment's registration. The operator is its caller. */
         CORRECT_PAYMENT,
+        /** Found a payment at its provider, and registered it for a caller. */
+        REGISTER_PAYMENT,
+        /** Had a registered payment read at its provider. */
+        READ_PAYMENT,
         /** Took a returned refund off the work list. */
         HANDLE_RETURN,
         /** Decided a review alone. */

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *     reference, an ordered amount in major units, or the number at the end of an operation key or a payment's id, if what
  *     stands before it is common among the newest refunds
  * @param currency the ordered currency
- * @param givenBack if true, only booked refunds, and the period is that of the booking; otherwise that of the request
+ * @param givenBack if true, only booked refunds that no other system has made, and the period is that of the booking; otherwise that of the request
  * @param from the period's start, inclusive
  * @param until the period's end, exclusive
  * @param ids what must match exactly

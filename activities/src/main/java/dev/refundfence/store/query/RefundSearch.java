@@ -1,10 +1,12 @@
 package dev.refundfence.store.query;
 
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
+import static dev.refundfence.schema.Tables.REFUND_TRANSITIONS;
 import static dev.refundfence.store.database.Filters.equalIfGiven;
 import static dev.refundfence.store.database.Filters.within;
 
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.rules.Cause;
 import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.payment.Payments.StoredPayment;
@@ -30,6 +32,18 @@ public final class RefundSearch {
 
     private static final int EXPORT_PAGE = 2_000;
 
+    // An earlier refund that another system has made. It was never claimed, which spares most rows the subquery.
+    // With EXISTS in place of the count, the server may choose to read all transitions.
+    private static final Condition IS_DECLARED = REFUND_JOBS
+            .ATTEMPT
+            .eq(0L)
+            .and(DSL.field(DSL.selectCount()
+                            .from(REFUND_TRANSITIONS)
+                            .where(
+                                    REFUND_TRANSITIONS.JOB_ID.eq(REFUND_JOBS.ID),
+                                    REFUND_TRANSITIONS.CAUSE.eq(Cause.DECLARED.word())))
+                    .gt(0));
+
     private final Transactions transactions;
 
     public RefundSearch(Transactions transactions) {
@@ -44,10 +58,10 @@ public final class RefundSearch {
      */
     public record Page(List<Ordered> items, @Nullable PageCursor next) {}
 
-    /** The matches in one currency and state. {@code minor} counts what was booked, or else what was ordered. */
-    public record Sum(String currency, RefundState state, long count, BigInteger minor) {
+    /** The matches in one currency and state. {@code minor} counts what was booked, or else what was ordered. {@code declared}: whether other systems made them. */
+    public record Sum(String currency, RefundState state, boolean declared, long count, BigInteger minor) {
         private Sum plus(Sum other) {
-            return new Sum(currency, state, count + other.count, minor.add(other.minor));
+            return new Sum(currency, state, declared, count + other.count, minor.add(other.minor));
         }
     }
 
@@ -74,7 +88,7 @@ public final class RefundSearch {
             }
             transactions
                     .read(sql -> plan.sums(sql, window))
-                    .forEach(sum -> sums.merge(sum.currency() + sum.state(), sum, Sum::plus));
+                    .forEach(sum -> sums.merge(sum.currency() + sum.state() + sum.declared(), sum, Sum::plus));
         } while (next != null);
         return List.copyOf(sums.values());
     }
@@ -129,7 +143,7 @@ public final class RefundSearch {
                     bankReference == null
                             ? DSL.noCondition()
                             : REFUND_JOBS.ID.in(sql.fetchValues(SearchText.withBankReference(bankReference))),
-                    filter.givenBack() ? REFUND_JOBS.MOVED_MINOR.isNotNull() : DSL.noCondition(),
+                    filter.givenBack() ? REFUND_JOBS.MOVED_MINOR.isNotNull().andNot(IS_DECLARED) : DSL.noCondition(),
                     within(
                             filter.givenBack() ? REFUND_JOBS.CLOSED_AT : REFUND_JOBS.CREATED_AT,
                             filter.from(),
@@ -162,20 +176,23 @@ public final class RefundSearch {
         List<Sum> sums(DSLContext sql, Window window) {
             Field<String> currency = DSL.coalesce(REFUND_JOBS.MOVED_CURRENCY, REFUND_JOBS.CURRENCY)
                     .as("moved_in");
+            Field<Boolean> declared = DSL.field(IS_DECLARED).as("declared");
             return sql.select(
                             currency,
                             REFUND_JOBS.STATE,
+                            declared,
                             DSL.count(),
                             DSL.sum(DSL.coalesce(REFUND_JOBS.MOVED_MINOR, REFUND_JOBS.AMOUNT_MINOR)))
                     .from(rows(window.table()))
                     .where(wanted)
-                    .groupBy(currency, REFUND_JOBS.STATE)
+                    .groupBy(currency, REFUND_JOBS.STATE, declared)
                     .orderBy(currency)
                     .fetch(row -> new Sum(
                             row.value1(),
                             RefundState.of(row.value2()),
                             row.value3(),
-                            row.value4().toBigIntegerExact()));
+                            row.value4(),
+                            row.value5().toBigIntegerExact()));
         }
 
         private static Table<?> rows(Table<?> candidates) {

@@ -24,8 +24,9 @@ record ReadRules(Situation situation, ProviderContract contract) {
     // registered payment, and no report of the provider would reach it.
     private static final Refused WRONG_ID = new Refused(
             Obstacle.PAYMENT_UNREAD,
-            "the provider shows nothing as captured under this payment's provider_payment_id: have the shop register the payment"
-                    + " with its correct id, and refund it or record the transfer there; dismiss a transfer that was recorded here");
+            "the provider shows nothing as captured under this payment's provider_payment_id: dismiss a transfer that was recorded"
+                    + " here, and have the shop correct the id (POST /v1/payments/{id}/correction); if a refund was sent, the shop must"
+                    + " register the right payment anew");
 
     /** What the provider must be asked before this resolution; null if nothing. A send is preceded by its own read. */
     @Nullable
@@ -129,8 +130,8 @@ record ReadRules(Situation situation, ProviderContract contract) {
                             Obstacle.PAYMENT_UNREAD,
                             "the provider did not show a payment under this id (" + notSent.why()
                                     + "): try again. If you have"
-                                    + " checked the id there, use confirm_outflow on the transfer; if it is wrong, record the transfer on the"
-                                    + " correct registration, and dismiss it here")
+                                    + " checked the id there, use confirm_outflow on the transfer; if it is wrong, dismiss the transfer,"
+                                    + " have the shop correct the id, and record the transfer again")
                     : null;
         }
         String anyway = "; if you have checked it there and paid anyway, "
@@ -148,13 +149,14 @@ record ReadRules(Situation situation, ProviderContract contract) {
                 new Refused(
                         Obstacle.PAYMENT_UNREAD,
                         "the provider took this payment in " + shown.captured().currency()
-                                + ", so its refunds cannot be compared" + anyway);
+                                + ", so its refunds cannot be compared: end its open refunds, and have the shop correct the currency"
+                                + anyway);
             case PaymentRead.Shown shown
             when shown.captured().minor() < situation.payment().getCapturedMinor() ->
                 new Refused(
                         Obstacle.PAYMENT_UNREAD,
-                        "the provider shows only " + shown.captured() + " as captured under this payment's id"
-                                + anyway);
+                        "the provider shows only " + shown.captured()
+                                + " as captured under this payment's id: have the shop correct the amount" + anyway);
             case PaymentRead.Shown shown when shown.disputeOpen() -> ResolutionRules.DISPUTED;
             case PaymentRead.Shown shown ->
                 shown.refunds() == PaymentRead.Refunds.EXPLAINED

@@ -233,6 +233,7 @@ class RefundSearchTest {
                 .map(row -> new RefundSearch.Sum(
                         row.get(0, String.class),
                         RefundState.of(row.get(1, String.class)),
+                        false,
                         row.get(2, Long.class),
                         row.get(3, BigInteger.class))));
     }

@@ -1,0 +1,110 @@
+package dev.refundfence.app.desk;
+
+import static dev.refundfence.app.desk.Words.say;
+
+import dev.refundfence.activity.Providers;
+import dev.refundfence.activity.Registrations;
+import dev.refundfence.app.settings.RefundsProperties;
+import dev.refundfence.refund.PaymentRequest;
+import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.store.intake.RegisterAnswer;
+import dev.refundfence.store.payment.Payment;
+import dev.refundfence.store.payment.Payments.StoredPayment;
+import dev.refundfence.workflow.contract.PaymentOrder;
+import dev.refundfence.workflow.contract.PaymentOrders;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
+
+/** Asks a provider for a payment: one that its shop never registered, or a registered one whose page may be out of date. */
+@Controller
+class PaymentLookUpController {
+
+    private static final String PATH = "/desk/ask/provider";
+
+    private final Registrations registrations;
+    private final Providers providers;
+    private final RefundsProperties properties;
+
+    PaymentLookUpController(Registrations registrations, Providers providers, RefundsProperties properties) {
+        this.registrations = registrations;
+        this.providers = providers;
+        this.properties = properties;
+    }
+
+    /** As typed. {@code id} is the provider's, in any form; {@code order} is the shop's, or empty. */
+    record Form(String provider, String id, String scope, String order) {
+
+        static Form of(Map<String, String> fields) {
+            return new Form(
+                    fields.getOrDefault("provider", ""),
+                    fields.getOrDefault("id", "").strip(),
+                    fields.getOrDefault("scope", ""),
+                    fields.getOrDefault("order", "").strip());
+        }
+
+        PaymentOrder toOrder() {
+            return new PaymentOrder(scope, order.isEmpty() ? id : order, provider, null, id, null, null, null, null);
+        }
+    }
+
+    /** No shop is chosen in advance unless there is only one, because a payment cannot be moved to another shop. */
+    @GetMapping(PATH)
+    String form(@RequestParam(defaultValue = "") String id, Model model) {
+        return show(new Form("", id, "", ""), model);
+    }
+
+    @PostMapping(PATH)
+    String lookUp(@RequestParam Map<String, String> fields, Reader reader, Model model, RedirectAttributes redirect) {
+        Form form = Form.of(fields);
+        if (!properties.clients().containsKey(form.scope()) || !registrations.canLookUp(form.provider())) {
+            return refuse(form, Told.of(say("look_up.choose")), model);
+        }
+        RegisterAnswer answer = switch (PaymentOrders.parse(form.toOrder())) {
+            case PaymentOrders.Parsed(PaymentRequest request) -> registrations.lookUp(request, reader.name());
+            case PaymentOrders.Refused(RefusalCode code, String message) -> new RegisterAnswer.Refused(code, message);
+        };
+        return switch (answer) {
+            case RegisterAnswer.Registered(StoredPayment stored) ->
+                open(stored.payment(), "look_up.registered", reader, redirect);
+            case RegisterAnswer.Same(StoredPayment stored) -> open(stored.payment(), "look_up.known", reader, redirect);
+            case RegisterAnswer.Refused(RefusalCode code, String message) ->
+                refuse(form, new Told(advice(code), Told.sentence(message)), model);
+        };
+    }
+
+    private static String advice(RefusalCode code) {
+        return Words.has("look_up", code.word()) ? Words.of("look_up", code.word()) : Told.gist(code.word());
+    }
+
+    private static String open(Payment payment, String message, Reader reader, RedirectAttributes redirect) {
+        String scope = payment.scope().value();
+        Notice.done(redirect, say(message, scope, Words.provider(payment.at().provider())));
+        return "redirect:" + reader.paymentLink(scope, payment.paymentId());
+    }
+
+    private String refuse(Form form, Told why, Model model) {
+        model.addAttribute(Notice.ATTRIBUTE, Notice.refusal(why));
+        return show(form, model);
+    }
+
+    private String show(Form form, Model model) {
+        Map<Boolean, List<String>> canBeAsked =
+                providers.names().stream().sorted().collect(Collectors.partitioningBy(registrations::canLookUp));
+        model.addAttribute("form", form)
+                .addAttribute("readable", canBeAsked.get(true))
+                .addAttribute(
+                        "unreadable",
+                        Words.list(canBeAsked.getOrDefault(false, List.of()).stream()
+                                .map(Words::provider)))
+                .addAttribute("scopes", new TreeSet<>(properties.clients().keySet()));
+        return "look-up";
+    }
+}
