@@ -60,9 +60,9 @@ class PaymentReadIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"ch_1", "py_1"})
-    void a_payment_cannot_be_registered_by_its_charge(String charge) {
-        assertThat(register(charge, charge, 10_000, "EUR").brief()).isEqualTo("400 body_invalid");
+    @ValueSource(strings = {"ch_invented", "py_invented"})
+    void a_charge_that_stripe_does_not_know_cannot_be_registered(String charge) {
+        assertThat(register(charge, charge, 10_000, "EUR").brief()).isEqualTo("422 payment_unknown");
     }
 
     @Test

@@ -42,6 +42,11 @@ final class SharedStack {
     /** A caller's secret is this prefix followed by its scope. */
     static final String SECRET = "a-secret-of-32-letters-or-more-for-";
 
+    /** The bearer key of the caller {@code mover}. */
+    static final String BEARER_KEY = "the-bearer-key-of-the-caller-mover";
+
+    private static final String BEARER_KEY_SHA256 = "3bf99237b1d83eb8130f168b1062b3784d560265e4d3b482d61e3f1aad53b62d";
+
     /** An operator who may only read. */
     static final Operator VIEWER = new Operator("viewer", SECRET + "viewer");
 
@@ -104,6 +109,8 @@ final class SharedStack {
                                         "small-shop",
                                         "costs",
                                         "rules",
+                                        "past",
+                                        "mover",
                                         "thief"))
                         .with("REFUNDS_OPERATORS_2_NAME", VIEWER.name())
                         .with("REFUNDS_OPERATORS_2_PASSWORD", "{noop}" + VIEWER.secret())
@@ -122,6 +129,7 @@ final class SharedStack {
                         .with("REFUNDS_REVIEW_FOUREYESABOVE_CHF", "5000")
                         .with("REFUNDS_CLIENTS_LIMITED_LIMITS_EUR", "10000")
                         .with("REFUNDS_CLIENTS_THIEF_LIMITS_TWD", "100")
+                        .with("REFUNDS_CLIENTS_MOVER_BEARERKEYHASHES_0", BEARER_KEY_SHA256)
                         // The default of 3 s is too short for a ledger on a busy machine.
                         .with("REFUNDS_PROVIDERS_LEDGER_READ_TIMEOUT", "7s")
                         .with("REFUNDS_SWEEP_EVERY", "1s")

@@ -140,9 +140,14 @@ class TheftIT {
                 .contains("payment_conflict")
                 .doesNotContain("victim", "loot-2");
 
-        assertThat(thief.register(new NewPayment("charge", "stripe", "ch_1", new Money(1500, "TWD"))))
+        Money captured = new Money(1500, "TWD");
+        SharedStack.STRIPE.capture("pi_owned", captured.minor(), captured.currency());
+        assertThat(victim.refunds().register(new NewPayment("loot-6", "stripe", "pi_owned", captured)))
+                .isNotInstanceOf(Registration.Refused.class);
+        assertThat(thief.register(new NewPayment("charge", "stripe", "ch_owned", captured)))
                 .asString()
-                .contains("must be its payment intent (pi_");
+                .contains("payment_conflict")
+                .doesNotContain("victim", "loot-6");
 
         assertThat(thief.register(payment("a".repeat(ProviderKey.MAX_LENGTH))))
                 .asString()
