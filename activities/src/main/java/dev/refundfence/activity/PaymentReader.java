@@ -41,7 +41,7 @@ public final class PaymentReader {
         return storeAndFollowUp(ask(query, List.of()));
     }
 
-    /** The second half of {@link #readBeforePaying}. */
+    /** As {@link #readBeforePaying}, for an answer that {@link #ask} has already fetched. */
     PaymentRead storeAndFollowUp(Asked asked) {
         PaymentQuery query = asked.query();
         PaymentResult result = store(asked);

@@ -10,7 +10,7 @@ import dev.refundfence.store.payment.Payments.StoredPayment;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes a request for a refund, from whoever and by whichever way: registers the payment that it carries, and has {@link RefundIntake}
+ * Takes a caller's or an operator's refund request, from HTTP, Temporal or the desk: registers the payment that it carries, and has {@link RefundIntake}
  * accept it. Idempotent. Thread-safe.
  */
 public record RefundRequests(RefundIntake intake, Payments payments, Registrations registrations) {
@@ -45,9 +45,8 @@ public record RefundRequests(RefundIntake intake, Payments payments, Registratio
         if (usual != null) {
             return usual;
         }
-        // Example: 40.00 are registered, the shop captures 60.00 more, and asks for those. That refusal would be for
-        // good,
-        // so the provider is asked first.
+        // Example: 40.00 are registered, and the shop captures 60.00 more and asks for those.
+        // A refusal would be stored under the key for good, so first ask the provider what it has captured.
         StoredPayment stored =
                 payments.find(request.key().scope(), request.paymentId()).orElse(null);
         if (stored != null

@@ -44,10 +44,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Registrations {
 
-    // A provider that hangs must not take all of a caller's requests with it.
+    // For each provider, so that one that hangs does not block a caller's requests about other providers.
     private static final int CALLS_AT_ONCE = 4;
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(2);
-    // Measured at Stripe, which takes the most.
+    // The HTTP requests of one read of a payment at Stripe, which takes the most.
     private static final int REQUESTS_FOR_A_READ = 4;
 
     private final Payments payments;

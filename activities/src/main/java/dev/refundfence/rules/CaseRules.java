@@ -81,7 +81,7 @@ record CaseRules(PaymentBooks books) {
                         .toList();
     }
 
-    /** An open dispute may still be won, the money of an open refund is compared when that has ended, and history with nothing. */
+    /** The outflows to compare. Left out are an open dispute, which may still be won, an open refund until it has ended, and history. */
     private List<Payout> payouts() {
         Map<Long, List<Refund>> paid = new HashMap<>();
         for (Refund refund : books.refunds()) {

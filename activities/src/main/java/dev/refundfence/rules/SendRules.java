@@ -433,7 +433,7 @@ public final class SendRules {
         return read().disputeOpen();
     }
 
-    // The caller can correct the registration. Without that, operators may send a refund that the true amount covers.
+    // Example: 100.00 are registered and 60.00 captured. Operators may still send 30.00, but not 70.00.
     private @Nullable String capturedLess() {
         long captured = read().captured().minor();
         return captured < books.captured().minor() && (captured < refund.amountMinor() || !isOverruled(CAPTURED_LESS))

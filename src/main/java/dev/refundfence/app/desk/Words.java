@@ -162,7 +162,7 @@ final class Words {
         return Objects.requireNonNullElse(item.operationKey(), say("common.about_payment", item.paymentId()));
     }
 
-    /** Whether this id of a refund is ours, and stands for one that nobody has named. */
+    /** Whether we made this id up, because the provider's id of the refund is unknown. */
     public static boolean isLocal(@Nullable String providerRefundId) {
         return providerRefundId != null && providerRefundId.startsWith(ShownRefund.LOCAL);
     }

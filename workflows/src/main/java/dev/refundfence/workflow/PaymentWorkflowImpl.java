@@ -20,7 +20,8 @@ public final class PaymentWorkflowImpl implements PaymentWorkflow {
                     "the order must be a JSON object with the fields and types of PaymentOrder");
         }
         ActivityOptions.Builder options = RefundSteps.options("register " + order.paymentId());
-        // Not for every payment, because the time-out is also the delay after a worker's death.
+        // These registrations ask the provider, which may be slow.
+        // The others keep the short time-out, because it is also the delay after a worker's death.
         if (order.capturedMinor() == null
                 || (order.earlierRefunds() != null && !order.earlierRefunds().isEmpty())) {
             options.setStartToCloseTimeout(RefundSteps.INTAKE_TIMEOUT);

@@ -24,7 +24,7 @@ public final class OperatorActions {
     public enum Kind implements Worded {
         /** Asked for a refund. */
         ASK,
-        /** Corrected a payment's registration. The operator is its caller. */
+        /** A caller corrected a payment's registration. The log names that caller in place of an operator. */
         CORRECT_PAYMENT,
         /** Found a payment at its provider, and registered it for a caller. */
         REGISTER_PAYMENT,

@@ -158,7 +158,7 @@ final class EarlierRefunds {
     }
 
     private boolean declareAll() {
-        // The total cannot tell our own send from a declared refund.
+        // A provider without keys shows only a refunded total, in which our send would look like a declared refund.
         if (payment.allBooks().isTurnTaken()) {
             throw new RefusedException(
                     RefusalCode.PROVIDER_UNAVAILABLE,

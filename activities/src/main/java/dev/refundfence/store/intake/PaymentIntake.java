@@ -135,7 +135,7 @@ public final class PaymentIntake {
                 && one.captured().currency().equals(other.captured().currency());
     }
 
-    /** The same for its id at the provider alone. The refusal names the other payment only to its own caller. */
+    /** Throws a {@link RefusedException} if the provider's id is registered for another payment. The refusal names the other payment only to its own caller. */
     public void requireOwner(Payment payment) {
         Payment owner = payments.find(payment.at()).map(StoredPayment::payment).orElse(payment);
         if (!owner.scope().equals(payment.scope())) {
@@ -209,8 +209,10 @@ public final class PaymentIntake {
     }
 
     /**
-     * No provider would report a transfer or a caller's word again, so the old id must not become free without that money. An open refund
-     * names its provider and its currency, and can follow only a change of the id.
+     * Only we know of a bank transfer, a declared refund or a loss that the caller reported. If the payment moved to another id at the
+     * provider, the old id could be registered anew without them, and that money be refunded again.
+     *
+     * <p>An open refund names its provider and its currency, and can follow only a change of the id.
      */
     private static void requireNothingLeftBehind(PaymentBooks books, Payment wrong, Payment right) {
         Set<Outflow.Source> ownWord = Set.of(Outflow.Source.HISTORY, Outflow.Source.CALLER, Outflow.Source.OPERATOR);

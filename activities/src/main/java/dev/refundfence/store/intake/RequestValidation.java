@@ -8,7 +8,7 @@ import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import org.jspecify.annotations.Nullable;
 
-/** Validates a refund request against data that never changes. The balance and disputes are checked later. */
+/** Validates a refund request against its payment's registration and its provider's contract. The balance and disputes are checked later. */
 final class RequestValidation {
 
     private RequestValidation() {}

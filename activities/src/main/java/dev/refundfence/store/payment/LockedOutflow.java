@@ -418,8 +418,8 @@ public final class LockedOutflow {
         if (was.counts() && !is.counts()) {
             row.setReversedAt(now);
         }
-        // Example: an earlier refund comes back, the shop asks for it anew, and the provider pays the old one after
-        // all.
+        // A declared refund that came back or changed is history no longer, so that it can be a suspect.
+        // Example: it comes back, the shop asks for it anew, and the provider pays the old one after all.
         if (was.isHistory() && was.counts() && (!is.counts() || isNew)) {
             row.setSource(Outflow.Source.CALLER.word());
         }

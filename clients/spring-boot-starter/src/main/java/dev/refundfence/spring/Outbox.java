@@ -27,9 +27,8 @@ final class Outbox {
     private static final int LONGEST_PROBLEM = 500;
     private static final String FENCE = " WHERE kind = ? AND name = ? AND attempt = ?";
 
-    // A refund waits for its payment's registrations: one may raise the amount or declare this very refund, and if one
-    // is
-    // refused, the id may name another payment.
+    // A refund waits for its payment's registrations, because one may raise the amount or declare this very refund.
+    // It waits for a refused one too, because the id may then name another payment.
     private static final String NEXT_DUE = """
             SELECT kind, name, payment_id, body, delivered, heard, attempt, waiting_since, created_at FROM refund_outbox o
             WHERE due_at <= ? AND (kind = 'payment' OR delivered OR NOT EXISTS (SELECT 1 FROM refund_outbox p

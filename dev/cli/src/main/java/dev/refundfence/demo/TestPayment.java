@@ -73,8 +73,8 @@ final class TestPayment implements Callable<Integer> {
         var ledger = new LedgerShop(
                 Objects.requireNonNull(addresses.get("ledger")),
                 new Signer("refunds", SigningSecret.of(LoginFile.ledgerSecret(LocalStack.folder()))));
-        // First, because the ledger refuses an id that has another amount. A registration would take it for a further
-        // capture.
+        // The ledger comes first, because it refuses a known id with another amount.
+        // A registration would take a higher amount for a further capture.
         ledger.take(new PaidOrder(id, "ledger", payment.providerPaymentId(), captured.minor(), currency));
         if (new HttpRefundClient(application, StackClient.SCOPE, LoginFile.clientSecret(LocalStack.folder()))
                         .register(payment)

@@ -55,8 +55,8 @@ public final class NexusRefundClient implements RefundClient {
         return orders.register(payment, (order, parsed) -> registerUntilAnswered(order));
     }
 
-    // A failure in the service's handler would be retried too, but would open Nexus's circuit breaker for all other
-    // calls.
+    // The client repeats the call itself. If the service's handler failed instead, Nexus would retry it too,
+    // but would also open its circuit breaker for all other calls.
     private RegisterResult registerUntilAnswered(PaymentOrder order) {
         for (long seconds = 1; ; seconds = Math.min(2 * seconds, LONGEST_PAUSE_SECONDS)) {
             RegisterResult result = call(() -> service.register(order));

@@ -43,7 +43,7 @@ public interface PaymentWorkflow {
         /** Stored now. */
         public static final String REGISTERED = "registered";
 
-        /** The same payment was registered before. */
+        /** The payment was registered before. A higher amount and further earlier refunds have been added to it. */
         public static final String SAME = "same";
 
         /** Nothing was stored. */
