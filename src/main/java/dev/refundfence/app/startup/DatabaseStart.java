@@ -43,8 +43,8 @@ public final class DatabaseStart {
                 LOG.warn("the database user can delete evidence: the append-only tables are not protected from it;"
                         + " create a second user and run ./refunds migrate");
                 Schema.migrate(login, null, List.of());
-            } else if (checks.canChangeOrders()) {
-                LOG.warn("the database user can change orders: revoke all its rights, then run ./refunds migrate");
+            } else if (checks.hasExtraGrants()) {
+                LOG.warn("the database user has more rights than it needs: revoke all its rights, then run ./refunds migrate");
             }
             checks.run().forEach(LOG::warn);
             return pool;

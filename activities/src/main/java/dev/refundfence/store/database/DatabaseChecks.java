@@ -74,7 +74,7 @@ public final class DatabaseChecks {
     }
 
     /** Whether the user can change whose a payment is, because somebody granted it more than the migration does. */
-    public boolean canChangeOrders() {
+    public boolean hasExtraGrants() {
         return !isDenied(DSL.update(PAYMENTS).set(PAYMENTS.SCOPE, "").where(DSL.falseCondition()));
     }
 

@@ -20,7 +20,7 @@ final class RequestValidation {
             return new Refused(
                     RefusalCode.PAYMENT_UNKNOWN,
                     "payment_id: scope " + request.key().scope() + " has no payment " + request.paymentId()
-                            + "; register it first");
+                            + "; register it first, with any earlier refunds, or send it along as payment");
         }
         if (!payment.getCurrency().equals(request.amount().currency())) {
             return new Refused(

@@ -143,7 +143,7 @@ class SchemaTest {
     void owner_of_a_schema_is_distinguished_from_the_restricted_user_also_before_there_are_tables() {
         assertThat(new DatabaseChecks(store.transactions, store.login()).isRestricted())
                 .isTrue();
-        assertThat(new DatabaseChecks(store.transactions, store.login()).canChangeOrders())
+        assertThat(new DatabaseChecks(store.transactions, store.login()).hasExtraGrants())
                 .isFalse();
         for (SchemaAccess access : List.of(store.access, store.server.freshSchema())) {
             DatabaseLogin owner = new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword());
