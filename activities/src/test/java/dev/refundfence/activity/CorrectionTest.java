@@ -7,10 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.Scope;
+import dev.refundfence.provider.Dispute;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.PaymentRequest;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.store.intake.RegisterAnswer;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -108,6 +110,34 @@ class CorrectionTest extends PaymentWithAPast {
         registrations.register(payment(wrongId, euros(10_000), new EarlierRefund(3_000, null, null, null)));
 
         assertRefusedWhole(() -> correct(10_000), PAYMENT_CONFLICT, "earlier refunds");
+    }
+
+    @Test
+    void the_id_stays_once_an_earlier_refund_has_paid_a_waiting_one() {
+        DashboardProvider.Refund old = provider.make(null, 3_000);
+        register();
+        long job = accepted("old", 3_000);
+        work(job);
+        register(new EarlierRefund(3_000, null, old.id, key("old")));
+
+        RegisterAnswer answer = registrations.correct(payment(key("second-capture"), euros(10_000)));
+
+        work(job);
+        assertThat(provider.refunds).containsExactly(old);
+        assertThat(answer).isInstanceOf(RegisterAnswer.Refused.class);
+    }
+
+    @Test
+    void an_open_dispute_follows_its_id_through_corrections() {
+        isReadable = false;
+        register();
+        books.inbox.store(books.source(), new Dispute("dp", List.of(id), Dispute.Status.OPEN, euros(3_000), null));
+
+        registrations.correct(payment(wrongId, euros(10_000)));
+        assertThat(books.balance().disputed()).isFalse();
+
+        correct(10_000);
+        assertThat(books.balance().disputed()).isTrue();
     }
 
     @Test

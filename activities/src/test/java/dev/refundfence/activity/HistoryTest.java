@@ -14,6 +14,8 @@ import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.store.Together;
 import dev.refundfence.store.intake.RegisterAnswer;
+import dev.refundfence.store.review.Proposal;
+import dev.refundfence.store.review.Resolution;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -114,6 +116,38 @@ class HistoryTest extends PaymentWithAPast {
 
         assertThat(work(job)).isEqualTo("manual_review");
         assertThat(sentTo).isEmpty();
+    }
+
+    @Test
+    void a_declared_key_outweighs_the_earlier_answer_that_both_are_owed() {
+        register();
+        long job = accepted("old", 3_000);
+        assertThat(work(job)).isEqualTo("manual_review");
+        books.resolve(job, Resolution.BOTH_OWED, Proposal.Details.NONE);
+
+        register(whole);
+
+        String state = work(job);
+        assertThat(provider.refunds).containsExactly(old);
+        assertThat(state).isEqualTo("manual_review");
+    }
+
+    @Test
+    void a_match_by_amount_and_date_does_not_clear_the_suspect_of_an_open_refund() {
+        isReadable = false;
+        register();
+        long job = accepted("paid-in-the-dashboard", 3_000);
+        Refund byHand = provider.make(null, 3_000);
+        byHand.madeBy = LONG_AGO.plusSeconds(3_600);
+        webhook(byHand);
+        assertThat(work(job)).isEqualTo("manual_review");
+
+        // The export is older than the dashboard's refund, and the old refund is older than our webhooks.
+        register(new EarlierRefund(3_000, LONG_AGO, null, key("old")));
+
+        String state = work(job);
+        assertThat(provider.refunds).containsExactly(old, byHand);
+        assertThat(state).isEqualTo("manual_review");
     }
 
     @Test

@@ -44,7 +44,8 @@ public final class DatabaseStart {
                         + " create a second user and run ./refunds migrate");
                 Schema.migrate(login, null, List.of());
             } else if (checks.hasExtraGrants()) {
-                LOG.warn("the database user has more rights than it needs: revoke all its rights, then run ./refunds migrate");
+                LOG.warn(
+                        "the database user has more rights than it needs: revoke all its rights, then run ./refunds migrate");
             }
             checks.run().forEach(LOG::warn);
             return pool;

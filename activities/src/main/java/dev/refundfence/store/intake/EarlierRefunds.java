@@ -169,7 +169,9 @@ final class EarlierRefunds {
                 HistoryMatching.match(history.declared(), payment.row.getCurrency(), known.values());
         boolean changed = false;
         for (int i = 0; i < history.declared().size(); i++) {
-            changed |= declare("earlier_refunds[" + i + "]", history.declared().get(i), matches.get(i));
+            EarlierRefund refund = history.declared().get(i);
+            Known match = matches.get(i);
+            changed |= declare("earlier_refunds[" + i + "]", refund, clearsOnAGuess(refund, match) ? null : match);
         }
         long after = DifferenceRules.booked(payment.allBooks());
         if (after > before && after > payment.row.getCapturedMinor()) {
@@ -181,6 +183,21 @@ final class EarlierRefunds {
                     + money(total.minor()) + "; name only refunds that it has made");
         }
         return changed;
+    }
+
+    /**
+     * Whether only an amount and a date would make history of money that may have paid an open refund. For example, a request for 30.00
+     * is in review because support has refunded 30.00 in Adyen's dashboard. An older export then declares another 30.00 of the day
+     * before, without an id. Taking the two for one would send the request.
+     */
+    private boolean clearsOnAGuess(EarlierRefund refund, @Nullable Known match) {
+        String key = refund.operationKey();
+        return match != null
+                && !match.isExpected()
+                && !match.reference().equals(refund.providerRefundId())
+                && payment.allBooks().sums().reserved() > 0
+                && key != null
+                && Jobs.find(payment.sql, refundKey(key)) == null;
     }
 
     /** {@code match} is null if neither our records nor the provider's list have this refund. */

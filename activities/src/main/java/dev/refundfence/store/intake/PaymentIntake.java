@@ -210,7 +210,8 @@ public final class PaymentIntake {
 
     /**
      * Only we know of a bank transfer, a declared refund or a loss that the caller reported. If the payment moved to another id at the
-     * provider, the old id could be registered anew without them, and that money be refunded again.
+     * provider, the old id could be registered anew without them, and that money be refunded again. And a waiting refund would be sent
+     * although an outside refund is assigned to it.
      *
      * <p>An open refund names its provider and its currency, and can follow only a change of the id.
      */
@@ -218,7 +219,8 @@ public final class PaymentIntake {
         Set<Outflow.Source> ownWord = Set.of(Outflow.Source.HISTORY, Outflow.Source.CALLER, Outflow.Source.OPERATOR);
         if (!wrong.at().equals(right.at())
                 && books.outflows().stream()
-                        .anyMatch(outflow -> outflow.counts() && ownWord.contains(outflow.source()))) {
+                        .filter(Outflow::counts)
+                        .anyMatch(outflow -> outflow.assigned() || ownWord.contains(outflow.source()))) {
             throw conflict(
                     "earlier refunds, a lost dispute or a transfer are recorded for this provider_payment_id; register the"
                             + " right payment under another payment_id");

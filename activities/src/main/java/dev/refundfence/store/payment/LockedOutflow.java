@@ -311,6 +311,8 @@ public final class LockedOutflow {
     public void assignTo(RefundJobsRecord job) {
         pay(job);
         row.setAssigned(true);
+        // This is news to operators who have answered that the two are different debts.
+        row.setCountedAt(now);
     }
 
     /** Makes it pay that refund, which must be locked. */
