@@ -28,7 +28,8 @@ public record BatchProviders(Registrations registrations, Providers providers, P
     @Override
     public @Nullable Long merchantBalance(String provider, String currency) {
         ProviderGateway gateway = providers.find(provider);
-        Money balance = gateway == null || controls.lockOutLeft(provider).isPositive() ? null : gateway.balance(currency);
+        Money balance =
+                gateway == null || controls.lockOutLeft(provider).isPositive() ? null : gateway.balance(currency);
         return balance == null ? null : balance.minor();
     }
 

@@ -64,7 +64,6 @@ public final class PaymentBooks {
             return batch != null && batch.equals(other.batch());
         }
 
-
         /** Whether its caller last heard that the customer has the money. */
         public boolean isToldPaid() {
             return state == RefundState.SUCCEEDED || paidAnotherWay;
@@ -281,7 +280,11 @@ public final class PaymentBooks {
                         refunds.values().stream()
                                 .filter(other -> other.mayBeAskedAgain() || other.refused())
                                 .map(Refund::acceptedAt))
-                .reduce(refund.batch() == null ? refund.acceptedAt() : refund.batch().uploadedAt(), BinaryOperator.minBy(Comparator.naturalOrder()));
+                .reduce(
+                        refund.batch() == null
+                                ? refund.acceptedAt()
+                                : refund.batch().uploadedAt(),
+                        BinaryOperator.minBy(Comparator.naturalOrder()));
     }
 
     /** Whether two operators have answered "both are owed" about this refund and the suspect that {@code about} selects. */

@@ -102,7 +102,9 @@ public record Suspects(PaymentBooks books, Refund refund) {
 
     /** Those of {@link #laterRefunds} that stop this one's send, because its asker or approver may not have known of them. */
     public List<Refund> overlooked() {
-        return laterRefunds().stream().filter(other -> !refund.isOfSameBatchAs(other) && stopsSend(other)).toList();
+        return laterRefunds().stream()
+                .filter(other -> !refund.isOfSameBatchAs(other) && stopsSend(other))
+                .toList();
     }
 
     /**

@@ -48,16 +48,18 @@ class BatchCheckTest {
         String refunded = shop.store.payment();
         shop.store.accepted(refunded);
 
-        long id = shop.checked(ANN, List.of(
-                carrying("part", "order-1", "debit-1", 3_000L),
-                line("rest", "order-1", null),
-                line("too-much", "order-1", 500L),
-                carrying("other-name", "order-2", "debit-1", 100L),
-                line("unknown", "order-3", 100L),
-                line("again", refunded, 1_500L),
-                line("again", refunded, 1_500L),
-                line("differs", refunded, 100L),
-                line("differs", refunded, 200L)));
+        long id = shop.checked(
+                ANN,
+                List.of(
+                        carrying("part", "order-1", "debit-1", 3_000L),
+                        line("rest", "order-1", null),
+                        line("too-much", "order-1", 500L),
+                        carrying("other-name", "order-2", "debit-1", 100L),
+                        line("unknown", "order-3", 100L),
+                        line("again", refunded, 1_500L),
+                        line("again", refunded, 1_500L),
+                        line("differs", refunded, 100L),
+                        line("differs", refunded, 200L)));
 
         assertThat(shop.lines(id))
                 .extracting(LineResult::verdict, LineResult::code)
@@ -111,7 +113,8 @@ class BatchCheckTest {
                         shop.start(id, CALLER),
                         shop.start(id, Actor.caller(new Scope("kiosk"))),
                         shop.batches.start(id, BOB, "another digest")))
-                .extracting(answer -> ((Batches.Answer.Refused) answer).obstacle().word())
+                .extracting(
+                        answer -> ((Batches.Answer.Refused) answer).obstacle().word())
                 .containsExactly("own_batch", "not_allowed", "approval_required", "not_found", "digest_differs");
         shop.runAndSend();
         assertThat(shop.sends()).isZero();
@@ -120,7 +123,8 @@ class BatchCheckTest {
     @Test
     void a_callers_lines_need_one_approval_if_they_would_need_one_singly() {
         shop.approvalAbove = Map.of("EUR", 5_000L);
-        long id = shop.checked(CALLER, List.of(carrying("a", "order-1", "debit-1", 3_000L), line("b", "order-1", 3_000L)));
+        long id = shop.checked(
+                CALLER, List.of(carrying("a", "order-1", "debit-1", 3_000L), line("b", "order-1", 3_000L)));
         assertThat(shop.start(id, CALLER)).isInstanceOf(Batches.Answer.Refused.class);
 
         shop.start(id, BOB);
@@ -176,7 +180,8 @@ class BatchCheckTest {
     void lines_of_one_payment_do_not_stop_each_other_even_after_a_refused_request() {
         String payment = shop.store.payment();
         shop.store.acceptances.accept(StoreFixture.request(payment, 20_000));
-        long id = shop.approved(List.of(line("a", payment, 1_500L), line("b", payment, 1_500L), line("c", payment, null)));
+        long id = shop.approved(
+                List.of(line("a", payment, 1_500L), line("b", payment, 1_500L), line("c", payment, null)));
 
         shop.runAndSend();
 
@@ -194,7 +199,9 @@ class BatchCheckTest {
 
         shop.runAndSend();
 
-        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly("exceeds_refundable", "payment_conflict");
+        assertThat(shop.lines(id))
+                .extracting(LineResult::code)
+                .containsExactly("exceeds_refundable", "payment_conflict");
         assertThat(shop.payouts("rest") + shop.payouts("moved")).isZero();
     }
 
@@ -202,7 +209,9 @@ class BatchCheckTest {
     void a_carried_payment_takes_over_what_was_reported_before_its_registration() {
         var dashboard = new DashboardProvider("debit-1");
         new EvidenceInbox(shop.store.transactions)
-                .store(Reports.webhooks(LEDGER, ACCOUNT, true), dashboard.event(dashboard.make(null, 1_500), DashboardProvider.Form.FULL));
+                .store(
+                        Reports.webhooks(LEDGER, ACCOUNT, true),
+                        dashboard.event(dashboard.make(null, 1_500), DashboardProvider.Form.FULL));
         long id = shop.approved(tickets(2));
 
         shop.runAndSend();

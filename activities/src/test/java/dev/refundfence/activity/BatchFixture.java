@@ -50,7 +50,10 @@ final class BatchFixture implements AutoCloseable {
 
     // A provider that stores its refusals could not pay after a top-up.
     private static final ProviderContract CONTRACT = StoreFixture.CONTRACT.with(new ProviderContract.KeyPromise(
-            ProviderContract.Alphabet.LETTERS_AND_DIGITS, 32, Duration.ofDays(1), ProviderContract.Resend.REPLAYS_ACCEPTED));
+            ProviderContract.Alphabet.LETTERS_AND_DIGITS,
+            32,
+            Duration.ofDays(1),
+            ProviderContract.Resend.REPLAYS_ACCEPTED));
 
     final StoreFixture store = StoreFixture.shared();
     final FakeProvider provider = new FakeProvider();
@@ -64,9 +67,11 @@ final class BatchFixture implements AutoCloseable {
     Map<String, Long> dailyLimits = Map.of();
     Map<String, Long> approvalAbove = Map.of();
 
-    private final FencedCalls calls = new FencedCalls(store.transactions, any -> CONTRACT, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
+    private final FencedCalls calls =
+            new FencedCalls(store.transactions, any -> CONTRACT, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
     private final FencedWrites writes = new FencedWrites(store.transactions, "worker-1", any -> CONTRACT);
-    private final ProviderCall call = new ProviderCall(calls, provider.alone(), controls, new EvidenceInbox(store.transactions), () -> 0);
+    private final ProviderCall call =
+            new ProviderCall(calls, provider.alone(), controls, new EvidenceInbox(store.transactions), () -> 0);
 
     BatchFixture() {
         controls.change(LEDGER, new Change(null, 1_000_000.0, null), new By("ann", "no test waits for the rate limit"));
@@ -103,7 +108,8 @@ final class BatchFixture implements AutoCloseable {
 
     long upload(Actor by, List<BatchLine.Request> requests) {
         Iterator<BatchLine> lines = IntStream.range(0, requests.size())
-                .<BatchLine>mapToObj(i -> new BatchLine.Parsed(i + 2L, List.of(requests.get(i).key().value()), requests.get(i)))
+                .<BatchLine>mapToObj(i -> new BatchLine.Parsed(
+                        i + 2L, List.of(requests.get(i).key().value()), requests.get(i)))
                 .iterator();
         var file = new BatchUploads.File(SHOP, by.operator(), "festival.csv", List.of("operation_key"), ",");
         return new BatchUploads(store.transactions)
@@ -183,7 +189,9 @@ final class BatchFixture implements AutoCloseable {
     }
 
     long sends() {
-        return provider.requests().stream().filter(request -> request.startsWith("send")).count();
+        return provider.requests().stream()
+                .filter(request -> request.startsWith("send"))
+                .count();
     }
 
     List<LineResult> lines(long id) {
@@ -197,7 +205,8 @@ final class BatchFixture implements AutoCloseable {
         Map<Outcome, Integer> counted = new HashMap<>(reports.progress(id).lines());
         counted.values().removeIf(lines -> lines == 0);
         List<LineResult> lines = lines(id);
-        assertThat(counted).isEqualTo(lines.stream().collect(Collectors.toMap(LineResult::outcome, line -> 1, Integer::sum)));
+        assertThat(counted)
+                .isEqualTo(lines.stream().collect(Collectors.toMap(LineResult::outcome, line -> 1, Integer::sum)));
         for (LineResult line : lines) {
             if (line.verdict().pays()) {
                 assertThat(payouts(line.key())).as(line.key()).isEqualTo(line.outcome() == Outcome.PAID ? 1 : 0);

@@ -153,7 +153,9 @@ class BatchRunTest {
 
         shop.runAndSend();
 
-        assertThat(shop.batch(id)).extracting(Batch::pause, Batch::note).containsExactly(Batch.Pause.FAILING_ALIKE, "account_closed");
+        assertThat(shop.batch(id))
+                .extracting(Batch::pause, Batch::note)
+                .containsExactly(Batch.Pause.FAILING_ALIKE, "account_closed");
         assertThat(shop.sends()).isEqualTo(10);
         shop.batches.resume(id, ANN);
         shop.runAndSend();
@@ -166,7 +168,8 @@ class BatchRunTest {
         declineNext(new ProviderOutcome.Declined("low", ReviewReason.INSUFFICIENT_BALANCE, false));
         shop.runAndSend();
         assertThat(shop.batch(id).pause()).isEqualTo(Batch.Pause.LOW_BALANCE);
-        assertThat(shop.reports.progress(id).needsPerson()).containsExactly(new BatchReports.Group("review_insufficient_balance", 1));
+        assertThat(shop.reports.progress(id).needsPerson())
+                .containsExactly(new BatchReports.Group("review_insufficient_balance", 1));
 
         shop.controls.reportTopUp(LEDGER, new By("ann", "transferred"));
         new LowBalances(shop.store.transactions).releaseToppedUp(10);

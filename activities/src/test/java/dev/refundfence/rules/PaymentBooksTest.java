@@ -80,7 +80,8 @@ class PaymentBooksTest {
                 false,
                 false,
                 false,
-                booking, null);
+                booking,
+                null);
         var ours = new Outflow(
                 1,
                 Outflow.Kind.REFUND,
@@ -139,7 +140,8 @@ class PaymentBooksTest {
                 false,
                 false,
                 false,
-                booking, null);
+                booking,
+                null);
         OutflowStatus hinted = OutflowStatus.NONE.hinted(ReportedRefund.Status.SUCCEEDED, true, true, now);
         var outflow = new Outflow(
                 1,

@@ -96,7 +96,8 @@ class SendRulesTest {
                 false,
                 false,
                 false,
-                null, null);
+                null,
+                null);
         RefundFacts sentBefore =
                 facts(List.of("old key"), PaymentRead.NONE, Set.of()).refund().history();
 

@@ -75,11 +75,21 @@ public record BatchAnswer(
      * @param amountMinor Their sum.
      * @param balanceCovers Whether the balance at the provider covered the sum at the check, if the provider shows its balance.
      */
-    public record BatchTotal(String provider, String currency, int lines, long amountMinor, @Nullable Boolean balanceCovers) {
+    public record BatchTotal(
+            String provider,
+            String currency,
+            int lines,
+            long amountMinor,
+            @Nullable Boolean balanceCovers) {
         static BatchTotal of(BatchReports.Total total) {
             Long balance = total.balanceMinor();
             long sum = total.amount().minor();
-            return new BatchTotal(total.provider(), total.amount().currency(), total.lines(), sum, balance == null ? null : balance >= sum);
+            return new BatchTotal(
+                    total.provider(),
+                    total.amount().currency(),
+                    total.lines(),
+                    sum,
+                    balance == null ? null : balance >= sum);
         }
     }
 
@@ -90,7 +100,10 @@ public record BatchAnswer(
      * @param needsPerson How many lines need a person, by cause.
      * @param expectedEnd An estimate of when no line will be waiting, while the batch runs.
      */
-    public record BatchProgress(Map<String, Integer> outcomes, Map<String, Integer> needsPerson, @Nullable Instant expectedEnd) {
+    public record BatchProgress(
+            Map<String, Integer> outcomes,
+            Map<String, Integer> needsPerson,
+            @Nullable Instant expectedEnd) {
         static BatchProgress of(BatchReports.Progress progress) {
             Map<String, Integer> causes = new LinkedHashMap<>();
             progress.needsPerson().forEach(group -> causes.put(group.cause(), group.lines()));
@@ -104,7 +117,8 @@ public record BatchAnswer(
      * @param items The batches, the newest first.
      * @param nextCursor The {@code cursor} of the next page. The last page has none.
      */
-    public record BatchPage(List<BatchAnswer> items, @Nullable String nextCursor) {}
+    public record BatchPage(
+            List<BatchAnswer> items, @Nullable String nextCursor) {}
 
     /**
      * A page of a batch's lines.
@@ -151,7 +165,8 @@ public record BatchAnswer(
         }
     }
 
-    static BatchAnswer of(Batch batch, boolean forOperator, @Nullable BatchPreview preview, @Nullable BatchProgress progress) {
+    static BatchAnswer of(
+            Batch batch, boolean forOperator, @Nullable BatchPreview preview, @Nullable BatchProgress progress) {
         boolean mayQuoteOperator = batch.pause() == Batch.Pause.OPERATOR || batch.state() == Batch.State.CANCELLED;
         return new BatchAnswer(
                 batch.id(),

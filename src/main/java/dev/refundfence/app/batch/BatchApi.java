@@ -46,10 +46,12 @@ public final class BatchApi {
     }
 
     /** 201 for a new batch, and 200 if the caller {@code scope} has a batch of the same bytes. */
-    public ResponseEntity<BatchAnswer> upload(Actor actor, String scope, @Nullable String name, InputStream bytes) throws IOException {
+    public ResponseEntity<BatchAnswer> upload(Actor actor, String scope, @Nullable String name, InputStream bytes)
+            throws IOException {
         try {
             BatchUploads.Uploaded uploaded = files.upload(scope, actor.operator(), name == null ? "" : name, bytes);
-            return ResponseEntity.status(uploaded.isNew() ? HttpStatus.CREATED : HttpStatus.OK).body(describe(actor, uploaded.batch()));
+            return ResponseEntity.status(uploaded.isNew() ? HttpStatus.CREATED : HttpStatus.OK)
+                    .body(describe(actor, uploaded.batch()));
         } catch (RefusedFileException refused) {
             throw new ProblemException(refused.code(), "nothing was stored; " + refused.getMessage());
         }
@@ -63,15 +65,23 @@ public final class BatchApi {
         int size = size(limit);
         List<Batch> page = batches.list(actor.scope(), cursor == null ? null : Long.valueOf(position(cursor)), size);
         return new BatchPage(
-                page.stream().map(batch -> BatchAnswer.of(batch, actor.operator() != null, null, null)).toList(),
+                page.stream()
+                        .map(batch -> BatchAnswer.of(batch, actor.operator() != null, null, null))
+                        .toList(),
                 page.size() < size ? null : "" + page.getLast().id());
     }
 
-    public LinePage lines(Actor actor, String id, @Nullable String verdict, @Nullable String limit, @Nullable String cursor) {
+    public LinePage lines(
+            Actor actor, String id, @Nullable String verdict, @Nullable String limit, @Nullable String cursor) {
         int size = size(limit);
         List<LineResult> page = reports.lines(
-                find(actor, id).id(), verdict == null ? null : verdict(verdict), cursor == null ? 0 : position(cursor), size);
-        return new LinePage(page.stream().map(LineAnswer::of).toList(), page.size() < size ? null : "" + page.getLast().line());
+                find(actor, id).id(),
+                verdict == null ? null : verdict(verdict),
+                cursor == null ? 0 : position(cursor),
+                size);
+        return new LinePage(
+                page.stream().map(LineAnswer::of).toList(),
+                page.size() < size ? null : "" + page.getLast().line());
     }
 
     public BatchAnswer start(Actor actor, String id, String digest) {
@@ -94,15 +104,18 @@ public final class BatchApi {
     public void sendResult(Actor actor, String id, HttpServletResponse response) throws IOException {
         Batch batch = find(actor, id);
         if (!BatchFiles.hasResult(batch)) {
-            throw new ProblemException(BatchProblem.WRONG_STATE, "the batch has no result, because its lines are not all checked");
+            throw new ProblemException(
+                    BatchProblem.WRONG_STATE, "the batch has no result, because its lines are not all checked");
         }
         response.setContentType("text/csv;charset=UTF-8");
-        response.setHeader(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"batch-" + batch.id() + ".result.csv\"");
+        response.setHeader(
+                HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"batch-" + batch.id() + ".result.csv\"");
         try {
             files.writeResult(batch, response.getOutputStream());
         } catch (RuntimeException failure) {
             if (response.isCommitted()) {
-                // The handler of a database's failure would append its problem to the file, and end the response in good order.
+                // The handler of a database's failure would append its problem to the file, and end the response in
+                // good order.
                 throw new IOException("the result of batch " + batch.id() + " broke off", failure);
             }
             response.reset();
@@ -119,7 +132,8 @@ public final class BatchApi {
     private BatchAnswer describe(Actor actor, Batches.Answer answer) {
         return switch (answer) {
             case Batches.Answer.Done done -> describe(actor, done.batch());
-            case Batches.Answer.Refused refused -> throw new ProblemException(code(refused.obstacle()), refused.message());
+            case Batches.Answer.Refused refused ->
+                throw new ProblemException(code(refused.obstacle()), refused.message());
         };
     }
 

@@ -1,8 +1,7 @@
 package dev.refundfence.app.batch;
 
-import dev.refundfence.core.Bounded;
-import java.math.BigDecimal;
 import dev.refundfence.app.text.Amounts;
+import dev.refundfence.core.Bounded;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.Scope;
@@ -16,6 +15,7 @@ import dev.refundfence.store.batch.BatchUploads;
 import dev.refundfence.workflow.contract.PaymentOrder;
 import dev.refundfence.workflow.contract.PaymentOrders;
 import dev.refundfence.workflow.contract.RefundOrders;
+import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -48,7 +48,9 @@ final class BatchFile implements Iterator<BatchLine> {
     BatchFile(CsvFile csv, Scope scope) {
         this.csv = csv;
         this.scope = scope;
-        header = csv.header().stream().filter(name -> !RESULT_COLUMNS.contains(name)).toList();
+        header = csv.header().stream()
+                .filter(name -> !RESULT_COLUMNS.contains(name))
+                .toList();
         checkHeader();
         ahead = csv.next();
         if (ahead == null) {
@@ -71,7 +73,8 @@ final class BatchFile implements Iterator<BatchLine> {
                             + " amount (or amount_minor) to it, and fill them in on each payment's line, for example with cancel-1001"
                             + " and all. For a second refund of a payment, repeat its line with another key");
         }
-        List<String> faults = columns(amount).faults(header.stream().filter(name -> !isMetadata(name)).toList());
+        List<String> faults = columns(amount)
+                .faults(header.stream().filter(name -> !isMetadata(name)).toList());
         if (faults.isEmpty() && header.stream().distinct().count() < header.size()) {
             faults = List.of("a metadata column is repeated");
         }
@@ -133,7 +136,11 @@ final class BatchFile implements Iterator<BatchLine> {
             return new BatchLine.Parsed(row.number(), cells, request(row));
         } catch (WrongValue wrong) {
             return new BatchLine.Faulty(
-                    row.number(), cells, OperationKey.isValid(key) ? new OperationKey(key) : null, wrong.fault.word(), wrong.text);
+                    row.number(),
+                    cells,
+                    OperationKey.isValid(key) ? new OperationKey(key) : null,
+                    wrong.fault.word(),
+                    wrong.text);
         }
     }
 
@@ -147,12 +154,16 @@ final class BatchFile implements Iterator<BatchLine> {
         }
         if (++lines > BatchUploads.MOST_LINES) {
             throw new RefusedFileException(
-                    BatchProblem.TOO_MANY_LINES, row.number(), "a file may have " + BatchUploads.MOST_LINES + " lines; split it");
+                    BatchProblem.TOO_MANY_LINES,
+                    row.number(),
+                    "a file may have " + BatchUploads.MOST_LINES + " lines; split it");
         }
         List<String> cells = header.stream().map(row::text).toList();
         if (length(cells) > BatchUploads.LONGEST_LINE) {
             throw new RefusedFileException(
-                    BatchProblem.LINE_DAMAGED, row.number(), "a line may have " + BatchUploads.LONGEST_LINE + " characters");
+                    BatchProblem.LINE_DAMAGED,
+                    row.number(),
+                    "a line may have " + BatchUploads.LONGEST_LINE + " characters");
         }
         return cells;
     }
@@ -198,7 +209,10 @@ final class BatchFile implements Iterator<BatchLine> {
     private @Nullable PaymentRequest payment(CsvRow row, String paymentId) throws WrongValue {
         Money captured = row.optional(column("captured")) == null ? null : money(row, column("captured"));
         String account = row.optional("provider_account");
-        if (captured == null && account == null && row.optional("provider") == null && row.optional("provider_payment_id") == null) {
+        if (captured == null
+                && account == null
+                && row.optional("provider") == null
+                && row.optional("provider_payment_id") == null) {
             return null;
         }
         var order = new PaymentOrder(
@@ -234,7 +248,8 @@ final class BatchFile implements Iterator<BatchLine> {
             if (minor == 0 || minor > Money.MAX_MINOR) {
                 throw new WrongValue(
                         LineFault.AMOUNT_UNREADABLE,
-                        column + " must be a whole number of minor units above zero, such as 1500 for " + new Money(1500, currency));
+                        column + " must be a whole number of minor units above zero, such as 1500 for "
+                                + new Money(1500, currency));
             }
             return new Money(minor, currency);
         }
@@ -242,7 +257,8 @@ final class BatchFile implements Iterator<BatchLine> {
         if (major == null) {
             throw new WrongValue(
                     LineFault.AMOUNT_UNREADABLE,
-                    column + " must be above zero and look like " + BigDecimal.valueOf(1500).setScale(Money.decimals(currency))
+                    column + " must be above zero and look like "
+                            + BigDecimal.valueOf(1500).setScale(Money.decimals(currency))
                             + ", without a sign or a separator for thousands");
         }
         return major;

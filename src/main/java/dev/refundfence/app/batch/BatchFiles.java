@@ -1,6 +1,5 @@
 package dev.refundfence.app.batch;
 
-import java.util.concurrent.Semaphore;
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.upload.Upload;
@@ -18,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -51,7 +51,8 @@ public final class BatchFiles {
      * @throws ProblemException if the scope is unknown, the uploader or four others are uploading, or the bytes break off or exceed {@link #MOST_BYTES}
      * @throws IOException if the temporary copy cannot be written or read
      */
-    public BatchUploads.Uploaded upload(String scope, @Nullable String operator, String name, InputStream bytes) throws IOException {
+    public BatchUploads.Uploaded upload(String scope, @Nullable String operator, String name, InputStream bytes)
+            throws IOException {
         // A made-up caller would have no daily limit.
         if (!scopes.contains(scope)) {
             throw new ProblemException(BatchProblem.SCOPE_UNKNOWN, "scope must name a caller of refunds.clients");
@@ -61,7 +62,9 @@ public final class BatchFiles {
         try (permit) {
             if (!room.tryAcquire()) {
                 throw new ProblemException(
-                        Bulkhead.Refusal.TOO_MANY_AT_ONCE, "other files are being stored; upload this one again in a moment", Bulkhead.RETRY_AFTER);
+                        Bulkhead.Refusal.TOO_MANY_AT_ONCE,
+                        "other files are being stored; upload this one again in a moment",
+                        Bulkhead.RETRY_AFTER);
             }
             try {
                 return store(scope, operator, name, bytes);
@@ -71,7 +74,8 @@ public final class BatchFiles {
         }
     }
 
-    private BatchUploads.Uploaded store(String scope, @Nullable String operator, String name, InputStream bytes) throws IOException {
+    private BatchUploads.Uploaded store(String scope, @Nullable String operator, String name, InputStream bytes)
+            throws IOException {
         try (Upload upload = new Upload()) {
             String sha256 = upload.receive(bytes, MOST_BYTES);
             try (CsvFile csv = open(upload)) {
@@ -79,7 +83,8 @@ public final class BatchFiles {
             }
             try (CsvFile csv = open(upload)) {
                 BatchFile lines = new BatchFile(csv, new Scope(scope));
-                var file = new BatchUploads.File(new Scope(scope), operator, name, lines.header(), "" + csv.delimiter());
+                var file =
+                        new BatchUploads.File(new Scope(scope), operator, name, lines.header(), "" + csv.delimiter());
                 return uploads.upload(file, lines, sha256);
             }
         }
@@ -106,7 +111,8 @@ public final class BatchFiles {
         CsvWriter csv = new CsvWriter(
                 bytes,
                 batch.format().equals(";") ? ';' : ',',
-                Stream.concat(batch.header().stream(), BatchFile.RESULT_COLUMNS.stream()).toArray(String[]::new));
+                Stream.concat(batch.header().stream(), BatchFile.RESULT_COLUMNS.stream())
+                        .toArray(String[]::new));
         reports.forEachLine(batch.id(), line -> {
             List<@Nullable Object> cells = new ArrayList<>(line.cells());
             cells.addAll(Arrays.<@Nullable Object>asList(

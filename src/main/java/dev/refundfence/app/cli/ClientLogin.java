@@ -1,16 +1,16 @@
 package dev.refundfence.app.cli;
 
-import org.springframework.http.HttpHeaders;
-import org.jspecify.annotations.Nullable;
-import java.net.URI;
-import dev.refundfence.signature.Signable;
 import dev.refundfence.app.cli.call.Call;
 import dev.refundfence.app.cli.call.Connection;
 import dev.refundfence.app.cli.call.SignedRequests;
+import dev.refundfence.signature.Signable;
 import dev.refundfence.signature.Signer;
 import dev.refundfence.signature.SigningSecret;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpHeaders;
 
 /**
  * A caller's credentials and the application's address. They come from the environment or the running stack, never
@@ -47,7 +47,8 @@ record ClientLogin(String url, String scope, String secret) {
 
     /** Signs a call whose body is not in memory. {@code sha256}: of that body; null for none. */
     void sign(Call call, byte @Nullable [] sha256, HttpHeaders headers) {
-        signer().sign(Signable.ofHash(call.method(), URI.create(url + call.path()), sha256, call.key())).forEach(headers::set);
+        signer().sign(Signable.ofHash(call.method(), URI.create(url + call.path()), sha256, call.key()))
+                .forEach(headers::set);
     }
 
     private Signer signer() {

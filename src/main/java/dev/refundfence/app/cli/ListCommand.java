@@ -84,6 +84,6 @@ final class ListCommand extends PrintingCommand {
                 + Call.parameter("provider", provider)
                 + Call.parameter("provider_refund_id", providerRefundId)
                 + Call.parameter("bank_reference", bankReference)
- + Call.parameter("batch_id", batch);
+                + Call.parameter("batch_id", batch);
     }
 }

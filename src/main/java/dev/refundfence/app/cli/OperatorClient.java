@@ -5,7 +5,6 @@ import dev.refundfence.app.cli.call.Connection;
 import dev.refundfence.app.cli.call.Reply;
 import java.nio.file.Path;
 import java.util.Map;
-import org.springframework.http.HttpHeaders;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 

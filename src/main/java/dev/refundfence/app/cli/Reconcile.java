@@ -11,7 +11,6 @@ import dev.refundfence.http.ProblemException;
 import dev.refundfence.store.settlement.SettlementFile;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,20 +1,20 @@
 package dev.refundfence.app.cli;
 
-import dev.refundfence.app.cli.call.RefusedException;
-import java.nio.charset.StandardCharsets;
-import java.io.InputStreamReader;
-import java.io.BufferedReader;
 import dev.refundfence.app.cli.call.Call;
 import dev.refundfence.app.cli.call.Connection;
 import dev.refundfence.app.cli.call.NoResponseException;
+import dev.refundfence.app.cli.call.RefusedException;
 import dev.refundfence.app.cli.call.Reply;
 import dev.refundfence.app.text.Cells;
 import dev.refundfence.core.Money;
 import dev.refundfence.csv.CsvFile;
 import dev.refundfence.csv.CsvRow;
 import dev.refundfence.csv.TextFiles;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -64,12 +64,15 @@ final class Submit implements Callable<Integer> {
     @Parameters(paramLabel = "FILE", description = "The file; - for standard input.")
     private String file;
 
-    @Option(names = "--yes", description = "Start without asking. Without it and without a terminal, only the preview is shown.")
+    @Option(
+            names = "--yes",
+            description = "Start without asking. Without it and without a terminal, only the preview is shown.")
     private boolean yes;
 
     @Option(
             names = "--scope",
-            description = "Log in as an operator, and upload for this caller. A second operator approves with the same command.")
+            description =
+                    "Log in as an operator, and upload for this caller. A second operator approves with the same command.")
     private @Nullable String scope;
 
     @Option(names = "--result", paramLabel = "FILE", description = "Where to save the result (FILE.result.csv).")
@@ -96,17 +99,26 @@ final class Submit implements Callable<Integer> {
         boolean isNew = uploaded.status() == 201;
         print("batch " + batch.path("id") + ": " + batch.path("lines") + " lines" + (isNew ? "" : ", uploaded before"));
 
-        batch = watch(api, batch, "checking", now -> is(now, "checking"), now -> now.path("checked_lines").asLong());
+        batch = watch(
+                api,
+                batch,
+                "checking",
+                now -> is(now, "checking"),
+                now -> now.path("checked_lines").asLong());
         if (is(batch, "checked")) {
             printPreview(api, batch);
             boolean mayStart = scope == null ? !batch.path("needs_approval").asBoolean() : !isNew;
             if (mayStart && isConfirmed()) {
                 batch = start(api, batch);
             } else {
-                print(mayStart ? "nothing was paid; to start the batch, run this again with --yes" : awaitsApproval(batch));
+                print(
+                        mayStart
+                                ? "nothing was paid; to start the batch, run this again with --yes"
+                                : awaitsApproval(batch));
             }
         }
-        batch = watch(api, batch, "paying", Submit::isMoving, now -> now.path("lines").asLong() - count(now, "waiting"));
+        batch = watch(
+                api, batch, "paying", Submit::isMoving, now -> now.path("lines").asLong() - count(now, "waiting"));
         return finish(api, batch);
     }
 
@@ -116,17 +128,20 @@ final class Submit implements Callable<Integer> {
             return new Api(caller.connection(), "/v1/batches", caller::sign);
         }
         OperatorLogin operator = OperatorLogin.find(System.getenv(), LocalStack.folder());
-        return new Api(operator.connection(), "/operator/v1/batches", (call, sha256, headers) -> operator.addTo(headers));
+        return new Api(
+                operator.connection(), "/operator/v1/batches", (call, sha256, headers) -> operator.addTo(headers));
     }
 
     private Reply upload(Api api, InputFile input) throws IOException {
         // A refusal of the login that comes while a large body is being sent would be lost.
         api.get("?limit=1");
         byte[] sha256 = input.sha256();
-        Call call = new Call("POST", api.path() + "?name=" + Call.part(input.name()) + Call.parameter("scope", scope), null, "");
+        Call call = new Call(
+                "POST", api.path() + "?name=" + Call.part(input.name()) + Call.parameter("scope", scope), null, "");
         Reply reply;
         try (Bar bar = new Bar("uploading bytes", input.size())) {
-            reply = api.connection().upload(call, input.path(), headers -> api.credentials().add(call, sha256, headers), bar::reach);
+            reply = api.connection()
+                    .upload(call, input.path(), headers -> api.credentials().add(call, sha256, headers), bar::reach);
         }
         if (reply.status() == 413 || reply.status() == 422) {
             throw new IllegalArgumentException(reply.code() + ": " + reply.detail());
@@ -137,13 +152,15 @@ final class Submit implements Callable<Integer> {
     /** Throws {@link NoResponseException} if the same request may succeed later. */
     private static Reply answered(Reply reply) {
         if (reply.status() >= 500 || reply.status() == 429 || reply.code().equals("replayed_request")) {
-            throw new NoResponseException("status " + reply.status() + " " + reply.detail() + "; run the same command again");
+            throw new NoResponseException(
+                    "status " + reply.status() + " " + reply.detail() + "; run the same command again");
         }
         return reply;
     }
 
     /** Reads the batch again and again while {@code goesOn}, also through a restart of the service. Returns it as it is then. */
-    private static JsonNode watch(Api api, JsonNode first, String task, Predicate<JsonNode> goesOn, ToLongFunction<JsonNode> done)
+    private static JsonNode watch(
+            Api api, JsonNode first, String task, Predicate<JsonNode> goesOn, ToLongFunction<JsonNode> done)
             throws InterruptedException {
         if (!goesOn.test(first)) {
             return first;
@@ -151,7 +168,9 @@ final class Submit implements Callable<Integer> {
         JsonNode batch = first;
         long answeredAt = System.nanoTime();
         try (Bar bar = new Bar(task, first.path("lines").asLong())) {
-            for (long pause = FIRST_POLL.toMillis(); goesOn.test(batch); pause = Math.min(2 * pause, SLOWEST_POLL.toMillis())) {
+            for (long pause = FIRST_POLL.toMillis();
+                    goesOn.test(batch);
+                    pause = Math.min(2 * pause, SLOWEST_POLL.toMillis())) {
                 Thread.sleep(pause);
                 try {
                     Reply reply = answered(api.connection().send(Call.get(api.path() + "/" + first.path("id"))));
@@ -173,7 +192,9 @@ final class Submit implements Callable<Integer> {
     /** Whether the batch gets on without a person. */
     private static boolean isMoving(JsonNode batch) {
         boolean hasOnlyDecisionsLeft = count(batch, "waiting") == 0 && count(batch, "needs_person") > 0;
-        return (is(batch, "running") || is(batch, "cancelled")) && !batch.hasNonNull("ended_at") && !hasOnlyDecisionsLeft;
+        return (is(batch, "running") || is(batch, "cancelled"))
+                && !batch.hasNonNull("ended_at")
+                && !hasOnlyDecisionsLeft;
     }
 
     private void printPreview(Api api, JsonNode batch) {
@@ -181,14 +202,20 @@ final class Submit implements Callable<Integer> {
         print(counts(preview.path("verdicts")));
         for (JsonNode total : preview.path("totals")) {
             print("to pay at " + total.path("provider").asString() + ": "
-                    + new Money(total.path("amount_minor").asLong(), total.path("currency").asString())
+                    + new Money(
+                            total.path("amount_minor").asLong(),
+                            total.path("currency").asString())
                     + " in " + total.path("lines") + " refunds"
                     + (total.path("balance_covers").asBoolean(true) ? "" : "; the balance there does not cover this"));
         }
         long seconds = preview.path("seconds").asLong();
         print("sending takes at least " + (seconds < 120 ? seconds + " s" : seconds / 60 + " min"));
         printLines(api, batch, "refused", "are refused, and will not be paid");
-        printLines(api, batch, "looks_repeated", "WILL BE PAID, although their payments already have a refund of that amount");
+        printLines(
+                api,
+                batch,
+                "looks_repeated",
+                "WILL BE PAID, although their payments already have a refund of that amount");
     }
 
     private void printLines(Api api, JsonNode batch, String verdict, String meaning) {
@@ -197,9 +224,13 @@ final class Submit implements Callable<Integer> {
             return;
         }
         print(all + " lines " + meaning + (all > LINES_SHOWN ? "; the first " + LINES_SHOWN + ":" : ":"));
-        for (JsonNode line : api.get("/" + batch.path("id") + "/lines?verdict=" + verdict + "&limit=" + LINES_SHOWN).path("items")) {
-            print(("  line " + line.path("line") + " " + line.path("operation_key").asString("-") + " "
-                            + line.path("code").asString("") + " " + line.path("detail").asString("")).stripTrailing());
+        for (JsonNode line : api.get("/" + batch.path("id") + "/lines?verdict=" + verdict + "&limit=" + LINES_SHOWN)
+                .path("items")) {
+            print(("  line " + line.path("line") + " "
+                            + line.path("operation_key").asString("-") + " "
+                            + line.path("code").asString("") + " "
+                            + line.path("detail").asString(""))
+                    .stripTrailing());
         }
     }
 
@@ -208,12 +239,16 @@ final class Submit implements Callable<Integer> {
             return yes;
         }
         print("Type yes to pay this:");
-        return "yes".equalsIgnoreCase(new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine());
+        return "yes"
+                .equalsIgnoreCase(
+                        new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine());
     }
 
     private JsonNode start(Api api, JsonNode batch) {
-        String body = JsonMapper.shared().writeValueAsString(Map.of("digest", batch.path("digest").asString()));
-        Reply reply = answered(api.connection().send(new Call("POST", api.path() + "/" + batch.path("id") + "/start", null, body)));
+        String body = JsonMapper.shared()
+                .writeValueAsString(Map.of("digest", batch.path("digest").asString()));
+        Reply reply = answered(
+                api.connection().send(new Call("POST", api.path() + "/" + batch.path("id") + "/start", null, body)));
         if (NEEDS_ANOTHER_APPROVER.contains(reply.code())) {
             print(awaitsApproval(batch));
             return batch;
@@ -223,13 +258,19 @@ final class Submit implements Callable<Integer> {
 
     private static String awaitsApproval(JsonNode batch) {
         return "nothing was paid yet; an approver who has not uploaded it must approve batch " + batch.path("id")
-                + ", at the desk or with this command and --scope " + batch.path("scope").asString();
+                + ", at the desk or with this command and --scope "
+                + batch.path("scope").asString();
     }
 
     /** Prints where the batch stands, saves its result, and returns the exit status. */
     private int finish(Api api, JsonNode batch) throws IOException {
         print(batch.path("state").asString()
-                + (is(batch, "paused") ? " (" + (batch.path("pause").asString() + " " + batch.path("note").asString("")).strip() + ")" : "")
+                + (is(batch, "paused")
+                        ? " ("
+                                + (batch.path("pause").asString() + " "
+                                                + batch.path("note").asString(""))
+                                        .strip() + ")"
+                        : "")
                 + ": " + counts(batch.at("/progress/outcomes")));
         if (count(batch, "needs_person") > 0) {
             print("an operator must decide: " + counts(batch.at("/progress/needs_person")));
@@ -251,7 +292,8 @@ final class Submit implements Callable<Integer> {
     private Path saveResult(Api api, JsonNode batch) throws IOException {
         Path target = result != null
                 ? result
-                : Path.of((file.equals("-") ? "batch-" + batch.path("id") : file.replaceFirst("(?i)\\.csv$", "")) + ".result.csv");
+                : Path.of((file.equals("-") ? "batch-" + batch.path("id") : file.replaceFirst("(?i)\\.csv$", ""))
+                        + ".result.csv");
         // Under another name until it is complete.
         Path part = target.resolveSibling(target.getFileName() + ".part");
         try {
@@ -261,7 +303,8 @@ final class Submit implements Callable<Integer> {
         }
         try {
             Call call = Call.get(api.path() + "/" + batch.path("id") + "/result");
-            Reply reply = answered(api.connection().download(call, headers -> api.credentials().add(call, null, headers), part));
+            Reply reply = answered(
+                    api.connection().download(call, headers -> api.credentials().add(call, null, headers), part));
             if (!reply.isSuccess()) {
                 throw new RefusedException(reply.code() + ": " + reply.detail());
             }

@@ -1,14 +1,10 @@
 package dev.refundfence.app.desk;
 
-import dev.refundfence.app.text.Amounts;
 import static dev.refundfence.app.desk.Words.say;
 
+import dev.refundfence.app.text.Amounts;
 import dev.refundfence.core.Money;
 import java.math.BigDecimal;
-import java.text.Normalizer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** Reads an amount of a form, and explains a wrong one in the reader's language. */
 final class TypedAmount {

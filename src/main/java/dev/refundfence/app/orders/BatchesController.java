@@ -56,7 +56,13 @@ class BatchesController {
     ResponseEntity<BatchAnswer> upload(
             @RequestAttribute(CLIENT) String client,
             @RequestParam(required = false) @Nullable String name,
-            @RequestBody(required = true, content = @Content(mediaType = "text/csv", schema = @Schema(type = "string", format = "binary"))) CsvBody file)
+            @RequestBody(
+                            required = true,
+                            content =
+                                    @Content(
+                                            mediaType = "text/csv",
+                                            schema = @Schema(type = "string", format = "binary")))
+                    CsvBody file)
             throws IOException {
         return api.upload(caller(client), client, name, file.open());
     }
@@ -104,7 +110,10 @@ class BatchesController {
     /** Starts to pay a checked batch. If it has {@code needs_approval}, only an approver can start it. */
     @PostMapping("/{id}/start")
     @Operation(operationId = "startBatch", summary = "Start to pay a checked batch")
-    BatchAnswer start(@RequestAttribute(CLIENT) String client, @PathVariable String id, @RequestBody(required = true) StartBody body) {
+    BatchAnswer start(
+            @RequestAttribute(CLIENT) String client,
+            @PathVariable String id,
+            @RequestBody(required = true) StartBody body) {
         return api.start(caller(client), id, body.digest());
     }
 
@@ -132,8 +141,12 @@ class BatchesController {
     /** Downloads the uploaded file with the present outcome on each line, at any time after the check. */
     @GetMapping("/{id}/result")
     @Operation(operationId = "getBatchResult", summary = "Download the file with an outcome on each line")
-    @ApiResponse(responseCode = "200", description = "OK", content = @Content(mediaType = "text/csv", schema = @Schema(type = "string", format = "binary")))
-    void result(@RequestAttribute(CLIENT) String client, @PathVariable String id, HttpServletResponse response) throws IOException {
+    @ApiResponse(
+            responseCode = "200",
+            description = "OK",
+            content = @Content(mediaType = "text/csv", schema = @Schema(type = "string", format = "binary")))
+    void result(@RequestAttribute(CLIENT) String client, @PathVariable String id, HttpServletResponse response)
+            throws IOException {
         api.sendResult(caller(client), id, response);
     }
 

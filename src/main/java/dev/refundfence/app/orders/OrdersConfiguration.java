@@ -79,7 +79,9 @@ class OrdersConfiguration implements WebMvcConfigurer {
     SignedApiDocument ordersDocument(@Value("${server.servlet.context-path:}") String subPath) {
         return new SignedApiDocument(
                 "Refunds",
-                Stream.<ProblemCode[]>of(OrderProblem.values(), BatchProblem.values(), Bulkhead.Refusal.values()).flatMap(Stream::of).toList(),
+                Stream.<ProblemCode[]>of(OrderProblem.values(), BatchProblem.values(), Bulkhead.Refusal.values())
+                        .flatMap(Stream::of)
+                        .toList(),
                 document -> CallersDocument.complete(document, subPath));
     }
 }

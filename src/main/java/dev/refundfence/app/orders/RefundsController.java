@@ -291,7 +291,7 @@ class RefundsController {
                             bankReference,
                             reference -> reference.matches("\\p{Print}{1,255}"),
                             "bank_reference must be 1 to 255 printable characters"),
- read(batchId, Long::valueOf, "batch_id must be the id of a batch"));
+                    read(batchId, Long::valueOf, "batch_id must be the id of a batch"));
             String at = text(provider, OperationKey::isValid, "provider must be a provider's name");
             return new RefundFilter(
                     null, only == null ? Set.of() : Set.of(only), at, scope, null, false, null, null, ids);

@@ -110,14 +110,14 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
                 .authorizeHttpRequests(requests -> requests.requestMatchers(
                                 HttpMethod.POST,
                                 "/operator/v1/batches/*/start",
-"/operator/v1/low-balances/*/topped-up",
+                                "/operator/v1/low-balances/*/topped-up",
                                 "/operator/v1/resolutions/*/approve",
                                 "/operator/v1/resolutions/approve")
                         .hasAuthority("approver")
                         .requestMatchers(
                                 HttpMethod.POST,
                                 "/operator/v1/batches",
-"/operator/v1/refunds",
+                                "/operator/v1/refunds",
                                 "/operator/v1/reviews/**",
                                 "/operator/v1/payments/*/*/resolutions",
                                 "/operator/v1/webhook-gaps/*/accept",
@@ -126,7 +126,7 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
                         .requestMatchers(
                                 HttpMethod.POST,
                                 "/operator/v1/batches/*/*",
-"/operator/v1/resolutions/*/reject",
+                                "/operator/v1/resolutions/*/reject",
                                 "/operator/v1/events/redrive",
                                 "/operator/v1/orphans/dismiss",
                                 "/operator/v1/refunds/*/*/unwedge")

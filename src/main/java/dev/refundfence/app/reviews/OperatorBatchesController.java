@@ -109,7 +109,10 @@ class OperatorBatchesController {
      */
     @PostMapping("/{id}/start")
     BatchAnswer start(@PathVariable String id, HttpServletRequest request, Principal operator) {
-        return api.start(actor(operator), id, RequestReader.readBody(request, ApprovalBody.class).digest());
+        return api.start(
+                actor(operator),
+                id,
+                RequestReader.readBody(request, ApprovalBody.class).digest());
     }
 
     /**
@@ -119,7 +122,10 @@ class OperatorBatchesController {
      */
     @PostMapping("/{id}/pause")
     BatchAnswer pause(@PathVariable String id, HttpServletRequest request, Principal operator) {
-        return api.pause(actor(operator), id, RequestReader.readBody(request, StopBody.class).reason());
+        return api.pause(
+                actor(operator),
+                id,
+                RequestReader.readBody(request, StopBody.class).reason());
     }
 
     /**
@@ -139,7 +145,10 @@ class OperatorBatchesController {
      */
     @PostMapping("/{id}/cancel")
     BatchAnswer cancel(@PathVariable String id, HttpServletRequest request, Principal operator) {
-        return api.cancel(actor(operator), id, RequestReader.readBody(request, StopBody.class).reason());
+        return api.cancel(
+                actor(operator),
+                id,
+                RequestReader.readBody(request, StopBody.class).reason());
     }
 
     /**

@@ -1,8 +1,6 @@
 package dev.refundfence.app.reviews;
 
 import dev.refundfence.app.settlement.Settlements;
-import dev.refundfence.http.ProblemException;
-import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.RequestReader;
 import dev.refundfence.store.settlement.SettlementFile;
 import jakarta.servlet.http.HttpServletRequest;

@@ -1,9 +1,9 @@
 package dev.refundfence.app.settlement;
 
-import dev.refundfence.app.upload.Upload;
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.operator.OperatorProblem;
 import dev.refundfence.app.settings.RefundsProperties;
+import dev.refundfence.app.upload.Upload;
 import dev.refundfence.core.Bounded;
 import dev.refundfence.csv.CsvFile;
 import dev.refundfence.http.ProblemException;

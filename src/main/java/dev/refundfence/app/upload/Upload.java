@@ -43,7 +43,8 @@ public final class Upload implements Closeable {
         for (int length = read(bytes, chunk); length >= 0; length = read(bytes, chunk)) {
             if (copy.position() + length > mostBytes) {
                 throw new ProblemException(
-                        RequestProblem.BODY_TOO_LARGE, "the file may have at most " + (mostBytes >> 20) + " MiB; upload it in parts");
+                        RequestProblem.BODY_TOO_LARGE,
+                        "the file may have at most " + (mostBytes >> 20) + " MiB; upload it in parts");
             }
             digest.update(chunk, 0, length);
             into.write(chunk, 0, length);

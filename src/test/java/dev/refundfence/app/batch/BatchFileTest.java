@@ -48,7 +48,8 @@ class BatchFileTest {
     void utf_16_is_read_and_another_encoding_is_refused() throws IOException {
         String text = "operation_key,payment_id,amount,currency,reason\nk,p,1,TWD,ok\nl,p,\"1,500\",TWD,取消\n";
 
-        var line = (BatchLine.Parsed) read(text.getBytes(StandardCharsets.UTF_16)).getLast();
+        var line =
+                (BatchLine.Parsed) read(text.getBytes(StandardCharsets.UTF_16)).getLast();
 
         assertThat(line.request().reason() + line.request().amountMinor()).isEqualTo("取消150000");
         assertThat(refusal(text.getBytes(Charset.forName("Big5")))).startsWith("file_unreadable line 3");
@@ -86,7 +87,8 @@ class BatchFileTest {
             k;p;;;15,50;TWD          | amount_unreadable
             """)
     void wrong_value_refuses_only_its_line(String line, String code) throws IOException {
-        List<BatchLine> lines = read(utf8("operation_key;payment_id;provider;provider_payment_id;amount;currency\n" + line + "\nl;p;;;5;EUR\n"));
+        List<BatchLine> lines = read(utf8(
+                "operation_key;payment_id;provider;provider_payment_id;amount;currency\n" + line + "\nl;p;;;5;EUR\n"));
 
         assertThat(((BatchLine.Faulty) lines.getFirst()).code()).isEqualTo(code);
         assertThat(lines.getLast()).isInstanceOf(BatchLine.Parsed.class);
@@ -101,7 +103,8 @@ class BatchFileTest {
         assertThat(refusal(good + "l,\"p,5,EUR\nm,p,5,EUR\n")).startsWith("line_damaged line 4");
         assertThat(refusal(good + "l," + "p".repeat(8_000) + ",5,EUR\n")).startsWith("line_damaged line 4");
         assertThat(refusal(good + "l,p,5,EU")).startsWith("file_cut_off line 4");
-        assertThat(refusal("operation_key,payment_id,currency,amount\nk,p,EUR,10")).startsWith("file_cut_off line 2");
+        assertThat(refusal("operation_key,payment_id,currency,amount\nk,p,EUR,10"))
+                .startsWith("file_cut_off line 2");
         assertThat(refusal(HEADER)).startsWith("no_lines line 2");
     }
 
@@ -109,7 +112,8 @@ class BatchFileTest {
     void wrong_header_says_what_to_change() {
         assertThat(refusal("operation_key,payment_id,amount,amount_minor,currency\nk,p,5,5,EUR\n"))
                 .startsWith("header_invalid line 1: unknown columns: amount.");
-        assertThat(refusal("operation_key,payment,amount,currency\nk,p,5,EUR\n")).contains("missing columns: payment_id");
+        assertThat(refusal("operation_key,payment,amount,currency\nk,p,5,EUR\n"))
+                .contains("missing columns: payment_id");
         assertThat(refusal("payment_id,provider,provider_payment_id,captured_minor,currency\np,stripe,pi_1,5,EUR\n"))
                 .startsWith("payments_only line 1")
                 .contains("Add the columns operation_key and amount");
@@ -139,7 +143,9 @@ class BatchFileTest {
     }
 
     private static List<BatchLine.Request> requests(String text) throws IOException {
-        return read(utf8(text)).stream().map(line -> ((BatchLine.Parsed) line).request()).toList();
+        return read(utf8(text)).stream()
+                .map(line -> ((BatchLine.Parsed) line).request())
+                .toList();
     }
 
     private static List<BatchLine> read(byte[] bytes) throws IOException {

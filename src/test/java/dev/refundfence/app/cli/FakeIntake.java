@@ -15,16 +15,10 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -90,7 +84,9 @@ final class FakeIntake implements AutoCloseable {
             return;
         }
         boolean isRepeat = taken.putIfAbsent(key, JSON.readTree(body)) != null;
-        say(exchange, new Reply(isRepeat ? 200 : 201, Map.of("operation_key", key, "state", "ready", "replayed", isRepeat)));
+        say(
+                exchange,
+                new Reply(isRepeat ? 200 : 201, Map.of("operation_key", key, "state", "ready", "replayed", isRepeat)));
     }
 
     /** One refund by its key, a history, or a list in pages of two. */

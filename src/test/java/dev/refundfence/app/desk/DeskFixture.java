@@ -107,6 +107,7 @@ final class DeskFixture {
         beans.registerBean(
                 RefundRequests.class, () -> new RefundRequests(store.acceptances, store.payments, registrations));
         beans.registerBean(Batches.class, () -> new Batches(transactions, StoreFixture.STAFF));
+        beans.registerBean(Registrations.class, () -> registrations);
         beans.registerBean(Payments.class, () -> store.payments);
         beans.registerBean(QueuePlaces.class, () -> new QueuePlaces(transactions, StoreFixture::contract));
         beans.registerBean(

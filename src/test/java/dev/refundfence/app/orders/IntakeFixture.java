@@ -1,14 +1,11 @@
 package dev.refundfence.app.orders;
 
-import dev.refundfence.store.batch.Batches;
-import dev.refundfence.store.batch.BatchReports;
-import dev.refundfence.store.batch.BatchUploads;
-import dev.refundfence.app.batch.BatchFiles;
-import dev.refundfence.app.batch.BatchApi;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.activity.Providers;
 import dev.refundfence.activity.RefundRequests;
 import dev.refundfence.activity.Registrations;
+import dev.refundfence.app.batch.BatchApi;
+import dev.refundfence.app.batch.BatchFiles;
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.startup.Problems;
@@ -21,6 +18,9 @@ import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.sql.SeenNonces;
 import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.batch.BatchReports;
+import dev.refundfence.store.batch.BatchUploads;
+import dev.refundfence.store.batch.Batches;
 import dev.refundfence.store.database.DatabaseLogin;
 import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.MetricEvent;
@@ -84,7 +84,15 @@ final class IntakeFixture implements AutoCloseable {
                 "org.springframework.boot.security.autoconfigure.actuate.web.servlet.ManagementWebSecurityAutoConfiguration"
             })
     @EnableConfigurationProperties(RefundsProperties.class)
-    @Import({OrdersConfiguration.class, PaymentsController.class, RefundsController.class, BatchesController.class, BatchApi.class, BatchFiles.class, Problems.class})
+    @Import({
+        OrdersConfiguration.class,
+        PaymentsController.class,
+        RefundsController.class,
+        BatchesController.class,
+        BatchApi.class,
+        BatchFiles.class,
+        Problems.class
+    })
     static class TestApplication {}
 
     IntakeFixture(DatabaseServer server) {

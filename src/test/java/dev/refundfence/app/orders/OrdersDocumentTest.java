@@ -82,7 +82,7 @@ class OrdersDocumentTest {
             String[] parts = call.replaceAll("[{}]", "").split(" ");
             Response response = OrdersCaller.send(fixture.as(IntakeFixture.SHOP)
                     .signed(parts[0], parts[1] + "?dry_run", null, parts[0].equals("GET") ? "" : "{}")
-.setHeader("Content-Type", call.equals("POST /v1/batches") ? "text/csv" : "application/json"));
+                    .setHeader("Content-Type", call.equals("POST /v1/batches") ? "text/csv" : "application/json"));
 
             assertThat(response.brief()).isEqualTo("400 parameter_invalid");
             assertThat(response.text("detail")).contains("'dry_run' is not known");

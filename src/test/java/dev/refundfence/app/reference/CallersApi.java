@@ -1,6 +1,5 @@
 package dev.refundfence.app.reference;
 
-import java.util.stream.Stream;
 import static dev.refundfence.app.reference.Markdown.code;
 import static dev.refundfence.app.reference.Markdown.row;
 import static dev.refundfence.app.reference.Markdown.table;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -44,7 +44,8 @@ final class CallersApi {
                 .forEach(fields -> parts.add(table(ApiPage.meanings(fields), "query parameter", "meaning")));
         List<String> query = method.getParameters().stream()
                 .filter(parameter -> parameter.isAnnotationPresent("RequestParam"))
-                .map(parameter -> row(code(parameter.getNameAsString()), Markdown.param(method, parameter.getNameAsString())))
+                .map(parameter ->
+                        row(code(parameter.getNameAsString()), Markdown.param(method, parameter.getNameAsString())))
                 .toList();
         if (!query.isEmpty()) {
             parts.add(table(query, "query parameter", "meaning"));
@@ -132,7 +133,7 @@ final class CallersApi {
 
     private static RecordDeclaration declaration(String name) {
         return Stream.of("orders", "batch")
-.flatMap(part -> Sources.containing("package dev.refundfence.app." + part + ";"))
+                .flatMap(part -> Sources.containing("package dev.refundfence.app." + part + ";"))
                 .flatMap(unit -> unit.findAll(RecordDeclaration.class).stream())
                 .filter(found -> found.getNameAsString().equals(name))
                 .findFirst()

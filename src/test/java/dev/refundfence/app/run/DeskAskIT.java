@@ -182,6 +182,7 @@ class DeskAskIT {
                     "batch/resume",
                     "batch/cancel",
                     "batch/topped-up",
+                    "ask/provider",
                     "approvals/approve",
                     "approvals/reject",
                     "close/file",

@@ -38,12 +38,13 @@ record NightlyFile(int lines) {
     /** The provider knows each payment as {@code wallet-<id>/<id>}. */
     Path write(Path file) throws IOException {
         try (BufferedWriter out = Files.newBufferedWriter(file)) {
-            out.write("operation_key,payment_id,provider,provider_payment_id,captured_minor,amount_minor,currency,reason\n");
+            out.write(
+                    "operation_key,payment_id,provider,provider_payment_id,captured_minor,amount_minor,currency,reason\n");
             for (int i = 1; i <= lines; i++) {
                 int amount = i % REFUSED_EVERY == 0 ? CAPTURED + AMOUNT : AMOUNT;
                 String payment = payment((i - 1) / REFUNDS_A_PAYMENT);
-                out.write("batch-" + i + "," + payment + ",ledger,wallet-" + payment + "/" + payment + "," + CAPTURED + "," + amount + "," + CURRENCY + ",\"nightly, line " + i
-                        + "\"\n");
+                out.write("batch-" + i + "," + payment + ",ledger,wallet-" + payment + "/" + payment + "," + CAPTURED
+                        + "," + amount + "," + CURRENCY + ",\"nightly, line " + i + "\"\n");
             }
         }
         return file;

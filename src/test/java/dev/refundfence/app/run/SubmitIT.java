@@ -1,7 +1,5 @@
 package dev.refundfence.app.run;
 
-import java.nio.file.StandardOpenOption;
-import java.nio.file.Files;
 import static dev.refundfence.app.cli.Commands.refunds;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,9 +9,9 @@ import dev.refundfence.app.startup.DatabaseStart;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackPlan;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -45,9 +43,7 @@ class SubmitIT {
     @BeforeEach
     void start() {
         stack = Stack.start(
-                Progress.to(System.out),
-                StackPlan.passing(home.resolve(".cache/stack")),
-                DatabaseStart::migrate);
+                Progress.to(System.out), StackPlan.passing(home.resolve(".cache/stack")), DatabaseStart::migrate);
         shop = Shop.at(stack, stack.client().scope());
         house = new CommandFixture(home, stack.addresses());
     }
@@ -79,7 +75,9 @@ class SubmitIT {
 
         // A new export has other bytes, and so is a new batch.
         Files.writeString(file, "\n", StandardOpenOption.APPEND);
-        assertThat(refunds("submit", "--yes", file)).contains(accepted + " skipped").doesNotContain("uploaded before");
+        assertThat(refunds("submit", "--yes", file))
+                .contains(accepted + " skipped")
+                .doesNotContain("uploaded before");
         assertThat(shop.count("ready") + shop.count("running")).isZero();
         assertThat(moved(batch)).isEqualTo(accepted);
         assertThat(shop.differences()).isEmpty();
@@ -107,7 +105,12 @@ class SubmitIT {
                 "REFUNDS_SECRET", stack.client().secret());
         Process first = Commands.start(who, home.resolve("first.log"), "submit", "--yes", file);
         try {
-            awaits(lines, () -> shop.updates.sql("SELECT COUNT(*) FROM batch_verdicts").query(Long.class).single());
+            awaits(
+                    lines,
+                    () -> shop.updates
+                            .sql("SELECT COUNT(*) FROM batch_verdicts")
+                            .query(Long.class)
+                            .single());
             awaits(lines, () -> shop.storedRefunds("batch-"));
         } finally {
             first.destroyForcibly();

@@ -26,7 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 class UploadedFilesIT {
     private static final Stack STACK = SharedStack.STACK;
     private static final String SCOPE = STACK.client().scope();
-    private static final String HEADER = "operation_key;provider;provider_payment_id;captured;amount;reason;currency\r\n";
+    private static final String HEADER =
+            "operation_key;provider;provider_payment_id;captured;amount;reason;currency\r\n";
 
     @TempDir
     private Path folder;
@@ -40,24 +41,34 @@ class UploadedFilesIT {
 
     @Test
     void caller_sees_the_preview_pays_and_corrects_the_result_file() throws IOException {
-        Path file = file(line("upload_1", "all", "=1+1"), line("upload_2", "12,50", "late,=2+2"), line("upload_3", "1.500", ""));
+        Path file = file(
+                line("upload_1", "all", "=1+1"), line("upload_2", "12,50", "late,=2+2"), line("upload_3", "1.500", ""));
 
         assertThat(refunds("submit", file))
-                .contains("to pay at stripe: 57.50 EUR in 2 refunds", "line 4 upload_3 amount_unreadable", "nothing was paid")
+                .contains(
+                        "to pay at stripe: 57.50 EUR in 2 refunds",
+                        "line 4 upload_3 amount_unreadable",
+                        "nothing was paid")
                 .endsWith("exit 4");
         assertThat(shop.storedRefunds("upload_")).isZero();
         String paid = refunds("submit", "--yes", file);
-        assertThat(paid).contains("uploaded before", "finished: 2 paid, 1 refused").endsWith("exit 1");
+        assertThat(paid)
+                .contains("uploaded before", "finished: 2 paid, 1 refused")
+                .endsWith("exit 1");
 
         String result = Files.readString(folder.resolve("refunds.result.csv"));
         assertThat(result).contains(";all;'=1+1;EUR;paid;succeeded;45.00 EUR;re_", ";late,'=2+2;", ";EUR;refused;");
         Files.writeString(file, result.replace(";1.500;", ";1,50;"));
-        assertThat(refunds("submit", "--yes", file)).contains("finished: 1 paid, 2 skipped", "every line is paid").endsWith("exit 0");
+        assertThat(refunds("submit", "--yes", file))
+                .contains("finished: 1 paid, 2 skipped", "every line is paid")
+                .endsWith("exit 0");
 
         assertThat(SharedStack.STRIPE.moved("pi_upload_1")).containsExactly(4_500L);
         assertThat(SharedStack.STRIPE.moved("pi_upload_2")).containsExactly(1_250L);
         assertThat(SharedStack.STRIPE.moved("pi_upload_3")).containsExactly(150L);
-        assertThat(refunds("list", "--batch", id(paid))).contains("upload_1", "upload_2").doesNotContain("upload_3");
+        assertThat(refunds("list", "--batch", id(paid)))
+                .contains("upload_1", "upload_2")
+                .doesNotContain("upload_3");
         assertThat(refunds("get", "upload_1")).containsPattern("batch_id +" + id(paid));
     }
 
@@ -71,26 +82,40 @@ class UploadedFilesIT {
         String digest = "{\"digest\":\"" + operators.get(path).text("digest") + "\"}";
 
         assertThat(uploaded).contains("must approve").endsWith("exit 4");
-        assertThat(refunds("submit", "--yes", "--scope", SCOPE, file)).contains("must approve").endsWith("exit 4");
-        OrdersCaller caller = new OrdersCaller(STACK.applicationUrl(), SCOPE, STACK.client().secret());
+        assertThat(refunds("submit", "--yes", "--scope", SCOPE, file))
+                .contains("must approve")
+                .endsWith("exit 4");
+        OrdersCaller caller =
+                new OrdersCaller(STACK.applicationUrl(), SCOPE, STACK.client().secret());
         assertThat(caller.post("/v1" + path + "/start", null, digest).brief()).isEqualTo("403 approval_required");
         assertThat(caller.get("/v1" + path).body().has("uploaded_by")).isFalse();
-        assertThat(operators.post(SharedStack.VIEWER, path + "/cancel", "{}").brief()).isEqualTo("403 role_missing");
-        assertThat(refunds("submit", "--scope", "nobody", file)).contains("scope_unknown").endsWith("exit 2");
+        assertThat(operators.post(SharedStack.VIEWER, path + "/cancel", "{}").brief())
+                .isEqualTo("403 role_missing");
+        assertThat(refunds("submit", "--scope", "nobody", file))
+                .contains("scope_unknown")
+                .endsWith("exit 2");
         assertThat(SharedStack.STRIPE.moved("pi_by_operator")).isEmpty();
 
-        assertThat(operators.post(STACK.operators().second(), path + "/start", digest).status()).isEqualTo(200);
+        assertThat(operators
+                        .post(STACK.operators().second(), path + "/start", digest)
+                        .status())
+                .isEqualTo(200);
         assertThat(refunds("submit", "--scope", SCOPE, file)).endsWith("exit 0");
         assertThat(SharedStack.STRIPE.moved("pi_by_operator")).containsExactly(500L);
     }
 
     @Test
     void java_client_previews_pauses_and_cancels() throws IOException {
-        BatchClient batches = new HttpRefundClient(URI.create(STACK.applicationUrl()), SCOPE, STACK.client().secret()).batches();
+        BatchClient batches = new HttpRefundClient(
+                        URI.create(STACK.applicationUrl()),
+                        SCOPE,
+                        STACK.client().secret())
+                .batches();
         Duration timeout = Duration.ofMinutes(1);
         assertThat(batches.upload(file("x;y\r\n"), timeout)).hasFieldOrPropertyWithValue("code", "line_damaged");
 
-        long id = done(batches.upload(file(line("by_client", "5", "")), timeout)).id();
+        long id =
+                done(batches.upload(file(line("by_client", "5", "")), timeout)).id();
         shop.awaitZero("unchecked batches", () -> done(batches.status(id)).digest() == null ? 1 : 0);
         Batch checked = done(batches.status(id));
         assertThat(checked.totals()).containsExactly(new Batch.Total("stripe", 1, new Money(500, "EUR")));

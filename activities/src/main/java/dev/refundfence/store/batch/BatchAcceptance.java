@@ -36,7 +36,8 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
     /** Returns whether the cursor has moved. {@code batch} is the row as it was read without a lock. */
     boolean acceptChunk(BatchesRecord batch) {
         List<CheckedLine> lines = transactions.read(sql -> readChunk(sql, batch));
-        List<CheckedLine> payable = lines.stream().filter(line -> line.verdict().pays()).toList();
+        List<CheckedLine> payable =
+                lines.stream().filter(line -> line.verdict().pays()).toList();
         Map<String, RegisterAnswer.Refused> unregistered = new PaymentIntake(transactions)
                 .registerAll(
                         batch.getScope(),
@@ -47,7 +48,8 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
         if (batch.getUploadedBy() == null) {
             noteRefusals(batch.getScope(), lines);
         }
-        List<RefundIntake.BatchRequest> requests = payable.stream().map(line -> request(batch, line)).toList();
+        List<RefundIntake.BatchRequest> requests =
+                payable.stream().map(line -> request(batch, line)).toList();
         return transactions.run(sql -> {
             BatchesRecord row = Objects.requireNonNull(BatchRows.lock(sql, batch.getId()));
             if (!row.getAcceptedLines().equals(batch.getAcceptedLines())
@@ -66,7 +68,9 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
                 BatchVerdictsRecord checked = payable.get(i).checked();
                 record(sql, checked, answers.get(i), unregistered.get(checked.getPaymentId()));
             }
-            int cursor = done == payable.size() ? lines.getLast().checked().getLine() : payable.get(done).checked().getLine() - 1;
+            int cursor = done == payable.size()
+                    ? lines.getLast().checked().getLine()
+                    : payable.get(done).checked().getLine() - 1;
             if (isBeforeTrial(row) && answers.stream().anyMatch(AcceptAnswer.Accepted.class::isInstance)) {
                 row.setOnTrial(cursor < row.getLineCount());
                 row.setTrialUntil(row.getOnTrial() ? DatabaseClock.read(sql) : null);
@@ -85,7 +89,9 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
         int limit = BatchRows.pause(batch) == Batch.Pause.DAILY_LIMIT ? 1 : CHUNK;
         List<CheckedLine> lines = CheckedLine.page(sql, batch.getId(), null, batch.getAcceptedLines(), limit);
         int end = 0;
-        for (int payable = 0; end < lines.size() && !(isBeforeTrial(batch) && payable == BatchRows.TRIAL_LINES); end++) {
+        for (int payable = 0;
+                end < lines.size() && !(isBeforeTrial(batch) && payable == BatchRows.TRIAL_LINES);
+                end++) {
             payable += lines.get(end).verdict().pays() ? 1 : 0;
         }
         return lines.subList(0, end);
@@ -128,15 +134,21 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
 
     /** Changes the verdict of a line that has not become a refund of the batch. {@code unregistered}: why its payment was refused. */
     private static void record(
-            DSLContext sql, BatchVerdictsRecord checked, AcceptAnswer answer, RegisterAnswer.@Nullable Refused unregistered) {
+            DSLContext sql,
+            BatchVerdictsRecord checked,
+            AcceptAnswer answer,
+            RegisterAnswer.@Nullable Refused unregistered) {
         var change = new BatchVerdictsRecord();
         switch (answer) {
             case AcceptAnswer.Accepted accepted -> {
                 return;
             }
             case AcceptAnswer.AlreadyAccepted known -> change.setVerdict(Verdict.KNOWN.word());
-            case AcceptAnswer.Conflict conflict -> CheckedLine.refuse(change, LineResult.KEY_CONFLICT, AcceptAnswer.Conflict.MESSAGE);
-            case AcceptAnswer.Refused refused when unregistered == null -> CheckedLine.refuse(change, refused.code().word(), refused.message());
+            case AcceptAnswer.Conflict conflict ->
+                CheckedLine.refuse(change, LineResult.KEY_CONFLICT, AcceptAnswer.Conflict.MESSAGE);
+            case AcceptAnswer.Refused refused
+            when unregistered == null ->
+                CheckedLine.refuse(change, refused.code().word(), refused.message());
             case AcceptAnswer.Refused refused -> {
                 RegisterAnswer.Refused cause = Objects.requireNonNull(unregistered);
                 CheckedLine.refuse(change, cause.code().word(), cause.message());

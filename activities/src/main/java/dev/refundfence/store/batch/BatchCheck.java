@@ -47,7 +47,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class BatchCheck {
     private static final int CHUNK = 500;
-    // Reads at a provider are slow. A chunk ends early then, so that progress is shown and other batches get their turn.
+    // Reads at a provider are slow. A chunk ends early then, so that progress is shown and other batches get their
+    // turn.
     private static final Duration LONGEST_CHUNK = Duration.ofSeconds(1);
 
     private final Transactions transactions;
@@ -69,7 +70,9 @@ final class BatchCheck {
         this.scope = new Scope(batch.getScope());
         this.payments = new CheckedPayments(transactions, batch.getId(), batch.getScope());
         this.needsApproval = batch.getNeedsApproval();
-        BatchRows.totals(batch).forEach(total -> totals.put(List.of(total.provider(), total.amount().currency()), total));
+        BatchRows.totals(batch)
+                .forEach(total ->
+                        totals.put(List.of(total.provider(), total.amount().currency()), total));
     }
 
     /** Returns whether any line was checked; none is while its provider must be asked and does not answer. */
@@ -78,7 +81,8 @@ final class BatchCheck {
         Map<Integer, BatchLine.Request> requests = lines.stream()
                 .filter(line -> line.getRequest() != null)
                 .collect(Collectors.toMap(
-                        BatchLinesRecord::getLine, line -> BatchRows.parse(line.getRequest(), BatchLine.Request.class)));
+                        BatchLinesRecord::getLine,
+                        line -> BatchRows.parse(line.getRequest(), BatchLine.Request.class)));
         payments.load(
                 requests.values().stream().map(BatchLine.Request::paymentId).toList(),
                 requests.values().stream()
@@ -92,7 +96,7 @@ final class BatchCheck {
             verdict.setBatchId(line.getBatchId());
             verdict.setLine(line.getLine());
             check(line, requests.get(line.getLine()), verdict);
-            if (RefusalCode.PROVIDER_UNAVAILABLE.word().equals(verdict.getCode())) { 
+            if (RefusalCode.PROVIDER_UNAVAILABLE.word().equals(verdict.getCode())) {
                 break;
             }
             verdicts.add(verdict);
@@ -216,7 +220,9 @@ final class BatchCheck {
         long left = StoredPayment.of(payment.row).refundableMinor() - payment.earlierMinor;
         if (left <= 0) {
             CheckedLine.refuse(
-                    verdict, RefusalCode.EXCEEDS_REFUNDABLE.word(), "amount: nothing is left of the payment; delete the line");
+                    verdict,
+                    RefusalCode.EXCEEDS_REFUNDABLE.word(),
+                    "amount: nothing is left of the payment; delete the line");
             return null;
         }
         return left;
@@ -233,11 +239,14 @@ final class BatchCheck {
         BatchReports.Total total = totals.get(group);
         long sum = minor + (total == null ? 0 : total.amount().minor());
         if (sum > Money.MAX_MINOR) {
-            CheckedLine.refuse(verdict, RefusalCode.AMOUNT_INVALID.word(), "amount: the file's sum is too large; split the file");
+            CheckedLine.refuse(
+                    verdict, RefusalCode.AMOUNT_INVALID.word(), "amount: the file's sum is too large; split the file");
             return;
         }
         int lines = total == null ? 1 : total.lines() + 1;
-        totals.put(group, new BatchReports.Total(verdict.getProvider(), lines, new Money(sum, verdict.getCurrency()), null, 0));
+        totals.put(
+                group,
+                new BatchReports.Total(verdict.getProvider(), lines, new Money(sum, verdict.getCurrency()), null, 0));
         verdict.setVerdict((payment.hasGivenBack(minor) ? Verdict.LOOKS_REPEATED : Verdict.READY).word());
         payment.earlierMinor += minor;
         payments.put(payment);
@@ -247,11 +256,13 @@ final class BatchCheck {
     private boolean store(List<BatchVerdictsRecord> verdicts) {
         int checked = verdicts.getLast().getLine();
         boolean isComplete = checked == batch.getLineCount();
-        List<BatchReports.Total> sums =
-                totals.values().stream().map(total -> isComplete ? withProvidersView(total) : total).toList();
+        List<BatchReports.Total> sums = totals.values().stream()
+                .map(total -> isComplete ? withProvidersView(total) : total)
+                .toList();
         return transactions.writeBookkeeping(sql -> {
             BatchesRecord row = Objects.requireNonNull(BatchRows.lock(sql, batch.getId()));
-            if (BatchRows.state(row) != Batch.State.CHECKING || !row.getCheckedLines().equals(batch.getCheckedLines())) {
+            if (BatchRows.state(row) != Batch.State.CHECKING
+                    || !row.getCheckedLines().equals(batch.getCheckedLines())) {
                 return false;
             }
             PlainSql.insertAll(sql, verdicts);
@@ -260,7 +271,11 @@ final class BatchCheck {
             row.setNeedsApproval(needsApproval);
             if (isComplete) {
                 row.setDigest(Sha256.hex(BatchRows.json(List.of(
-                        row.getScope(), row.getSha256(), sums, BatchReports.verdicts(sql, row.getId()), needsApproval))));
+                        row.getScope(),
+                        row.getSha256(),
+                        sums,
+                        BatchReports.verdicts(sql, row.getId()),
+                        needsApproval))));
                 BatchRows.enter(sql, row, Batch.State.CHECKED, Transitions.SYSTEM_ACTOR, null);
             } else {
                 row.update();

@@ -25,7 +25,8 @@ public sealed interface BatchLine {
      * @param code a stable word of at most 32 characters, by which the desk translates the fault
      * @param message names the column and the fix
      */
-    record Faulty(long number, List<String> cells, @Nullable OperationKey key, String code, String message) implements BatchLine {}
+    record Faulty(long number, List<String> cells, @Nullable OperationKey key, String code, String message)
+            implements BatchLine {}
 
     /**
      * What a line asks for.

@@ -52,7 +52,12 @@ public record BatchReports(Transactions transactions) {
      * @param balanceMinor what the merchant had available there at the end of the check; null if the provider does not show that
      * @param seconds how long sending them takes if they get the provider's whole rate limit
      */
-    public record Total(String provider, int lines, Money amount, @Nullable Long balanceMinor, double seconds) {}
+    public record Total(
+            String provider,
+            int lines,
+            Money amount,
+            @Nullable Long balanceMinor,
+            double seconds) {}
 
     /**
      * What the check has found; incomplete while the batch is being checked.
@@ -110,8 +115,8 @@ public record BatchReports(Transactions transactions) {
                 lines.merge(outcome(verdict), count, Integer::sum);
             }
         });
-        int unaccepted =
-                row.getLineCount() - lines.values().stream().mapToInt(Integer::intValue).sum();
+        int unaccepted = row.getLineCount()
+                - lines.values().stream().mapToInt(Integer::intValue).sum();
         lines.merge(outcomeOfUnaccepted(row), unaccepted, Integer::sum);
         List<Group> needsPerson = groups.stream()
                 .filter(group -> LineResult.Outcome.of(group.cause()) == LineResult.Outcome.NEEDS_PERSON)
@@ -123,7 +128,8 @@ public record BatchReports(Transactions transactions) {
         return new Progress(Batch.of(row), lines, needsPerson, now, moves ? expectedEnd(sql, row, waiting, now) : null);
     }
 
-    // The pace of the first few results, or of the first seconds after a pause, says little, so the rate limit stands in for it.
+    // The pace of the first few results, or of the first seconds after a pause, says little, so the rate limit stands
+    // in for it.
     private static Instant expectedEnd(DSLContext sql, BatchesRecord row, int waiting, Instant now) {
         Instant since = Collections.max(List.of(row.getChangedAt(), now.minus(RATE_WINDOW)));
         int ended = sql.fetchCount(
@@ -198,9 +204,14 @@ public record BatchReports(Transactions transactions) {
             BatchesRecord batch = row(sql, id);
             List<CheckedLine> lines = CheckedLine.page(sql, id, verdict, afterLine, limit);
             Map<String, RefundJobsRecord> refunds = Jobs.findAll(
-                    sql, batch.getScope(), lines.stream().flatMap(line -> Stream.ofNullable(line.key())).toList());
+                    sql,
+                    batch.getScope(),
+                    lines.stream()
+                            .flatMap(line -> Stream.ofNullable(line.key()))
+                            .toList());
             return lines.stream()
-                    .map(line -> result(batch, line, line.verdict() == Verdict.REFUSED ? null : refunds.get(line.key())))
+                    .map(line ->
+                            result(batch, line, line.verdict() == Verdict.REFUSED ? null : refunds.get(line.key())))
                     .toList();
         });
     }
@@ -221,8 +232,11 @@ public record BatchReports(Transactions transactions) {
             code = refund.getFailureCode() == null ? refund.getReviewReason() : refund.getFailureCode();
         }
         if (refund != null && line.verdict() == Verdict.KNOWN) {
-            message = refund.getClosedAt() != null && refund.getEndedUnpaid() && !refund.getState().equals(RefundState.SUCCEEDED.word())
-                    ? "operation_key: its refund is " + refund.getState() + " and stays so; if it is still owed, use a new key"
+            message = refund.getClosedAt() != null
+                            && refund.getEndedUnpaid()
+                            && !refund.getState().equals(RefundState.SUCCEEDED.word())
+                    ? "operation_key: its refund is " + refund.getState()
+                            + " and stays so; if it is still owed, use a new key"
                     : "operation_key: it was asked for before, and is not paid again";
         }
         return new LineResult(

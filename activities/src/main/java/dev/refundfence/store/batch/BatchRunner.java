@@ -51,7 +51,7 @@ public final class BatchRunner {
      */
     public boolean check() {
         return forEach(
-                List.of(Batch.State.UPLOADING,  Batch.State.CHECKING),
+                List.of(Batch.State.UPLOADING, Batch.State.CHECKING),
                 batch -> BatchRows.state(batch) == Batch.State.CHECKING
                         ? takeTurn(batch) && new BatchCheck(transactions, intake, providers, batch).checkChunk()
                         : new BatchUploads(transactions).discard(batch.getId()));
@@ -64,7 +64,9 @@ public final class BatchRunner {
 
     private boolean forEach(List<Batch.State> states, Predicate<BatchesRecord> step) {
         List<BatchesRecord> open = transactions.read(sql -> sql.selectFrom(BATCHES.forceIndex("ix_batches_open"))
-                .where(BATCHES.ENDED_AT.isNull(), BATCHES.STATE.in(states.stream().map(Batch.State::word).toList()))
+                .where(
+                        BATCHES.ENDED_AT.isNull(),
+                        BATCHES.STATE.in(states.stream().map(Batch.State::word).toList()))
                 .fetch());
         boolean moved = false;
         for (BatchesRecord batch : open) {
@@ -72,7 +74,7 @@ public final class BatchRunner {
                 moved |= step.test(batch);
             } catch (RuntimeException e) {
                 // One batch must not stop the others.
- 
+
                 LOG.warn("a step of batch {} failed, and will be repeated", batch.getId(), e);
             }
         }
@@ -80,9 +82,8 @@ public final class BatchRunner {
     }
 
     private boolean run(BatchesRecord batch) {
-        DatabaseIdentityRecord database = transactions
-                .read(sql -> sql.fetchOptional(DATABASE_IDENTITY))
-                .orElse(null);
+        DatabaseIdentityRecord database =
+                transactions.read(sql -> sql.fetchOptional(DATABASE_IDENTITY)).orElse(null);
         if (database != null && database.getUnadopted()) {
             return false;
         }
@@ -103,7 +104,8 @@ public final class BatchRunner {
         if (batch.getCancelledLines().equals(batch.getLineCount()) || !takeTurn(batch)) {
             return false;
         }
-        // A failover may have lost the acceptance of further lines, together with their sends. As refunds of a cancelled batch they are
+        // A failover may have lost the acceptance of further lines, together with their sends. As refunds of a
+        // cancelled batch they are
         // never sent, and are looked up before they are called cancelled.
         boolean mayHaveLostLines = hasLinesToAccept
                 && database != null
@@ -140,7 +142,10 @@ public final class BatchRunner {
                         .set(BATCHES.RUNNER, name)
                         .set(BATCHES.RUNNER_UNTIL, DatabaseClock.in(lease))
                         .where(BATCHES.ID.eq(batch.getId()))
-                        .and(DSL.or(BATCHES.RUNNER.isNull(), BATCHES.RUNNER.eq(name), BATCHES.RUNNER_UNTIL.le(DatabaseClock.NOW)))
+                        .and(DSL.or(
+                                BATCHES.RUNNER.isNull(),
+                                BATCHES.RUNNER.eq(name),
+                                BATCHES.RUNNER_UNTIL.le(DatabaseClock.NOW)))
                         .execute())
                 == 1;
     }

@@ -191,6 +191,7 @@ public record BatchUploads(Transactions transactions) {
     }
 
     static boolean isDiscarded(BatchesRecord row, Instant now) {
-        return BatchRows.state(row) == Batch.State.UPLOADING && row.getChangedAt().plus(ABANDONED_AFTER).isBefore(now);
+        return BatchRows.state(row) == Batch.State.UPLOADING
+                && row.getChangedAt().plus(ABANDONED_AFTER).isBefore(now);
     }
 }

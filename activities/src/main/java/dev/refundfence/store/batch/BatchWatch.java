@@ -47,7 +47,9 @@ final class BatchWatch {
             return true;
         }
         Batch.Pause pause = BatchRows.pause(row);
-        if (BatchRows.state(row) == Batch.State.CANCELLED || pause == Batch.Pause.OPERATOR || pause == Batch.Pause.FAILOVER) {
+        if (BatchRows.state(row) == Batch.State.CANCELLED
+                || pause == Batch.Pause.OPERATOR
+                || pause == Batch.Pause.FAILOVER) {
             return false;
         }
         if (epoch > row.getEpoch()) {
@@ -62,7 +64,9 @@ final class BatchWatch {
         }
         // Refusals from before a resume do not count, so that a resume tries the next lines.
         String lacksBalance = LowBalances.providerOf(sql, row.getId(), row.getChangedAt());
-        return lacksBalance == null ? row.getTrialUntil() != null && judgeTrial() : pause(Batch.Pause.LOW_BALANCE, lacksBalance);
+        return lacksBalance == null
+                ? row.getTrialUntil() != null && judgeTrial()
+                : pause(Batch.Pause.LOW_BALANCE, lacksBalance);
     }
 
     /**
@@ -75,14 +79,17 @@ final class BatchWatch {
                 .where(REFUND_JOBS.BATCH_ID.eq(row.getId()), REFUND_JOBS.CREATED_AT.le(until))
                 .fetch();
         Map.Entry<String, Long> commonest = first.stream()
-                .flatMap(refund -> Stream.ofNullable(refund.getFailureCode() == null ? refund.getReviewReason() : refund.getFailureCode()))
+                .flatMap(refund -> Stream.ofNullable(
+                        refund.getFailureCode() == null ? refund.getReviewReason() : refund.getFailureCode()))
                 .filter(cause -> !cause.equals(ReviewReason.INSUFFICIENT_BALANCE.word()))
                 .collect(Collectors.groupingBy(cause -> cause, Collectors.counting()))
                 .entrySet()
                 .stream()
                 .max(Map.Entry.comparingByValue())
                 .orElse(Map.entry("", 0L));
-        long untried = first.stream().filter(refund -> awaitsFirstResult(refund, until)).count();
+        long untried = first.stream()
+                .filter(refund -> awaitsFirstResult(refund, until))
+                .count();
         boolean failAlike = commonest.getValue() > BatchRows.TRIAL_LINES / 2;
         if (!failAlike && commonest.getValue() + untried > BatchRows.TRIAL_LINES / 2) {
             return false;
@@ -92,20 +99,23 @@ final class BatchWatch {
         return failAlike ? pause(Batch.Pause.FAILING_ALIKE, commonest.getKey()) : row.update() == 1;
     }
 
-    // A refund that became due after the trial began is not admitted during it, so the trial must not wait for that refund.
+    // A refund that became due after the trial began is not admitted during it, so the trial must not wait for that
+    // refund.
     private static boolean awaitsFirstResult(RefundJobsRecord refund, Instant trialUntil) {
         return switch (RefundState.of(refund.getState())) {
             case RUNNING -> true;
             case READY ->
                 refund.getLane().equals(Lane.ADMITTED.word())
-                        || (refund.getLane().equals(Lane.BULK.word()) && !refund.getDueAt().isAfter(trialUntil));
+                        || (refund.getLane().equals(Lane.BULK.word())
+                                && !refund.getDueAt().isAfter(trialUntil));
             case MANUAL_REVIEW, SUCCEEDED, FAILED, RETURNED, CANCELLED -> false;
         };
     }
 
     private boolean pause(Batch.Pause pause, @Nullable String note) {
         BatchRows.enterPause(sql, row, pause, Transitions.SYSTEM_ACTOR, note);
-        Transactions.afterCommit(sql, () -> LOG.warn("batch_paused: batch {} has paused itself: {}", row.getId(), pause.word()));
+        Transactions.afterCommit(
+                sql, () -> LOG.warn("batch_paused: batch {} has paused itself: {}", row.getId(), pause.word()));
         return true;
     }
 

@@ -240,7 +240,11 @@ public record Batches(Transactions transactions, Staff staff) {
 
     /** Records nothing for a caller, whose {@code operator} is null. */
     static void audit(
-            DSLContext sql, BatchesRecord row, @Nullable String operator, OperatorActions.Kind kind, @Nullable String reason) {
+            DSLContext sql,
+            BatchesRecord row,
+            @Nullable String operator,
+            OperatorActions.Kind kind,
+            @Nullable String reason) {
         if (operator != null) {
             String detail = "batch " + row.getId() + " of " + row.getScope() + ", " + row.getLineCount() + " lines"
                     + BatchRows.totals(row).stream()

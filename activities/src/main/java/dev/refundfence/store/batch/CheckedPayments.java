@@ -66,7 +66,10 @@ final class CheckedPayments implements KnownPayments {
         long newestRefundId() {
             return books == null
                     ? 0
-                    : books.refunds().stream().mapToLong(PaymentBooks.Refund::id).max().orElse(0);
+                    : books.refunds().stream()
+                            .mapToLong(PaymentBooks.Refund::id)
+                            .max()
+                            .orElse(0);
         }
 
         /** Whether this amount has left the payment before, or is about to, other than by this batch. */
@@ -152,7 +155,9 @@ final class CheckedPayments implements KnownPayments {
                 BATCH_VERDICTS.CURRENCY);
         Field<BigDecimal> taken = DSL.sum(BATCH_VERDICTS.AMOUNT_MINOR);
         sql.select(names)
-                .select(DSL.coalesce(DSL.max(BATCH_VERDICTS.CAPTURED_MINOR), 0L).as(BATCH_VERDICTS.CAPTURED_MINOR), taken)
+                .select(
+                        DSL.coalesce(DSL.max(BATCH_VERDICTS.CAPTURED_MINOR), 0L).as(BATCH_VERDICTS.CAPTURED_MINOR),
+                        taken)
                 .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_payment"))
                 .where(isPayable(), BATCH_VERDICTS.PAYMENT_ID.in(ids))
                 .groupBy(names)

@@ -77,12 +77,15 @@ public final class PlainSql {
         int[] columns = IntStream.range(0, first.size())
                 .filter(i -> rows.stream().anyMatch(row -> row.touched(i)))
                 .toArray();
-        String names = IntStream.of(columns).mapToObj(i -> first.field(i).getName()).collect(Collectors.joining(", "));
+        String names =
+                IntStream.of(columns).mapToObj(i -> first.field(i).getName()).collect(Collectors.joining(", "));
         String tuples = String.join(", ", Collections.nCopies(rows.size(), "(" + parameters(columns.length) + ")"));
         execute(
                 sql,
                 "INSERT INTO " + first.getTable().getName() + " (" + names + ") VALUES " + tuples,
-                rows.stream().flatMap(row -> IntStream.of(columns).mapToObj(row::get)).toArray());
+                rows.stream()
+                        .flatMap(row -> IntStream.of(columns).mapToObj(row::get))
+                        .toArray());
     }
 
     /** The rows that wait for the commit, by table. */
@@ -101,7 +104,9 @@ public final class PlainSql {
     /** Inserts a row that this transaction does not read again. Returns its generated id; null if the row is gathered. */
     public static @Nullable Long append(DSLContext sql, TableRecord<?> row) {
         if (sql.data(Gathered.class) instanceof Gathered gathered) {
-            gathered.rows().computeIfAbsent(row.getTable(), table -> new ArrayList<>()).add(row);
+            gathered.rows()
+                    .computeIfAbsent(row.getTable(), table -> new ArrayList<>())
+                    .add(row);
             return null;
         }
         List<@Nullable Object> values = new ArrayList<>();

@@ -57,7 +57,8 @@ public record DailyLimits(Map<String, Map<String, Long>> byScope) {
             long withIt = taken.getOrDefault(currency, 0L) + request.amount().minor();
             AcceptAnswer.Refused refusal = refusal(
                     request,
-                    () -> before.computeIfAbsent(currency, any -> add(sql, scope, new Money(0, currency), now)) + withIt);
+                    () -> before.computeIfAbsent(currency, any -> add(sql, scope, new Money(0, currency), now))
+                            + withIt);
             if (refusal == null && before.containsKey(currency)) {
                 taken.put(currency, withIt);
             }

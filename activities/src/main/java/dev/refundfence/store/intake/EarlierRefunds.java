@@ -10,7 +10,6 @@ import dev.refundfence.core.Scope;
 import dev.refundfence.provider.AccountTerms;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderEvent;
-import dev.refundfence.provider.ProviderGateway.PaymentResult;
 import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ShownRefund;
@@ -73,18 +72,16 @@ final class EarlierRefunds {
     private final boolean nothingWasAsked;
 
     private EarlierRefunds(LockedPayment payment, History history) {
-        PaymentResult shown = history.shown();
+
         this.payment = payment;
         this.history = history;
-        this.read = shown == null ? null : (PaymentRead.Shown) shown.read();
+        this.read = history.read();
         this.total = read == null ? null : read.total();
         this.known = inBooks(payment, read != null);
         this.nothingWasAsked = payment.allBooks().hasOnlyHistory();
-        if (shown != null) {
-            shown.refunds().stream()
-                    .filter(entry -> entry.refund() != null)
-                    .forEach(entry -> addListed(Objects.requireNonNull(entry.refund()), ownKey(entry)));
-        }
+        history.listed().stream()
+                .filter(entry -> entry.refund() != null)
+                .forEach(entry -> addListed(Objects.requireNonNull(entry.refund()), ownKey(entry)));
         if (total != null) {
             total.listed().forEach((id, minor) -> addListed(succeeded(id, minor, null), null));
         }
@@ -161,7 +158,7 @@ final class EarlierRefunds {
     }
 
     private boolean declareAll() {
-        // The total cannot tell our own send from a declared refund.
+        // A provider without keys shows only a refunded total, in which our send would look like a declared refund.
         if (payment.allBooks().isTurnTaken()) {
             throw new RefusedException(
                     RefusalCode.PROVIDER_UNAVAILABLE,
@@ -172,7 +169,9 @@ final class EarlierRefunds {
                 HistoryMatching.match(history.declared(), payment.row.getCurrency(), known.values());
         boolean changed = false;
         for (int i = 0; i < history.declared().size(); i++) {
-            changed |= declare("earlier_refunds[" + i + "]", history.declared().get(i), matches.get(i));
+            EarlierRefund refund = history.declared().get(i);
+            Known match = matches.get(i);
+            changed |= declare("earlier_refunds[" + i + "]", refund, clearsOnAGuess(refund, match) ? null : match);
         }
         long after = DifferenceRules.booked(payment.allBooks());
         if (after > before && after > payment.row.getCapturedMinor()) {
@@ -184,6 +183,21 @@ final class EarlierRefunds {
                     + money(total.minor()) + "; name only refunds that it has made");
         }
         return changed;
+    }
+
+    /**
+     * Whether only an amount and a date would make history of money that may have paid an open refund. For example, a request for 30.00
+     * is in review because support has refunded 30.00 in Adyen's dashboard. An older export then declares another 30.00 of the day
+     * before, without an id. Taking the two for one would send the request.
+     */
+    private boolean clearsOnAGuess(EarlierRefund refund, @Nullable Known match) {
+        String key = refund.operationKey();
+        return match != null
+                && !match.isExpected()
+                && !match.reference().equals(refund.providerRefundId())
+                && payment.allBooks().sums().reserved() > 0
+                && key != null
+                && Jobs.find(payment.sql, refundKey(key)) == null;
     }
 
     /** {@code match} is null if neither our records nor the provider's list have this refund. */

@@ -92,11 +92,13 @@ public final class PaymentIntake {
      * conflicts. Returns the refusals by payment id.
      */
     public Map<String, RegisterAnswer.Refused> registerAll(String scope, List<Payment> all) {
-        Set<Payment> stored = transactions
-                .read(sql -> Balances.findAll(sql, scope, all.stream().map(Payment::paymentId).toList()))
-                .stream()
-                .map(Balances::payment)
-                .collect(Collectors.toSet());
+        Set<Payment> stored =
+                transactions
+                        .read(sql -> Balances.findAll(
+                                sql, scope, all.stream().map(Payment::paymentId).toList()))
+                        .stream()
+                        .map(Balances::payment)
+                        .collect(Collectors.toSet());
         Set<String> taken = stored.stream().map(Payment::paymentId).collect(Collectors.toCollection(HashSet::new));
         Map<List<String>, List<Payment>> newByAccount = new HashMap<>();
         List<Payment> singly = new ArrayList<>();
@@ -182,7 +184,7 @@ public final class PaymentIntake {
                 && one.captured().currency().equals(other.captured().currency());
     }
 
-    /** The same for its id at the provider alone. The refusal names the other payment only to its own caller. */
+    /** Throws a {@link RefusedException} if the provider's id is registered for another payment. The refusal names the other payment only to its own caller. */
     public static void requireOwner(KnownPayments payments, Payment payment) {
         Payment owner = payments.find(payment.at()).map(StoredPayment::payment).orElse(payment);
         if (!owner.scope().equals(payment.scope())) {
@@ -256,14 +258,18 @@ public final class PaymentIntake {
     }
 
     /**
-     * No provider would report a transfer or a caller's word again, so the old id must not become free without that money. An open refund
-     * names its provider and its currency, and can follow only a change of the id.
+     * Only we know of a bank transfer, a declared refund or a loss that the caller reported. If the payment moved to another id at the
+     * provider, the old id could be registered anew without them, and that money be refunded again. And a waiting refund would be sent
+     * although an outside refund is assigned to it.
+     *
+     * <p>An open refund names its provider and its currency, and can follow only a change of the id.
      */
     private static void requireNothingLeftBehind(PaymentBooks books, Payment wrong, Payment right) {
         Set<Outflow.Source> ownWord = Set.of(Outflow.Source.HISTORY, Outflow.Source.CALLER, Outflow.Source.OPERATOR);
         if (!wrong.at().equals(right.at())
                 && books.outflows().stream()
-                        .anyMatch(outflow -> outflow.counts() && ownWord.contains(outflow.source()))) {
+                        .filter(Outflow::counts)
+                        .anyMatch(outflow -> outflow.assigned() || ownWord.contains(outflow.source()))) {
             throw conflict(
                     "earlier refunds, a lost dispute or a transfer are recorded for this provider_payment_id; register the"
                             + " right payment under another payment_id");

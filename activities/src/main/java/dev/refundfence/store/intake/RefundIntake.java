@@ -203,7 +203,12 @@ public final class RefundIntake {
      * @param operator who has uploaded it; null if its caller has
      * @param isApproved whether an approver has approved it, which then stands for the approval of each of its refunds
      */
-    public record BatchTerms(long id, String scope, Instant uploadedAt, @Nullable String operator, boolean isApproved) {}
+    public record BatchTerms(
+            long id,
+            String scope,
+            Instant uploadedAt,
+            @Nullable String operator,
+            boolean isApproved) {}
 
     /** A line as it was checked: at that payment of the provider, whose newest refund then had that id, or 0. */
     public record BatchRequest(RefundRequest request, Payment.At at, long newestChecked) {}
@@ -222,11 +227,15 @@ public final class RefundIntake {
         // Only the first payment is waited for, so that no payment is held during a wait.
         lock(sql, requests.getFirst());
         Map<String, LockedPayment> payments = LockedPayment.lockFree(
-                sql, batch.scope(), requests.stream().map(RefundRequest::paymentId).toList());
+                sql,
+                batch.scope(),
+                requests.stream().map(RefundRequest::paymentId).toList());
         Map<String, RefundJobsRecord> taken = Jobs.findAll(
                 sql,
                 batch.scope(),
-                requests.stream().map(request -> request.key().operationKey().value()).toList());
+                requests.stream()
+                        .map(request -> request.key().operationKey().value())
+                        .toList());
         PlainSql.gatherAppends(sql);
         DailyLimits.Allowance allowance = limits.new Allowance(sql, batch.scope());
         List<AcceptAnswer> answers = new ArrayList<>();
@@ -239,12 +248,15 @@ public final class RefundIntake {
             RefundJobsRecord stored = taken.get(request.key().operationKey().value());
             AcceptAnswer answer = stored != null
                     ? replay(sql, stored, request)
-                    : store(sql, payment, request, batch.operator(), new InBatch(batch, line, allowance)).value();
+                    : store(sql, payment, request, batch.operator(), new InBatch(batch, line, allowance))
+                            .value();
             answers.add(answer);
             if (answer instanceof Refused refused && refused.code() == RefusalCode.DAILY_LIMIT_EXCEEDED) {
                 break;
             }
-            boolean isUnpaid = answer instanceof Conflict || answer instanceof Refused || (stored != null && isOperatorsUnpaid(stored));
+            boolean isUnpaid = answer instanceof Conflict
+                    || answer instanceof Refused
+                    || (stored != null && isOperatorsUnpaid(stored));
             if (batch.operator() == null && isUnpaid) {
                 noteRefusal(payment);
             }
@@ -261,8 +273,8 @@ public final class RefundIntake {
      * @param earlierMinor what the batch's earlier lines take of the payment
      */
     public @Nullable Refused checkLine(RefundRequest request, @Nullable PaymentsRecord payment, long earlierMinor) {
-        Refused invalid =
-                RequestValidation.fault(request, payment, payment == null ? null : contracts.apply(payment.getProvider()));
+        Refused invalid = RequestValidation.fault(
+                request, payment, payment == null ? null : contracts.apply(payment.getProvider()));
         if (invalid != null || payment == null) {
             return invalid;
         }
@@ -275,12 +287,14 @@ public final class RefundIntake {
 
     /** Whether a caller's further refunds of this sum would need an approval. The payment need not be registered yet. */
     public boolean needsApproval(PaymentsRecord payment, long amountMinor) {
-        return needsApproval(payment, amountMinor, () -> transactions.read(sql -> Balances.withoutApproval(sql, payment)));
+        return needsApproval(
+                payment, amountMinor, () -> transactions.read(sql -> Balances.withoutApproval(sql, payment)));
     }
 
     /** Unlike {@link #balanceRefusal}, this is not stored, so it names amounts and asks for no new key. */
     private static Refused lineRefusal(RefusalCode code, PaymentsRecord payment, long earlierMinor) {
-        var left = new Money(Math.max(0, StoredPayment.of(payment).refundableMinor() - earlierMinor), payment.getCurrency());
+        var left = new Money(
+                Math.max(0, StoredPayment.of(payment).refundableMinor() - earlierMinor), payment.getCurrency());
         String message = switch (code) {
             case PAYMENT_DISPUTED -> "payment_id: the payment is disputed; upload the line again if the dispute is won";
             case BALANCE_UNDECIDED ->
@@ -355,9 +369,7 @@ public final class RefundIntake {
     private boolean needsApproval(PaymentsRecord payment, long amountMinor, LongSupplier withoutApproval) {
         long room = approvalAbove.getOrDefault(payment.getCurrency(), 0L) - amountMinor;
         boolean surelyFits = payment.getPlain() && payment.getReservedMinor() + payment.getRefundedMinor() <= room;
-        return !approvalAbove.isEmpty()
-                && !surelyFits
-                && (room < 0 || withoutApproval.getAsLong() > room);
+        return !approvalAbove.isEmpty() && !surelyFits && (room < 0 || withoutApproval.getAsLong() > room);
     }
 
     /**
@@ -393,7 +405,11 @@ public final class RefundIntake {
 
     /** An operator's request or a batch's line that ends in a rollback has written nothing, so its transaction may go on. */
     private TransactionResult<AcceptAnswer> store(
-            DSLContext sql, @Nullable LockedPayment locked, RefundRequest request, @Nullable String operator, @Nullable InBatch batch) {
+            DSLContext sql,
+            @Nullable LockedPayment locked,
+            RefundRequest request,
+            @Nullable String operator,
+            @Nullable InBatch batch) {
         ProviderContract contract = locked == null ? null : contracts.apply(locked.row.getProvider());
         Refused invalid = RequestValidation.fault(request, locked == null ? null : locked.row, contract);
         if (invalid != null) {
@@ -401,10 +417,12 @@ public final class RefundIntake {
         }
         LockedPayment payment = Objects.requireNonNull(locked);
         if (batch != null && !payment.at().equals(batch.line().at())) {
-            String message = "payment_id: it has come to stand for another payment since the check; upload the line again";
+            String message =
+                    "payment_id: it has come to stand for another payment since the check; upload the line again";
             return refuseUnstored(sql, request, new Refused(RefusalCode.PAYMENT_CONFLICT, message));
         }
-        RefusalCode refusal = refusal(payment.row, request.amount().minor(), () -> undecided(sql, payment.row, payment.books()));
+        RefusalCode refusal =
+                refusal(payment.row, request.amount().minor(), () -> undecided(sql, payment.row, payment.books()));
         boolean mayBeLost = refusal != null
                 && operator == null
                 && mayBeLostRequest(payment, request.amount().minor());
@@ -418,7 +436,9 @@ public final class RefundIntake {
         if (refusal != null && !refusal.isStored()) {
             return refuseUnstored(sql, request, balanceRefusal(refusal));
         }
-        Refused tooLarge = refusal != null ? null : batch == null ? limits.check(request) : batch.allowance().take(request);
+        Refused tooLarge = refusal != null
+                ? null
+                : batch == null ? limits.check(request) : batch.allowance().take(request);
         if (tooLarge != null) {
             return refuseUnstored(sql, request, tooLarge);
         }
@@ -440,8 +460,10 @@ public final class RefundIntake {
             return TransactionResult.commit(balanceRefusal(refusal));
         }
         boolean needsApproval = operator != null
-                || needsApproval(payment.row, request.amount().minor(), () -> Balances.withoutApproval(sql, payment.row));
-        boolean awaitsApproval = needsApproval && (batch == null || !batch.terms().isApproved());
+                || needsApproval(
+                        payment.row, request.amount().minor(), () -> Balances.withoutApproval(sql, payment.row));
+        boolean awaitsApproval =
+                needsApproval && (batch == null || !batch.terms().isApproved());
         if (batch != null) {
             joinBatch(row, batch, needsApproval);
         }

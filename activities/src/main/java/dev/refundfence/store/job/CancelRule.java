@@ -29,8 +29,12 @@ public final class CancelRule {
 
     /** Cancels a refund of a cancelled batch if that is safe, or else remembers the cancel. Returns whether it wrote anything. */
     public static boolean cancelWithBatch(LockedRefund refund) {
-        // The dispatcher has never started its workflow, and 100,000 runs that only read a closed row would delay other refunds.
-        if (allows(refund) && refund.row.getAttempt() == 0 && refund.row.getPermits() == 0 && refund.row.getNextRunAt() != null) {
+        // The dispatcher has never started its workflow, and 100,000 runs that only read a closed row would delay other
+        // refunds.
+        if (allows(refund)
+                && refund.row.getAttempt() == 0
+                && refund.row.getPermits() == 0
+                && refund.row.getNextRunAt() != null) {
             refund.answerWakeUp();
         }
         return carryOut(refund) || remember(refund);

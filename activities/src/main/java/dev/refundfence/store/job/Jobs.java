@@ -55,8 +55,10 @@ public final class Jobs {
         if (!keys.isEmpty()) {
             PlainSql.list(
                             sql,
-                            "SELECT " + PlainSql.columns(REFUND_JOBS) + " FROM refund_jobs FORCE INDEX (uk_refund_jobs_scope_operation_key)"
-                                    + " WHERE scope = ? AND operation_key IN (" + PlainSql.parameters(keys.size()) + ")",
+                            "SELECT " + PlainSql.columns(REFUND_JOBS)
+                                    + " FROM refund_jobs FORCE INDEX (uk_refund_jobs_scope_operation_key)"
+                                    + " WHERE scope = ? AND operation_key IN (" + PlainSql.parameters(keys.size())
+                                    + ")",
                             row -> PlainSql.fill(new RefundJobsRecord(), row, 0),
                             Stream.concat(Stream.of(scope), keys.stream()).toArray())
                     .forEach(row -> found.put(row.getOperationKey(), row));

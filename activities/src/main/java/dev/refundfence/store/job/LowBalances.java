@@ -110,7 +110,10 @@ public final class LowBalances {
                 .on(PROVIDER_CONTROLS.PROVIDER.eq(REFUND_JOBS.PROVIDER))
                 .where(REFUND_JOBS.BATCH_ID.eq(batchId), REFUND_JOBS.BATCH_STATUS.in(CAUSES))
                 .and(REFUND_JOBS.WAITING_SINCE.gt(since))
-                .and(PROVIDER_CONTROLS.TOPPED_UP_AT.isNull().or(REFUND_JOBS.WAITING_SINCE.gt(PROVIDER_CONTROLS.TOPPED_UP_AT)))
+                .and(PROVIDER_CONTROLS
+                        .TOPPED_UP_AT
+                        .isNull()
+                        .or(REFUND_JOBS.WAITING_SINCE.gt(PROVIDER_CONTROLS.TOPPED_UP_AT)))
                 .limit(1)
                 .fetchOne(REFUND_JOBS.PROVIDER);
     }

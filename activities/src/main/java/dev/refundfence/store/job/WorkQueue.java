@@ -22,7 +22,14 @@ import org.jspecify.annotations.Nullable;
  * @param firstDueAt when its first entry is due, by the database's clock
  * @param trialUntil null unless its batch is on trial; refunds that became due later wait for the trial's result
  */
-public record WorkQueue(String provider, String account, Lane lane, String scope, long batchId, Instant firstDueAt, @Nullable Instant trialUntil) {
+public record WorkQueue(
+        String provider,
+        String account,
+        Lane lane,
+        String scope,
+        long batchId,
+        Instant firstDueAt,
+        @Nullable Instant trialUntil) {
 
     // Each group costs one step in its index, however long the queue is.
     private static final String HEADS = """
@@ -85,8 +92,9 @@ public record WorkQueue(String provider, String account, Lane lane, String scope
 
     /** Chooses whose turn it is: among lanes by smooth weighted round-robin, and within a lane by plain round-robin. Not thread-safe. */
     static final class RoundRobin {
-        private static final Comparator<WorkQueue> BY_CALLER =
-                Comparator.comparing(WorkQueue::scope).thenComparing(WorkQueue::account).thenComparingLong(WorkQueue::batchId);
+        private static final Comparator<WorkQueue> BY_CALLER = Comparator.comparing(WorkQueue::scope)
+                .thenComparing(WorkQueue::account)
+                .thenComparingLong(WorkQueue::batchId);
 
         private final Map<Lane, Integer> credits = new EnumMap<>(Lane.class);
         private final Map<Lane, WorkQueue> lastServed = new EnumMap<>(Lane.class);

@@ -40,9 +40,11 @@ public final class Balances {
     public static final Condition IS_APPROVED_SEND =
             REVIEW_RESOLUTIONS.RESOLUTION.eq(Resolution.SEND_WORD).and(REVIEW_RESOLUTIONS.APPROVED_BY.isNotNull());
 
-    private static final Field<Long> NEWEST_SHOWN = DSL.coalesce(DSL.field(DSL.select(DSL.max(REVIEW_RESOLUTIONS.NEWEST_SHOWN))
-                    .from(REVIEW_RESOLUTIONS)
-                    .where(REVIEW_RESOLUTIONS.JOB_ID.eq(REFUND_JOBS.ID))), REFUND_JOBS.NEWEST_CHECKED)
+    private static final Field<Long> NEWEST_SHOWN = DSL.coalesce(
+                    DSL.field(DSL.select(DSL.max(REVIEW_RESOLUTIONS.NEWEST_SHOWN))
+                            .from(REVIEW_RESOLUTIONS)
+                            .where(REVIEW_RESOLUTIONS.JOB_ID.eq(REFUND_JOBS.ID))),
+                    REFUND_JOBS.NEWEST_CHECKED)
             .as("newest_shown");
 
     private static final Field<Boolean> TURNED_AWAY = ofSends(

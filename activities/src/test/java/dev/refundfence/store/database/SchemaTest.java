@@ -50,8 +50,8 @@ class SchemaTest {
                 "UPDATE cases SET digest = 'x'",
                 "UPDATE suspect_answers SET paid = TRUE",
                 "DELETE FROM suspect_answers",
-                "UPDATE payments SET provider_payment_id = 'x'",
-                "UPDATE payments SET captured_minor = 1",
+                "UPDATE payments SET scope = 'x'",
+                "UPDATE payments SET payment_id = 'x'",
                 "UPDATE refund_jobs SET amount_minor = 1",
                 "UPDATE refund_jobs SET payment_id = 'x'",
                 "UPDATE review_resolutions SET moved_minor = 1",
@@ -143,7 +143,7 @@ class SchemaTest {
     void owner_of_a_schema_is_distinguished_from_the_restricted_user_also_before_there_are_tables() {
         assertThat(new DatabaseChecks(store.transactions, store.login()).isRestricted())
                 .isTrue();
-        assertThat(new DatabaseChecks(store.transactions, store.login()).canChangeOrders())
+        assertThat(new DatabaseChecks(store.transactions, store.login()).hasExtraGrants())
                 .isFalse();
         for (SchemaAccess access : List.of(store.access, store.server.freshSchema())) {
             DatabaseLogin owner = new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword());

@@ -42,7 +42,9 @@ public record Batch(
                 fields.optional("digest"),
                 preview.objects("totals").stream()
                         .map(total -> new Total(
-                                total.text("provider"), total.whole("lines"), new Money(total.whole("amount_minor"), total.text("currency"))))
+                                total.text("provider"),
+                                total.whole("lines"),
+                                new Money(total.whole("amount_minor"), total.text("currency"))))
                         .toList(),
                 preview.object("verdicts").counts(),
                 fields.object("progress").object("outcomes").counts(),

@@ -7,6 +7,7 @@ import java.io.OutputStream;
 import java.net.URLEncoder;
 import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpResponse.BodySubscribers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,7 +15,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.DigestInputStream;
 import java.time.Duration;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.util.Collections;
 
 /**
@@ -58,7 +58,8 @@ public final class BatchClient {
         http.call("GET", BATCHES + "?limit=1", null, NO_BODY);
         String path = BATCHES + "?name=" + URLEncoder.encode("" + file.getFileName(), StandardCharsets.UTF_8);
         BodyPublisher body = BodyPublishers.ofFile(file);
-        return answer(http.call(() -> http.signed("POST", path, null, sha256, "text/csv", body), BodyHandlers.ofString(), timeout));
+        return answer(http.call(
+                () -> http.signed("POST", path, null, sha256, "text/csv", body), BodyHandlers.ofString(), timeout));
     }
 
     /** Reads the batch with its preview and its progress. Another caller's batch is refused as {@code not_found}. */
@@ -97,7 +98,10 @@ public final class BatchClient {
                 head -> head.statusCode() == 200
                         ? BodySubscribers.mapping(
                                 BodySubscribers.ofFile(
-                                        file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING),
+                                        file,
+                                        StandardOpenOption.CREATE,
+                                        StandardOpenOption.WRITE,
+                                        StandardOpenOption.TRUNCATE_EXISTING),
                                 saved -> "")
                         : BodySubscribers.ofString(StandardCharsets.UTF_8),
                 timeout);

@@ -1,13 +1,13 @@
 package dev.refundfence.client;
 
-import java.util.stream.Collectors;
-import java.util.List;
 import com.fasterxml.jackson.jr.ob.JSON;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The fields of a JSON object, and the checks of what callers pass. Every fault is an {@link IllegalArgumentException}. */
@@ -62,7 +62,9 @@ record Fields(Map<String, Object> values) {
     }
 
     List<Fields> objects(String name) {
-        return values.get(name) instanceof List<?> given ? given.stream().map(Fields::of).toList() : List.of();
+        return values.get(name) instanceof List<?> given
+                ? given.stream().map(Fields::of).toList()
+                : List.of();
     }
 
     /** All fields, which must be whole numbers. */

@@ -1,6 +1,5 @@
 package dev.refundfence.demo;
 
-import java.util.Comparator;
 import dev.refundfence.csv.CsvFile;
 import dev.refundfence.csv.CsvRow;
 import dev.refundfence.csv.TextFiles;
@@ -9,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /** Reads the example file, whose refunds carry their payments. */
@@ -36,14 +36,16 @@ final class ShopFiles {
 
     static List<PaidOrder> payments(Path file) {
         return read(file).stream()
-.filter(line -> line.optional("provider") != null)
-.map(line -> new PaidOrder(
+                .filter(line -> line.optional("provider") != null)
+                .map(line -> new PaidOrder(
                         line.text("payment_id"),
                         line.text("provider"),
                         line.text("provider_payment_id"),
                         line.whole("captured_minor"),
                         line.text("currency")))
-.distinct().sorted(Comparator.comparing(PaidOrder::paymentId)).toList();
+                .distinct()
+                .sorted(Comparator.comparing(PaidOrder::paymentId))
+                .toList();
     }
 
     /** Reads the refunds as orders of the caller {@code scope}. */

@@ -1,8 +1,8 @@
 package dev.refundfence.signature;
 
-import java.util.Arrays;
 import dev.refundfence.core.Sha256;
 import java.net.URI;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.greenbytes.http.sfv.ByteSequenceItem;
@@ -31,7 +31,8 @@ public record Signable(
     }
 
     /** Like {@link #of}, for a body that is not in memory. {@code sha256}: its 32 bytes; null for no body. */
-    public static Signable ofHash(String method, URI address, byte @Nullable [] sha256, @Nullable String idempotencyKey) {
+    public static Signable ofHash(
+            String method, URI address, byte @Nullable [] sha256, @Nullable String idempotencyKey) {
         String path = address.getRawPath();
         return new Signable(
                 method,

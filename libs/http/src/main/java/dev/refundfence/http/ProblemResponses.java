@@ -1,8 +1,8 @@
 package dev.refundfence.http;
 
-import jakarta.servlet.http.HttpServletResponse;
 import dev.refundfence.sql.StatementRefusedException;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 import java.time.Duration;
 import org.apache.tomcat.util.http.InvalidParameterException;
 import org.slf4j.Logger;
@@ -71,7 +71,8 @@ public abstract class ProblemResponses {
     }
 
     @ExceptionHandler
-    ResponseEntity<Problem> unexpected(Exception failure, HttpServletRequest request, HttpServletResponse response) throws Exception {
+    ResponseEntity<Problem> unexpected(Exception failure, HttpServletRequest request, HttpServletResponse response)
+            throws Exception {
         if (response.isCommitted()) {
             // The server then cuts the connection, so that half a download does not look complete.
             throw failure;

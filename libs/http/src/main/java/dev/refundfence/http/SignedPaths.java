@@ -76,7 +76,9 @@ public final class SignedPaths implements WebMvcConfigurer, HandlerInterceptor, 
         if (bodyType == CsvBody.class) {
             RequestReader.requireCsv(request);
         } else {
-            body = bodyType == null ? RequestReader.body(request, RequestReader.MAX_BODY_BYTES) : RequestReader.json(request);
+            body = bodyType == null
+                    ? RequestReader.body(request, RequestReader.MAX_BODY_BYTES)
+                    : RequestReader.json(request);
         }
         RequestAuthenticator.Sender sender = authenticator.authenticate(request, body);
         RequestNonce nonce = sender.nonce();
@@ -87,7 +89,8 @@ public final class SignedPaths implements WebMvcConfigurer, HandlerInterceptor, 
                 checkKey(Collections.list(request.getHeaders(KEY)));
             }
             if (body == null) {
-                request.setAttribute(BODY, new CsvBody(request, nonce == null ? null : RequestAuthenticator.signable(request)));
+                request.setAttribute(
+                        BODY, new CsvBody(request, nonce == null ? null : RequestAuthenticator.signable(request)));
             } else if (bodyType != null) {
                 request.setAttribute(BODY, StrictJson.read(body, bodyType));
             }

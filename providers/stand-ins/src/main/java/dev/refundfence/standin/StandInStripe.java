@@ -239,7 +239,10 @@ public final class StandInStripe extends StandIn {
         String named = namedPayment(request.query());
         if (request.part(2).equals("balance")) {
             return shownBalance == null
-                    ? error(403, "invalid_request_error", "\"message\":\"The provided key lacks the permission rak_balance_read\"")
+                    ? error(
+                            403,
+                            "invalid_request_error",
+                            "\"message\":\"The provided key lacks the permission rak_balance_read\"")
                     : new Reply(200, shownBalance);
         }
         if (request.part(2).equals("charges")) {

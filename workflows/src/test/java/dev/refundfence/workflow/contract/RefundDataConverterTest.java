@@ -58,7 +58,11 @@ class RefundDataConverterTest {
                 amount,
                 RefundState.FAILED,
                 NextAction.RECONCILE,
-                new Attempt(0), dueIn, null, null, 3L);
+                new Attempt(0),
+                dueIn,
+                null,
+                null,
+                3L);
     }
 
     static Stream<Object> values() {

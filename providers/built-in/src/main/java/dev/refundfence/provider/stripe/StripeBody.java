@@ -199,8 +199,11 @@ final class StripeBody {
     Money available(String currency) {
         for (JsonNode funds : json.path("available")) {
             JsonNode amount = funds.path("amount");
-            if (funds.path("currency").asText().equalsIgnoreCase(currency) && amount.isIntegralNumber() && amount.canConvertToLong()) {
-                Money size = StripeAmounts.fromWire(Math.abs(amount.longValue()), funds.path("currency").asText());
+            if (funds.path("currency").asText().equalsIgnoreCase(currency)
+                    && amount.isIntegralNumber()
+                    && amount.canConvertToLong()) {
+                Money size = StripeAmounts.fromWire(
+                        Math.abs(amount.longValue()), funds.path("currency").asText());
                 return size == null ? null : new Money(Long.signum(amount.longValue()) * size.minor(), size.currency());
             }
         }

@@ -14,7 +14,8 @@ class StripeBalanceTest {
     @Test
     void the_balance_is_shown_in_its_currency_and_left_out_without_the_permission() throws IOException {
         try (var stripe = new StandInStripe()) {
-            ProviderGateway gateway = new TestAccount(new StripeProvider(), stripe.address(), stripe.settings()).gateway();
+            ProviderGateway gateway =
+                    new TestAccount(new StripeProvider(), stripe.address(), stripe.settings()).gateway();
             assertThat(gateway.balance("EUR")).isNull();
 
             stripe.showBalance(-4_500, "EUR");
