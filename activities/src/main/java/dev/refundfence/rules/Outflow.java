@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param reference the provider's id of the refund or dispute, or our own name for a transfer
  * @param pays the row id of the refund that it pays; null if none
- * @param assigned whether it was made outside, and an operator has said that it pays that refund
+ * @param assigned whether it was made outside, and an operator or the caller has said that it pays that refund
  * @param amount as reported; null if unknown
  * @param watched whether operators have ever decided on it, closed a refund with it, or accepted a shortfall beside it, or
  *     a list that did not explain the total has lacked it, or it was booked at a provider without keys

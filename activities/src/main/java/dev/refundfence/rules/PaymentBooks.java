@@ -451,12 +451,13 @@ public final class PaymentBooks {
         return sum(which) + open().mapToLong(refund -> uncovered(refund, which)).sum();
     }
 
+    // Money that was paid outside frees no reservation, because our own send may have been executed too.
     private long uncovered(Refund refund, Predicate<Outflow> which) {
         return Math.max(
                 0,
                 refund.amountMinor()
                         - paying(refund).stream()
-                                .filter(which)
+                                .filter(which.and(outflow -> !outflow.assigned()))
                                 .mapToLong(this::counted)
                                 .reduce(0, Outflow::plus));
     }

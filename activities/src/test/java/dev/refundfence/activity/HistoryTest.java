@@ -151,6 +151,46 @@ class HistoryTest extends PaymentWithAPast {
     }
 
     @Test
+    void a_key_that_is_added_to_the_history_stops_its_waiting_replay() {
+        isReadable = false;
+        register(new EarlierRefund(3_000, LONG_AGO, old.id, null));
+        long job = accepted("old", 3_000);
+
+        register(whole);
+
+        assertThat(work(job)).isEqualTo("manual_review");
+        assertThat(sentTo).isEmpty();
+    }
+
+    @Test
+    void a_declaration_frees_no_reservation_of_a_refund_whose_send_is_under_way() {
+        isReadable = false;
+        register();
+        long job = accepted("old", 3_000);
+        duringSend = () -> {
+            register(whole);
+            assertThat(books.balance().refundableMinor()).isEqualTo(4_000);
+        };
+
+        work(job);
+
+        assertThat(sentTo).hasSize(1);
+    }
+
+    @Test
+    void the_failure_of_the_old_systems_refund_does_not_fail_ours_of_the_same_key() {
+        isReadable = false;
+        register();
+        long job = accepted("old", 3_000);
+        register(whole);
+
+        old.status = ReportedRefund.Status.FAILED;
+        webhook(old);
+
+        assertThat(work(job)).isEqualTo("succeeded");
+    }
+
+    @Test
     void a_key_that_both_systems_have_paid_is_a_case() {
         isReadable = false;
         register();

@@ -61,6 +61,8 @@ abstract class PaymentWithAPast {
     /** Runs once, when the next read has its answer and has not returned it. */
     Runnable duringRead = () -> {};
 
+    Runnable duringSend = () -> {};
+
     final DashboardProvider provider = new DashboardProvider(id) {
         @Override
         public ProviderContract contract() {
@@ -103,6 +105,7 @@ abstract class PaymentWithAPast {
         @Override
         public ProviderResult send(CallOrder order) {
             sentTo.add(order.providerPaymentId());
+            duringSend.run();
             return super.send(order);
         }
     };

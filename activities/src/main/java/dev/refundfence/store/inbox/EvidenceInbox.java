@@ -364,7 +364,10 @@ public final class EvidenceInbox {
     private static @Nullable Long paidBy(DSLContext sql, Origin origin, String providerRefundId) {
         OutflowsRecord outflow = Outflows.findRefund(sql, origin.provider(), origin.account(), providerRefundId);
         if (outflow != null) {
-            return Outflows.isLinkTrusted(outflow) ? outflow.getJobId() : null;
+            // Example: the old system and we were both asked for one key. If the old system's refund fails, ours has
+            // not.
+            boolean isAnothersSend = outflow.getAssigned() && outflow.getBookedAt() == null;
+            return Outflows.isLinkTrusted(outflow) && !isAnothersSend ? outflow.getJobId() : null;
         }
         return sql.fetchValue(
                 REFUND_JOBS.ID,

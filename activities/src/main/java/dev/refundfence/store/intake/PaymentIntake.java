@@ -204,7 +204,7 @@ public final class PaymentIntake {
                         .anyMatch(refund -> refund.facts().trust().mayHaveLostSend())) {
             throw conflict(
                     "a failover of the database may have lost a send of this payment, so for now only captured_minor can be"
-                            + " corrected; try again later");
+                            + " corrected; cancel its open refunds, and ask for none until a repeat of this correction succeeds");
         }
     }
 

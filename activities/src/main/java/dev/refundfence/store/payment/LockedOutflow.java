@@ -307,8 +307,11 @@ public final class LockedOutflow {
         row.setSource(Outflow.Source.HISTORY.word());
     }
 
-    /** Says that it pays that refund, although it was made outside. */
+    /** Says that it pays that refund, although it was made outside. It is then no history, which pays no request's debt. */
     public void assignTo(RefundJobsRecord job) {
+        if (outflow().isHistory()) {
+            row.setSource(Outflow.Source.CALLER.word());
+        }
         pay(job);
         row.setAssigned(true);
         // This is news to operators who have answered that the two are different debts.
