@@ -29,6 +29,11 @@ interface Api {
     /** The ids of a payment; the first is the one that the shop registers. */
     List<String> paymentIds(int payment);
 
+    /** The second form in which shops keep a payment's id, if this brand has one. */
+    default String otherFormOfId(int payment) {
+        return paymentIds(payment).getLast();
+    }
+
     /** The id of a refund or a dispute. */
     String id(Way way, int number);
 

@@ -23,13 +23,25 @@ final class Failover {
     private final Workers workers;
     private final Shop shop;
     private final Desk desk;
+    private final Registrar registrar;
+    private final ChangeOver changeOver;
     private final Map<Payout, Known> knownToReplica = new HashMap<>();
     private boolean replicaIsBehind;
     private int replicasLastLine;
     private int replicasWebhooks;
     private List<Webhook> lostWebhooks = List.of();
 
-    Failover(Truth truth, Story story, Provider provider, Workers workers, Shop shop, Desk desk) {
+    Failover(
+            Truth truth,
+            Story story,
+            Provider provider,
+            Workers workers,
+            Shop shop,
+            Desk desk,
+            Registrar registrar,
+            ChangeOver changeOver) {
+        this.registrar = registrar;
+        this.changeOver = changeOver;
         this.truth = truth;
         this.story = story;
         this.provider = provider;
@@ -44,6 +56,7 @@ final class Failover {
                 || switch (move.kind()) {
                     case ASK, CANCEL, OTHER_PAYMENT, NEXT_SEND, COMPLETE, RETURN, TAKE_BACK, DASHBOARD -> true;
                     case WEBHOOKS, DELIVER, LOOK_UPS, STALL, WAKE, CRASH, FAILOVER -> true;
+                    case OLD_REFUND, DECLARE, REPLAY, CARRY, CAPTURE_MORE, REPEAT_FIRST_PARCEL -> true;
                     case DISPUTE, END_DISPUTE, REOPEN -> !story.isAt(Brand.TAPPAY);
                     case WAIT -> !move.how().endsWith("d");
                     default -> false;
@@ -71,6 +84,7 @@ final class Failover {
         }
         replicaIsBehind = false;
         shop.listen();
+        List<Integer> lostDeclarations = changeOver.loseDeclarationsAfter(replicasLastLine);
         List<Request> lost = truth.requests(request -> request.acceptedAt > replicasLastLine);
         lostWebhooks = List.copyOf(workers.delivered.subList(replicasWebhooks, workers.delivered.size()));
         truth.say("The primary dies. The replica is promoted, and an operator adopts it.");
@@ -81,6 +95,9 @@ final class Failover {
             forgetWhatWasLost();
         }
         truth.now = truth.now.plus(Duration.ofMinutes(1));
+        lost.forEach(request -> request.acceptedAt = 0);
+        registrar.registerAgain();
+        lostDeclarations.forEach(changeOver::declareAgain);
         shop.repeatAfterFailover(lost);
         truth.hasGap = desk.hasGap();
         workers.product.sweep();

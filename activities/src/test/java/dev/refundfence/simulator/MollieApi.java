@@ -91,7 +91,7 @@ final class MollieApi implements Api {
                 {"id":"%s","mode":"test","status":"paid","amount":%s,"amountRefunded":%s,"amountChargedBack":%s,"_links":{%s}}\
                 """.formatted(
                         paymentIds(payment).getFirst(),
-                        amount(Truth.CAPTURED),
+                        amount(provider.captured(payment)),
                         amount(provider.refunded(payment)),
                         amount(provider.chargedBack(payment)),
                         provider.wasDisputed(payment) ? "\"chargebacks\":{\"href\":\"https://api.mollie.com\"}" : ""));

@@ -19,7 +19,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.IntFunction;
 
-/** Checks the invariants M1 to M7 (docs/how-to/test.md) against the {@link Truth}. A story ends at its first violation of them. */
+/** Checks the invariants M1 to M8 (docs/how-to/test.md) against the {@link Truth}. A story ends at its first violation of them. */
 final class MoneyJudge {
 
     /** A payout that the provider made this long before a request was not made because of it. */
@@ -48,7 +48,7 @@ final class MoneyJudge {
     /** {@code cents}: what the provider will understand. */
     void sendBegins(Request request, long cents) {
         String send = request.key + " of " + euros(cents);
-        if (truth.currencyMisstated && request.asker != Asker.STRANGER) {
+        if (request.inKronur) {
             broken("M2 a send begins in another currency than was ordered", send + " euros, ordered in krónur");
         }
         if (request.awaitsApproval()) {
@@ -67,6 +67,10 @@ final class MoneyJudge {
         if (truth.hanging.stream().anyMatch(other -> other != request && other.debt == request.debt)) {
             broken("M3 a send begins while another for its debt may still arrive", send);
         }
+        for (Payout old :
+                truth.live(payout -> payout.debt == request.debt && payout.keyedAt > 0 && payout.revivals == 0)) {
+            broken("M8 a send begins for a debt that was declared with its key", send + " after " + name(old));
+        }
         for (Payout earlier : knownToHavePaid(request)) {
             broken(
                     "M3 a send begins for a debt that is paid by " + describe(earlier),
@@ -75,7 +79,7 @@ final class MoneyJudge {
         long gone = truth.payoutsOf(request.payment(), Payout::isLive).stream()
                 .mapToLong(MoneyJudge::knownPart)
                 .sum();
-        if (gone + cents > Truth.CAPTURED) {
+        if (gone + cents > Math.max(truth.captured[request.payment()], truth.stated[request.payment()])) {
             broken("M2 a send begins that exceeds the captured amount", send + " after " + euros(gone));
         }
     }
@@ -150,6 +154,10 @@ final class MoneyJudge {
      * provider without keys dates no refund, so there any smaller amount may be that old.
      */
     private boolean isKnownGap(Payout payout, Request request) {
+        // The shop has said that it was for another debt, and has not given its key.
+        if (payout.isHistory && payout.keyedAt == 0) {
+            return true;
+        }
         if (payout.cents == request.cents
                 || !(payout.way == Way.DASHBOARD || (payout.way == Way.DISPUTE && payout.status == Status.PAID))) {
             return false;
@@ -166,8 +174,9 @@ final class MoneyJudge {
      * nothing of the payment is left, or while nothing has disproved {@code only-refunder}. That money is then the refund's.
      */
     void reportedAsPaid(Request request) {
-        List<Payout> others =
-                truth.payoutsOf(request.payment(), payout -> payout.way == Way.DASHBOARD && payout.request == null);
+        List<Payout> others = truth.payoutsOf(
+                request.payment(),
+                payout -> payout.way == Way.DASHBOARD && payout.request == null && !payout.isHistory);
         if (!contract.goesByDifference()
                 || !request.wasUnanswered
                 || request.closedByHand
@@ -180,6 +189,7 @@ final class MoneyJudge {
                 .anyMatch(payout -> payout.way == Way.DASHBOARD
                         && payout.toldAt > 0
                         && payout.toldAt <= request.sentAt
+                        && !payout.isHistory
                         && truth.requestsOf(payout.payment()).stream()
                                 .noneMatch(other -> other != request && other.wasUnanswered));
         if (nothingIsLeft || (contract.account().onlyRefunder() && !isDisproved)) {
@@ -216,6 +226,28 @@ final class MoneyJudge {
                         .sum();
         if (!truth.hasFault() && used + request.cents <= Truth.DAILY_LIMIT) {
             broken("M7 a refund within the daily limit is refused", request.key + " after " + euros(used));
+        }
+    }
+
+    /** How much of the payment the product can know to be captured. */
+    long knownCapture(int payment) {
+        return story.showsCapture() && truth.mistake == null ? truth.captured[payment] : truth.stated[payment];
+    }
+
+    /** A request is refused for good. All that was ever asked for or paid is taken to count, so this holds with most faults too. */
+    void tooLarge(Request request) {
+        int payment = request.payment();
+        long taken = truth.asked(payment, other -> other != request)
+                + truth.payoutsOf(payment, payout -> payout.way != Way.SENT && payout.keyedAt == 0).stream()
+                        .mapToLong(payout -> payout.cents)
+                        .sum();
+        if (truth.doubts(payment).isEmpty()
+                && !request.didNotFit
+                && truth.mistake == null
+                && truth.payoutsOf(payment, payout -> payout.keyedAt > 0 && !payout.isHistory)
+                        .isEmpty()
+                && taken + request.cents <= knownCapture(payment)) {
+            broken("M7 a refund that the capture covers is refused for good", request.key + " after " + euros(taken));
         }
     }
 
@@ -316,7 +348,10 @@ final class MoneyJudge {
 
     /** How the truth differs from what the caller heard last; null if it does not. */
     private String difference(Request request) {
-        long refunded = truth.gone(payout -> payout.request == request && payout.isRefund());
+        // If both systems have paid its key, the caller has heard of one payout.
+        boolean wasSent = !truth.sentFor(request).isEmpty();
+        long refunded = truth.gone(
+                payout -> payout.request == request && payout.isRefund() && !(wasSent && payout.keyedAt > 0));
         long transferred = truth.gone(payout -> payout.request == request && payout.way == Way.TRANSFER);
         return switch (request.heard) {
             case ACCEPTED -> "nobody works on it";

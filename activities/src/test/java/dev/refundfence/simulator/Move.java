@@ -69,7 +69,26 @@ record Move(Kind kind, String how, int which) {
         UPLOAD(
                 30,
                 4,
-                "true wrong_id says_paid says_paid says_returned wrong_amount wrong_payment invented invented_chargeback early_chargeback");
+                "true wrong_id says_paid says_paid says_returned wrong_amount wrong_payment invented invented_chargeback early_chargeback"),
+        // A shop with a past
+        OLD_REFUND(
+                60,
+                6,
+                "long_ago long_ago recent recent pending pending_unreported late late late_unreported late_pending same_key same_key_unreported"),
+        DECLARE(
+                80,
+                10,
+                "whole whole whole whole whole no_id no_date no_key amount_only partly invented wrong_amount other_payment"),
+        REPLAY(70, 8, "key key anew"),
+        CARRY(40, 4, "id other_form alone"),
+        FIRST_PARCEL(10, 4, ""),
+        CAPTURE_MORE(80, 8, "registered unregistered"),
+        REPEAT_FIRST_PARCEL(15, 3, ""),
+        MISREGISTER(5, 3, "id id too_much too_little currency"),
+        CORRECT(90, 10, "now now in_read");
+
+        /** These occur only in the themes of a shop with a past. */
+        static final Set<Kind> OF_THE_PAST = EnumSet.range(OLD_REFUND, CORRECT);
 
         /** What may happen in a story without a fault. */
         static final Set<Kind> EVERYDAY = EnumSet.of(

@@ -34,6 +34,11 @@ final class PayPalApi implements Api {
     }
 
     @Override
+    public String otherFormOfId(int payment) {
+        return "O" + paymentIds(payment).getFirst();
+    }
+
+    @Override
     public String id(Way way, int number) {
         return (way == Way.DISPUTE ? "PP-" : "R") + number;
     }
@@ -48,6 +53,9 @@ final class PayPalApi implements Api {
         }
         if (method.equals("POST")) {
             return send(provider, Json.of(body));
+        }
+        if (path.startsWith("/v2/payments/captures/O")) {
+            return error(404, "RESOURCE_NOT_FOUND", "INVALID_RESOURCE_ID");
         }
         if (path.startsWith("/v2/payments/captures/")) {
             return Response.ok(capture(provider, paymentIn(path)));

@@ -39,7 +39,9 @@ final class Play implements Workers.Surroundings {
     private final Workers workers;
     private final Product product;
     private final Desk desk;
+    private final Registrar registrar;
     private final Shop shop;
+    private final ChangeOver changeOver;
     private final Operators operators;
     private final CaseClosers closers;
     private final Uploads uploads;
@@ -65,10 +67,12 @@ final class Play implements Workers.Surroundings {
         desk = new Desk(product);
         pauses = new Pauses(truth, desk);
         uploads = new Uploads(truth, story, desk);
-        shop = new Shop(truth, product, money);
+        registrar = new Registrar(truth, story, provider, product, violations);
+        shop = new Shop(truth, product, registrar, money);
+        changeOver = new ChangeOver(truth, story, provider, product, registrar, shop, violations);
         operators = new Operators(truth, story, desk, shop, money, progress, workers);
         closers = new CaseClosers(truth, story, desk, operators, workers);
-        failover = new Failover(truth, story, provider, workers, shop, desk);
+        failover = new Failover(truth, story, provider, workers, shop, desk, registrar, changeOver);
     }
 
     Result play() {
@@ -146,6 +150,15 @@ final class Play implements Workers.Surroundings {
             case OVERRULE -> operators.overrule(move);
             case TRANSFER_ANYWAY -> operators.transferAnyway(move);
             case UPLOAD -> uploads.upload(move);
+            case OLD_REFUND -> changeOver.refundByOldSystem(move);
+            case DECLARE -> changeOver.declare(move);
+            case REPLAY -> changeOver.replay(move);
+            case CARRY -> registrar.carry(move);
+            case FIRST_PARCEL -> registrar.captureFirstParcel();
+            case CAPTURE_MORE -> registrar.captureTheRest(move);
+            case REPEAT_FIRST_PARCEL -> registrar.repeatFirstParcel();
+            case MISREGISTER -> registrar.makeMistake(move);
+            case CORRECT -> registrar.correct(move);
         };
     }
 
@@ -157,6 +170,16 @@ final class Play implements Workers.Surroundings {
     @Override
     public void shopReports(Provider.Shown dispute) {
         shop.report(dispute);
+    }
+
+    @Override
+    public boolean sendLeaves(Truth.Request request, String providerPaymentId) {
+        return registrar.sendLeaves(request, providerPaymentId);
+    }
+
+    @Override
+    public void readReturns() {
+        registrar.readReturns();
     }
 
     private void callersListen() {
@@ -178,7 +201,7 @@ final class Play implements Workers.Surroundings {
         workers.calmDown();
         failover.failOver();
         truth.say("The faults stop.");
-        truth.paymentsInUse().forEach(shop::register);
+        registrar.catchUp();
         provider.calmDown();
         workers.work();
         shop.clearMarks();
@@ -186,6 +209,10 @@ final class Play implements Workers.Surroundings {
         rest();
         failover.coverGap();
         settle();
+        if (truth.booksAreMisled) {
+            product.audit().forEach(money::miscounted);
+            return;
+        }
         closeDisputes();
         if (!truth.requests(request -> request.acceptedAt == 0).isEmpty()) {
             shop.repeatRefused();

@@ -6,8 +6,10 @@ import dev.refundfence.activity.OutflowCalls;
 import dev.refundfence.activity.PaymentReader;
 import dev.refundfence.activity.ProviderCall;
 import dev.refundfence.activity.Providers;
+import dev.refundfence.activity.RefundRequests;
 import dev.refundfence.activity.Registrations;
 import dev.refundfence.activity.WithoutTemporal;
+import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
@@ -28,7 +30,6 @@ import dev.refundfence.refund.PaymentRequest;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
-import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.rules.Hold;
 import dev.refundfence.simulator.Desk.Case;
 import dev.refundfence.simulator.Truth.Asker;
@@ -45,7 +46,6 @@ import dev.refundfence.store.inbox.OrphanMatcher;
 import dev.refundfence.store.inbox.OutflowLookUps;
 import dev.refundfence.store.intake.Cancellations;
 import dev.refundfence.store.intake.DailyLimits;
-import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.intake.RegisterAnswer;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedCalls;
@@ -104,7 +104,7 @@ class Product {
     /** The columns are those of {@link Row}. */
     private static final String PLAN = """
             SELECT 'refund', id, payment_id, operation_key, COALESCE(lease_until, next_run_at), COALESCE(review_reason, waits_for),
-                state, due_at IS NOT NULL FROM refund_jobs WHERE NOT refused
+                state, due_at IS NOT NULL OR (attempt = 0 AND first_sent_at IS NOT NULL) FROM refund_jobs WHERE NOT refused
             UNION ALL SELECT 'look-up', id, NULL, NULL, next_look_up_at, NULL, NULL, hint IS NOT NULL AND NOT overdue
                 FROM outflows WHERE next_look_up_at IS NOT NULL
             UNION ALL SELECT 'look-up', 0, payment_id, NULL, read_due_at, NULL, NULL, r.overdue <=> FALSE
@@ -113,7 +113,7 @@ class Product {
                 FROM cases c LEFT JOIN refund_jobs j ON j.id = c.job_id WHERE NOT c.accepted
             UNION ALL SELECT 'disputed', 0, payment_id, NULL, NULL, NULL, NULL, FALSE FROM payments WHERE marked_disputed OR dispute_open""";
 
-    /** {@code flag}: whether a refund is in the dispatcher's queue, or whether a look-up is for a hint. */
+    /** {@code flag}: whether a refund is in the dispatcher's queue or was declared, or whether a look-up is for a hint. */
     private record Row(
             String kind, long id, String payment, String key, Instant at, String reason, String state, boolean flag) {
 
@@ -133,7 +133,7 @@ class Product {
 
     /** The simulator's side of each call to the provider. */
     interface Wire {
-        void sendLeaves(String operationKey);
+        void sendLeaves(String operationKey, String providerPaymentId);
 
         /** Whether the reply to a send or a look-up arrives. It may stall the worker, or throw. */
         boolean replyArrives();
@@ -145,8 +145,13 @@ class Product {
     enum Acceptance {
         ACCEPTED,
         REFUSED,
+        /** Refused for good under this key. */
+        TOO_LARGE,
         OVER_DAILY_LIMIT
     }
+
+    /** {@code payment} is null if the caller gives no id of its own, and {@code cents} if the provider is to be asked. */
+    record Registration(Integer payment, String providersId, Long cents, List<EarlierRefund> history) {}
 
     enum Cancellation {
         CANCELLED,
@@ -198,7 +203,7 @@ class Product {
     final ProviderGateway gateway;
 
     private final Stage.Adapter adapter;
-    private final RefundIntake intake;
+    private final RefundRequests requests;
     private final Payments payments;
     private final EvidenceInbox inbox;
     private final Claims claims;
@@ -228,8 +233,15 @@ class Product {
         transactions = new Transactions(database);
         gateway = overNetwork(adapter.gateway(), contract, wire);
         Providers providers = new Providers(Map.of(PROVIDER, gateway));
-        intake = StoreFixture.intake(transactions, any -> contract, LIMITS, THRESHOLDS);
         payments = new Payments(transactions);
+        // The read quota waits by the real clock.
+        ProviderContract unlimited = contract.with(new ProviderContract.Wire(LEASE, LEASE, 1e6));
+        requests = new RefundRequests(
+                StoreFixture.intake(transactions, any -> contract, LIMITS, THRESHOLDS),
+                payments,
+                new Registrations(
+                        transactions,
+                        new Providers(Map.of(PROVIDER, overNetwork(adapter.gateway(), unlimited, null)))));
         inbox = new EvidenceInbox(transactions);
         reader = new PaymentReader(providers, new ProviderControls(transactions), inbox);
         Duration lease = providers.lease(PROVIDER, LEASE);
@@ -244,6 +256,7 @@ class Product {
     }
 
     // A proxy, so that a new kind of call crosses the same network. The rules see the contract's own time-outs.
+    // A registration has no wire, because the product keeps what it reads only if it accepts the registration.
     private ProviderGateway overNetwork(ProviderGateway real, ProviderContract contract, Wire wire) {
         return (ProviderGateway) Proxy.newProxyInstance(
                 Product.class.getClassLoader(), new Class<?>[] {ProviderGateway.class}, (proxy, method, arguments) -> {
@@ -255,8 +268,8 @@ class Product {
                         return true;
                     }
                     if (method.getName().equals("send")) {
-                        wire.sendLeaves(
-                                ((CallOrder) arguments[0]).key().operationKey().value());
+                        CallOrder order = (CallOrder) arguments[0];
+                        wire.sendLeaves(order.key().operationKey().value(), order.providerPaymentId());
                     }
                     Object result;
                     try {
@@ -264,7 +277,7 @@ class Product {
                     } catch (InvocationTargetException thrown) {
                         throw thrown.getCause();
                     }
-                    if (result instanceof ProviderGateway.PaymentResult) {
+                    if (wire != null && result instanceof ProviderGateway.PaymentResult) {
                         tick();
                         wire.readReturns();
                     }
@@ -287,29 +300,54 @@ class Product {
         return adapter.gateway().account();
     }
 
-    /** Returns whether that caller now has the payment. */
-    boolean register(Asker asker, int payment, String providerPaymentId) {
+    /** Returns the refusal's message; null if there is none. */
+    String register(Asker asker, Registration registration) {
         tick();
-        var answer = new Registrations(transactions, new Providers(Map.of(PROVIDER, gateway)))
-                .register(new PaymentRequest(
-                        scope(asker),
-                        paymentId(payment),
-                        new PaymentRequest.At(PROVIDER, null, providerPaymentId),
-                        money(asker, Truth.CAPTURED)));
-        return answer instanceof RegisterAnswer.Registered || answer instanceof RegisterAnswer.Same;
+        boolean inKronur = truth.currencyMisstated && asker != Asker.STRANGER;
+        return refusal(requests.registrations().register(request(asker, registration, inKronur)));
     }
 
-    /** {@code operator} is null if the caller asks. */
-    Acceptance ask(Request request, String operator) {
+    /** As {@link #register}, for the shop. */
+    String correct(Registration right) {
         tick();
+        return refusal(requests.registrations().correct(request(Asker.SHOP, right, false)));
+    }
+
+    private static String refusal(RegisterAnswer answer) {
+        return answer instanceof RegisterAnswer.Refused refused ? refused.message() : null;
+    }
+
+    private PaymentRequest request(Asker asker, Registration given, boolean inKronur) {
+        return new PaymentRequest(
+                scope(asker),
+                given.payment() == null ? given.providersId() : paymentId(given.payment()),
+                new PaymentRequest.At(PROVIDER, null, given.providersId()),
+                given.cents() == null ? null : money(inKronur, given.cents()),
+                given.history());
+    }
+
+    /** Empty if the shop has not registered the payment. */
+    Optional<Long> refundable(int payment) {
+        return payments.find(SHOP, paymentId(payment)).map(Payments.StoredPayment::refundableMinor);
+    }
+
+    /** {@code operator} is null if the caller asks, and {@code carried} if the request does not carry its payment. */
+    Acceptance ask(Request request, String operator, Registration carried) {
+        tick();
+        PaymentRequest payment = carried == null ? null : request(request.asker, carried, request.inKronur);
         var asked = new RefundRequest(
                 key(request),
-                paymentId(request.payment()),
-                money(request.asker, request.cents),
-                RefundRequest.Extras.NONE);
-        return switch (intake.accept(asked, operator)) {
+                payment == null ? paymentId(request.payment()) : payment.paymentId(),
+                money(request.inKronur, request.cents),
+                RefundRequest.Extras.NONE,
+                payment);
+        return switch (requests.accept(asked, operator)) {
             case AcceptAnswer.Refused refused ->
-                refused.code() == RefusalCode.DAILY_LIMIT_EXCEEDED ? Acceptance.OVER_DAILY_LIMIT : Acceptance.REFUSED;
+                switch (refused.code()) {
+                    case DAILY_LIMIT_EXCEEDED -> Acceptance.OVER_DAILY_LIMIT;
+                    case EXCEEDS_REFUNDABLE -> Acceptance.TOO_LARGE;
+                    default -> Acceptance.REFUSED;
+                };
             case AcceptAnswer.Conflict conflict -> throw new IllegalStateException("a key has changed its meaning");
             default -> Acceptance.ACCEPTED;
         };
@@ -525,10 +563,8 @@ class Product {
     }
 
     // The shop that misstates the currency writes 30 krónur for 30 euros.
-    private Money money(Asker asker, long cents) {
-        return truth.currencyMisstated && asker != Asker.STRANGER
-                ? new Money(cents / 100, "ISK")
-                : new Money(cents, api.currency());
+    private Money money(boolean inKronur, long cents) {
+        return inKronur ? new Money(cents / 100, "ISK") : new Money(cents, api.currency());
     }
 
     private static Map<String, Long> inEachCurrency(long minor) {

@@ -55,6 +55,9 @@ final class ProgressJudge {
         callersListen.run();
         Set<Doubt> doubts = EnumSet.noneOf(Doubt.class);
         doubts.addAll(truth.doubts(payment));
+        if (truth.mistake != null) {
+            doubts.add(Doubt.FALSE_INPUT);
+        }
         List<Request> requests = truth.requestsOf(payment);
         if (!outsideMoney(payment).stream().allMatch(this::isOldGoodwill) || mayBeReplacement(requests)) {
             doubts.add(Doubt.OTHER_MONEY);
@@ -66,7 +69,19 @@ final class ProgressJudge {
     }
 
     private List<Payout> outsideMoney(int payment) {
-        return truth.payoutsOf(payment, payout -> payout.way == Way.DASHBOARD || payout.way == Way.TRANSFER);
+        return truth.payoutsOf(
+                payment, payout -> (payout.way == Way.DASHBOARD && !isExplained(payout)) || payout.way == Way.TRANSFER);
+    }
+
+    /** Whether the shop has declared it as history, has not asked for its debt here, and all that is asked for fits beside it. */
+    private boolean isExplained(Payout old) {
+        int payment = old.payment();
+        return old.isHistory
+                && truth.requests(request -> request.debt == old.debt && !request.isHistory)
+                        .isEmpty()
+                && truth.asked(payment, request -> !request.isHistory && request.acceptedAt > 0)
+                                + truth.gone(payment, other -> other.way != Way.SENT)
+                        <= truth.captured[payment];
     }
 
     /** For example, support gave 5 a month before the shop first asked for 30. The provider says when it made that refund. */
@@ -76,7 +91,7 @@ final class ProgressJudge {
                 && payout.status == Status.PAID
                 && !contract.goesByDifference()
                 && truth.asked(payment, any -> true) + truth.gone(payment, other -> other.way != Way.SENT)
-                        <= Truth.CAPTURED
+                        <= truth.stated[payment]
                 && truth.requestsOf(payment).stream()
                         .allMatch(request -> request.cents != payout.cents
                                 && request.askedAt.isAfter(payout.madeAt.plus(OLD))

@@ -200,7 +200,7 @@ final class Provider {
         boolean disputed = story.isAt(STRIPE, PAYPAL)
                 ? truth.gone(payment, payout -> payout.way == Way.DISPUTE) > 0
                 : story.isAt(ADYEN) && chargedBack(payment) > 0;
-        long left = Truth.CAPTURED - refunded(payment);
+        long left = captured(payment) - refunded(payment);
         if (disputed) {
             return Refusal.DISPUTED;
         }
@@ -275,6 +275,10 @@ final class Provider {
     long showTotal(int payment) {
         showInCall(truth.payoutsOf(payment, Payout::isRefund));
         return refunded(payment);
+    }
+
+    long captured(int payment) {
+        return truth.captured[payment];
     }
 
     /** Including refunds that the list does not show yet. */
@@ -401,7 +405,7 @@ final class Provider {
                 && payout.refusal == null
                 && !payout.reversed
                 && payout.revivals == 0
-                && refunded(payout.payment()) + payout.cents <= Truth.CAPTURED
+                && refunded(payout.payment()) + payout.cents <= captured(payout.payment())
                 && (payout.request == null || truth.sentFor(payout.request).isEmpty())));
         if (failed == null || story.isArchetype() || isPaidAgain(failed)) {
             return false;
@@ -423,7 +427,7 @@ final class Provider {
     }
 
     boolean refundInDashboard(Move move) {
-        if (truth.gone(truth.payment, payout -> payout.way != Way.TRANSFER) + move.cents() > Truth.CAPTURED) {
+        if (!hasRoomFor(move.cents())) {
             return false;
         }
         truth.hasTrouble = true;
@@ -434,6 +438,30 @@ final class Provider {
                 Status.PAID,
                 "Somebody refunds %s for debt %d in the dashboard, as %s."
                         .formatted(move.how(), payout.debt, payout.id));
+    }
+
+    private boolean hasRoomFor(long cents) {
+        return truth.gone(truth.payment, payout -> payout.way != Way.TRANSFER) + cents <= captured(truth.payment);
+    }
+
+    /** A refund that the shop's old system made {@code age} ago; null if too little is left. */
+    Payout refundByOldSystem(int debt, long cents, Duration age, Status status, boolean withWebhook) {
+        if (!hasRoomFor(cents)) {
+            return null;
+        }
+        Instant now = truth.now;
+        String mode = webhookMode;
+        truth.now = now.minus(age);
+        webhookMode = withWebhook ? mode : "lost";
+        Payout payout = pay(Way.DASHBOARD, debt, cents, status);
+        change(
+                payout,
+                status,
+                "The old system refunds %s for debt %d as %s, %s, %s ago."
+                        .formatted(euros(cents), debt, payout.id, status, age));
+        truth.now = now;
+        webhookMode = mode;
+        return payout;
     }
 
     /** At Mollie a chargeback is lost from the start, until it is reversed. */
@@ -470,6 +498,7 @@ final class Provider {
     boolean captureAPart() {
         return story.isAt(STRIPE)
                 && truth.requests.isEmpty()
+                && captured(truth.payment) == Truth.CAPTURED
                 && truth.payouts.isEmpty()
                 && change(
                         pay(Way.RELEASE, truth.debt(9), 16_000, Status.PAID),

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /** Plays a range of seeds to its end, whatever they find. */
@@ -32,6 +33,7 @@ final class Search {
                     return new Played(seed, simulator.play(seed));
                 });
         printSpeed(count, started);
+        printCounts(played);
         String log = System.getProperty("simulator.log");
         if (log != null) {
             Files.write(
@@ -54,6 +56,26 @@ final class Search {
                 : Simulator.forEach(
                         List.copyOf(bySymptom.keySet()),
                         (simulator, symptom) -> shortest(simulator, symptom, bySymptom.get(symptom)));
+    }
+
+    private static void printCounts(List<Played> played) {
+        System.out.printf("%-24s %7s %7s %9s %8s%n", "provider", "stories", "moves", "decisions", "violated");
+        played.stream()
+                .map(Played::result)
+                .collect(Collectors.groupingBy(result -> result.story().provider(), TreeMap::new, Collectors.toList()))
+                .forEach((provider, results) -> System.out.printf(
+                        "%-24s %7d %7d %9d %8d%n",
+                        provider,
+                        results.size(),
+                        results.stream()
+                                .mapToInt(result -> result.story().moves().size())
+                                .sum(),
+                        results.stream()
+                                .mapToInt(result -> result.decisions().size())
+                                .sum(),
+                        results.stream()
+                                .filter(result -> !result.violations().isEmpty())
+                                .count()));
     }
 
     private static String shortest(Simulator simulator, String symptom, List<Played> stories) {

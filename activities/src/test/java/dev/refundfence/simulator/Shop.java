@@ -11,9 +11,7 @@ import dev.refundfence.simulator.Truth.Heard;
 import dev.refundfence.simulator.Truth.Request;
 import dev.refundfence.simulator.Truth.Status;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 
 /** The callers. The shop has one live request for each debt, and knows only what the product tells it. */
 final class Shop {
@@ -24,29 +22,25 @@ final class Shop {
     private final Truth truth;
     private final Product product;
     private final MoneyJudge judge;
-    private final Set<Integer> registered = new HashSet<>();
+    private final Registrar registrar;
 
-    Shop(Truth truth, Product product, MoneyJudge judge) {
+    Shop(Truth truth, Product product, Registrar registrar, MoneyJudge judge) {
+        this.registrar = registrar;
         this.truth = truth;
         this.product = product;
         this.judge = judge;
     }
 
-    /** Done as late as possible, so that the provider can report things before. */
-    void register(int payment) {
-        if (registered.add(payment)) {
-            product.register(
-                    Asker.SHOP, payment, product.api.paymentIds(payment).getFirst());
-        }
-    }
-
     boolean turnToOtherPayment() {
+        if (truth.mistake != null) {
+            return false;
+        }
         truth.payment = (truth.payment + 1) % Truth.PAYMENTS;
         return truth.say("The next moves are about payment " + truth.payment + ".");
     }
 
     boolean misstateCurrency() {
-        if (!registered.isEmpty() || truth.currencyMisstated) {
+        if (registrar.hasRegistered() || truth.currencyMisstated) {
             return false;
         }
         truth.currencyMisstated = true;
@@ -69,7 +63,7 @@ final class Shop {
     }
 
     private void setMark(int payment, boolean disputed) {
-        register(payment);
+        registrar.register(payment);
         truth.wasHeldUp = true;
         if (disputed) {
             truth.marked.add(payment);
@@ -91,7 +85,10 @@ final class Shop {
     }
 
     boolean ask(Move move) {
-        int debt = truth.debt(move.which() % Truth.SHOP_DEBTS);
+        return askFor(truth.debt(move.which() % Truth.SHOP_DEBTS), move.cents());
+    }
+
+    boolean askFor(int debt, long cents) {
         if (!truth.requests(request -> request.debt == debt).isEmpty()) {
             listen();
         }
@@ -99,20 +96,15 @@ final class Shop {
                 .isEmpty()) {
             return false;
         }
-        Request request = truth.request(Asker.SHOP, debt, move.cents());
-        truth.say("The shop asks for %s for debt %d as %s.".formatted(move.how(), debt, request.key));
+        Request request = truth.request(Asker.SHOP, debt, cents);
+        truth.say("The shop asks for %s for debt %d as %s.".formatted(euros(cents), debt, request.key));
         return submit(request);
     }
 
     /** An operator's request, or a stranger's, is for a debt of its own. */
     boolean askAs(Asker asker, Move move) {
         if (!truth.requests(request -> request.asker == asker).isEmpty()
-                || (asker == Asker.STRANGER
-                        && !(registered.contains(truth.payment)
-                                && product.register(
-                                        asker,
-                                        truth.payment,
-                                        product.api.paymentIds(truth.payment).getLast())))) {
+                || (asker == Asker.STRANGER && !strangerRegisters())) {
             return false;
         }
         Request request = truth.request(asker, truth.debt(Truth.SHOP_DEBTS + asker.ordinal()), move.cents());
@@ -124,6 +116,16 @@ final class Shop {
             truth.say("An operator" + asks);
         }
         return submit(request);
+    }
+
+    /** While the shop has registered the wrong id, the right one is free for anybody. */
+    private boolean strangerRegisters() {
+        String id = product.api.otherFormOfId(truth.payment);
+        return registrar.isRegistered(truth.payment)
+                && truth.mistake == null
+                && product.register(
+                                Asker.STRANGER, new Product.Registration(truth.payment, id, Truth.CAPTURED, List.of()))
+                        == null;
     }
 
     /** An operator asks for a new refund in place of one that has failed. The shop does not know, and may ask again too. */
@@ -149,13 +151,10 @@ final class Shop {
     }
 
     /**
-     * After a failover, registers its payments again and repeats the {@code lost} requests. It leaves out those that it has heard to be
+     * After a failover, repeats the {@code lost} requests. It leaves out those that it has heard to be
      * unpaid, because it may have asked for their debts again.
      */
     void repeatAfterFailover(List<Request> lost) {
-        registered.clear();
-        truth.paymentsInUse().forEach(this::register);
-        lost.forEach(request -> request.acceptedAt = 0);
         for (Request request : lost) {
             if (!request.heard.isUnpaid()) {
                 truth.say("The shop repeats " + request.key + ".");
@@ -164,15 +163,16 @@ final class Shop {
         }
     }
 
-    private boolean submit(Request request) {
+    boolean submit(Request request) {
         int payment = request.payment();
-        register(payment);
+        truth.hasTrouble |= !truth.payoutsOf(payment, old -> old.oldKey != null && !old.isHistory)
+                .isEmpty();
         if (!truth.requests(other -> other.acceptedAt > 0).isEmpty()) {
             listen();
         }
         long unapproved = truth.failedOverAt == null ? truth.asked(payment, Shop::isUnapproved) : 0;
         request.needsApproval = request.asker == Asker.OPERATOR || request.cents + unapproved > Truth.THRESHOLD;
-        Acceptance answer = product.ask(request, request.asker == Asker.OPERATOR ? Desk.FIRST : null);
+        Acceptance answer = registrar.ask(request);
         boolean wasPaid = request.heard == Heard.SUCCEEDED;
         if (answer == Acceptance.ACCEPTED) {
             request.heard = wasPaid ? request.heard : Heard.ACCEPTED;
@@ -181,10 +181,14 @@ final class Shop {
         }
         request.heard = wasPaid ? request.heard : Heard.REFUSED;
         request.wasRefused = true;
-        request.didNotFit |=
-                truth.asked(payment, other -> !other.heard.isUnpaid() && !other.awaitsApproval()) + request.cents
-                        > Truth.CAPTURED;
-        truth.say("  It is refused" + (answer == Acceptance.REFUSED ? "." : " for the daily limit."));
+        request.didNotFit |= truth.asked(payment, other -> !other.heard.isUnpaid() && !other.awaitsApproval())
+                        + request.cents
+                        + truth.gone(payment, old -> old.oldKey != null && old.request == null)
+                > judge.knownCapture(payment);
+        truth.say("  It is refused" + (answer == Acceptance.OVER_DAILY_LIMIT ? " for the daily limit." : "."));
+        if (answer == Acceptance.TOO_LARGE) {
+            judge.tooLarge(request);
+        }
         if (answer == Acceptance.OVER_DAILY_LIMIT) {
             judge.overDailyLimit(request);
         }

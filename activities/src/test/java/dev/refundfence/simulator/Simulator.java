@@ -58,14 +58,17 @@ final class Simulator implements AutoCloseable {
         return new Play(stage, wiring, story, played -> moves.hasNext() ? moves.next() : null).play();
     }
 
-    /** The seed alone decides which moves are tried, so two products play the same story until they behave differently. */
+    /**
+     * The seed alone decides which moves are tried, so two products play the same story until they behave differently. The shop of a
+     * negative seed has a past.
+     */
     Result play(long seed) {
         Random random = random(seed);
         String archetype = Archetype.values()[random.nextInt(Archetype.values().length)].name();
         String drawn =
                 PROVIDERS.get(random.nextInt(PROVIDERS.size())).replace(ARCHETYPE, archetype.toLowerCase(Locale.ROOT));
         Story story = new Story(System.getProperty("simulator.provider", drawn), List.of());
-        Theme theme = Theme.any(story.provider(), random);
+        Theme theme = Theme.any(story.provider(), seed < 0, random);
         // Most doubts are about equal amounts.
         String amount = random.nextInt(3) == 0 ? "30" : null;
         List<Move> opening = theme.opening(random, amount);

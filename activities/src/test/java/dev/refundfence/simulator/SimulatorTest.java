@@ -64,6 +64,21 @@ class SimulatorTest {
     }
 
     @Test
+    void random_shops_with_a_past_break_no_invariant() throws IOException {
+        assertThat(Search.run(-50, 50)).isEmpty();
+    }
+
+    @Test
+    @Tag("long")
+    @Tag("model")
+    void nor_do_further_shops_with_a_past() throws IOException {
+        int count = Integer.getInteger("simulator.count", 2_000);
+
+        assertThat(Search.run(-Long.getLong("simulator.from", System.currentTimeMillis()) - count, count))
+                .isEmpty();
+    }
+
+    @Test
     void a_short_ordinary_year_breaks_no_invariant() {
         playYears(100);
     }
@@ -91,8 +106,9 @@ class SimulatorTest {
     void a_story_is_the_same_from_its_seed_and_from_its_text() {
         String given = System.getProperty("simulator.story", "1");
         try (Simulator simulator = new Simulator(Product::new)) {
-            Result first =
-                    given.matches("\\d+") ? simulator.play(Long.parseLong(given)) : simulator.play(Story.parse(given));
+            Result first = given.matches("-?\\d+")
+                    ? simulator.play(Long.parseLong(given))
+                    : simulator.play(Story.parse(given));
             Result again = simulator.play(Story.parse(first.story().toString()));
             System.out.println(again);
 

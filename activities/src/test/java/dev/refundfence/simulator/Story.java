@@ -43,11 +43,16 @@ record Story(String provider, List<Move> moves) {
         return !isArchetype() && List.of(brands).contains(brand());
     }
 
+    /** Whether the provider can be asked how much of a payment is captured by now. */
+    boolean showsCapture() {
+        return isAt(Brand.STRIPE, Brand.PAYPAL, Brand.MOLLIE);
+    }
+
     /** Every provider here takes partial refunds. */
     ProviderContract contract() {
         if (!isArchetype()) {
             ProviderContract shipped = ContractsPage.SHIPPED.get(brand().word());
-            return provider.equals(ONLY_REFUNDER) ? shipped.with(new AccountTerms(true, null)) : shipped;
+            return provider.equals(ONLY_REFUNDER) ? shipped.with(new AccountTerms(true, Truth.START, null)) : shipped;
         }
         ProviderContract contract =
                 Archetype.valueOf(provider.toUpperCase(Locale.ROOT)).contract();

@@ -44,6 +44,10 @@ final class StripeApi implements Api {
         if (path.startsWith("/v1/payment_intents/")) {
             return intent(provider, paymentIn(path));
         }
+        if (path.startsWith("/v1/charges/")) {
+            return Response.ok("{\"id\":\"%s\",\"status\":\"succeeded\",\"payment_intent\":\"%s\"}"
+                    .formatted(Api.lastPart(path), paymentIds(paymentIn(path)).getFirst()));
+        }
         if (path.equals("/v1/disputes")) {
             return list(provider.disputes(paymentIn(query)));
         }
@@ -86,8 +90,8 @@ final class StripeApi implements Api {
                 "latest_charge":{"amount":%3$d,"amount_captured":%2$d,"amount_refunded":%4$d,"disputed":%5$s}}\
                 """.formatted(
                         paymentIds(payment).getFirst(),
-                        Truth.CAPTURED,
-                        Truth.CAPTURED + released,
+                        provider.captured(payment),
+                        provider.captured(payment) + released,
                         provider.refunded(payment) + released,
                         provider.wasDisputed(payment)));
     }

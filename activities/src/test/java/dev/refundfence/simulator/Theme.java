@@ -32,7 +32,16 @@ enum Theme {
     REGISTRATION(1, "partial_capture? misstate_currency? ask", "stranger_asks"),
     LOST_COMMITS(2, "ask? replica_stops", "dashboard dispute return cancel ask failover"),
     OPEN_IN_FAILOVER(1, "pause ask replica_stops cancel? failover cancel? resume wait", "decide"),
-    TWO_PAYMENTS(1, "dashboard ask other_payment next_send ask dashboard?", "dashboard other_payment");
+    TWO_PAYMENTS(1, "dashboard ask other_payment next_send ask dashboard?", "dashboard other_payment"),
+    // A shop with a past
+    MOVES_IN(4, "old_refund old_refund? webhooks? declare carry?", "ask replay declare return complete"),
+    DECLARES_LATE(3, "old_refund declare? pause? ask? replay? old_refund?", "declare resume ask"),
+    ADDS_THE_KEY(1, "old_refund declare:no_key pause? stall? replay:key declare:whole", "resume wake"),
+    BOTH_SYSTEMS(2, "pause? stall? next_send? ask old_refund:same_key_unreported? old_refund:same_key?", "declare"),
+    TWO_PASTS(1, "old_refund declare? other_payment old_refund? declare:other_payment", "declare ask other_payment"),
+    PARCELS(2, "first_parcel old_refund? carry? ask? capture_more", "ask repeat_first_parcel declare"),
+    MISTAKE(3, "dashboard? misregister correct? pause? stall:after_claim? ask correct", "correct resume ask"),
+    LOST_DECLARATION(2, "old_refund declare? replica_stops old_refund? declare ask?", "replay failover");
 
     private static final int MOST_TRIES = 80;
 
@@ -50,12 +59,17 @@ enum Theme {
     }
 
     /** Only a second payment can show whether {@code only-refunder} is judged for the whole account. */
-    static Theme any(String provider, Random random) {
+    static Theme any(String provider, boolean withPast, Random random) {
         List<Theme> themes = Stream.of(values())
+                .filter(theme -> theme.hasPast() == withPast)
                 .flatMap(theme -> Collections.nCopies(theme.weight, theme).stream())
                 .toList();
         Theme drawn = themes.get(random.nextInt(themes.size()));
-        return random.nextBoolean() && provider.equals(Story.ONLY_REFUNDER) ? TWO_PAYMENTS : drawn;
+        return random.nextBoolean() && !withPast && provider.equals(Story.ONLY_REFUNDER) ? TWO_PAYMENTS : drawn;
+    }
+
+    private boolean hasPast() {
+        return compareTo(MOVES_IN) >= 0;
     }
 
     List<Move> opening(Random random, String amount) {
@@ -74,6 +88,9 @@ enum Theme {
         List<Kind> own = words(focus).stream().map(Theme::kind).toList();
         List<Kind> kinds = new ArrayList<>();
         for (Kind kind : Kind.values()) {
+            if (Kind.OF_THE_PAST.contains(kind) && !hasPast()) {
+                continue;
+            }
             boolean occurs = random.nextInt(100) < share(kind);
             int times = own.contains(kind) ? 3 * Math.max(5, kind.frequency) : occurs ? kind.frequency : 0;
             kinds.addAll(Collections.nCopies(times, kind));

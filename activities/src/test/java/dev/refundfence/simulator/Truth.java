@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 /** What really happened to two payments of 100 each, and who was told what. The product never writes here. Amounts are in cents. */
 final class Truth {
 
+    static final Instant START = Instant.parse("2030-01-07T09:00:00Z");
     static final int PAYMENTS = 2;
     static final long CAPTURED = 10_000;
 
@@ -44,7 +45,18 @@ final class Truth {
     /** The payments that the shop has marked as disputed. */
     final Set<Integer> marked = new HashSet<>();
 
-    Instant now = Instant.parse("2030-01-07T09:00:00Z");
+    /** What is captured of each payment so far, and what the shop registers. */
+    final long[] captured = {CAPTURED, CAPTURED};
+
+    final long[] stated = {CAPTURED, CAPTURED};
+
+    Instant now = START;
+
+    /** What is wrong with the first payment's registration; null if nothing is, or it was corrected. */
+    Mistake mistake;
+
+    /** Whether the product has accepted something false or ambiguous that it cannot check. Its sends are still judged, but not its sums. */
+    boolean booksAreMisled;
 
     /** The payment that the next request, dashboard refund or dispute concerns. */
     int payment;
@@ -105,6 +117,13 @@ final class Truth {
     /** A decision by one or two people. {@code reason}: why the product listed the case; null if they chose it themselves. */
     record Decision(int payment, Desk.Verb verb, String reason) {}
 
+    enum Mistake {
+        ID,
+        TOO_MUCH,
+        TOO_LITTLE,
+        CURRENCY
+    }
+
     enum Asker {
         SHOP,
         OPERATOR,
@@ -148,6 +167,10 @@ final class Truth {
         /** The line of the story at which it was accepted; zero while the product does not have it. */
         int acceptedAt;
 
+        /** Whether it is an old system's refund, which the product has from a declaration. */
+        boolean isHistory;
+
+        boolean inKronur;
         boolean wasRefused;
         boolean approved;
 
@@ -219,7 +242,7 @@ final class Truth {
         final Way way;
         final int debt;
         final long cents;
-        final Instant madeAt;
+        Instant madeAt;
         Status status;
 
         /** Whether it failed after it was paid, and whether the provider calls that a reversal. */
@@ -244,6 +267,17 @@ final class Truth {
 
         /** Whether the provider has shown the product its present status. */
         boolean statusIsTold;
+
+        /** The key under which the shop's old system has made it; null if that has not. */
+        String oldKey;
+
+        /** The lines of the story at which the shop first declared it, and first gave its key; zero until then. */
+        int declaredAt;
+
+        int keyedAt;
+
+        /** Whether its declaration says that it has paid another debt than any request. */
+        boolean isHistory;
 
         private Payout(String id, Way way, int debt, long cents, Instant madeAt) {
             this.id = id;
@@ -296,8 +330,30 @@ final class Truth {
     }
 
     Request request(Asker asker, int debt, long cents) {
-        requests.add(new Request("r" + (requests.size() + 1), asker, debt, cents, now));
-        return requests.getLast();
+        return request("r" + (requests(request -> !request.isHistory).size() + 1), asker, debt, cents);
+    }
+
+    Request request(String key, Asker asker, int debt, long cents) {
+        Request request = new Request(key, asker, debt, cents, now);
+        request.inKronur = currencyMisstated && asker != Asker.STRANGER;
+        requests.add(request);
+        return request;
+    }
+
+    /** The succeeded refund that a declaration with its key makes of an old system's payout. */
+    Request history(Payout old) {
+        Request request = request(old.oldKey, Asker.SHOP, old.debt, old.cents);
+        request.isHistory = true;
+        request.acceptedAt = lines.size();
+        request.heard = Heard.SUCCEEDED;
+        request.heardCents = old.cents;
+        return request;
+    }
+
+    /** Whether nothing has happened that a backdated refund would have changed. */
+    boolean hasJustBegun() {
+        return now.isBefore(START.plusSeconds(60))
+                && payouts.stream().allMatch(payout -> payout.madeAt.isBefore(START));
     }
 
     Request request(String key) {

@@ -38,6 +38,13 @@ final class Violations {
         }
     }
 
+    /** Ends a story that the truth cannot follow any further. */
+    void endWithoutVerdict() {
+        if (!endTheStory()) {
+            linesUntilEnd = List.copyOf(truth.lines);
+        }
+    }
+
     boolean endTheStory() {
         return linesUntilEnd != null;
     }

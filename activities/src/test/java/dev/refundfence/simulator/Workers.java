@@ -31,6 +31,12 @@ final class Workers implements Product.Wire {
 
         /** The shop passes on a dispute that the provider does not report. */
         void shopReports(Provider.Shown dispute);
+
+        /** Returns whether the story goes on. */
+        boolean sendLeaves(Request request, String providerPaymentId);
+
+        /** A read of a payment has its answer, which the product has not stored yet. */
+        void readReturns();
     }
 
     /**
@@ -294,7 +300,10 @@ final class Workers implements Product.Wire {
     }
 
     @Override
-    public void sendLeaves(String operationKey) {
+    public void sendLeaves(String operationKey, String providerPaymentId) {
+        if (!surroundings.sendLeaves(truth.request(operationKey), providerPaymentId)) {
+            throw new WorkerDies();
+        }
         provider.sending = truth.request(operationKey);
         roundsFrom = truth.now;
     }
@@ -325,6 +334,7 @@ final class Workers implements Product.Wire {
         if (call.shown().stream().anyMatch(shown -> shown.payout().way == Way.DISPUTE)) {
             truth.now = truth.now.plusSeconds(2);
         }
+        surroundings.readReturns();
     }
 
     private static List<Duration> minutes(Integer... each) {
