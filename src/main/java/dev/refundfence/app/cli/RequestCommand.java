@@ -43,7 +43,7 @@ final class RequestCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Map<String, Object> line = Map.of(
+        Map<String, Object> body = Map.of("dry_run", dryRun,
                 "scope",
                 scope,
                 "operation_key",
@@ -57,8 +57,7 @@ final class RequestCommand implements Callable<Integer> {
                 "reason",
                 reason);
         JsonNode result = OperatorClient.ofEnvironment()
-                .post("/refunds", Map.of("dry_run", dryRun, "refunds", List.of(line)))
-                .at("/items/0");
+                .post("/refunds", body);
         if (result.hasNonNull("code")) {
             throw new RefusedException(result.path("code").asString() + ": "
                     + result.path("detail").asString());

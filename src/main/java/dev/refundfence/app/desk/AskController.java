@@ -100,9 +100,7 @@ class AskController {
         if (sent != null && !(step.equals("send") && sent.scope().equals(line.scope()))) {
             return show(form, null, model);
         }
-        LineResult result = service.request(List.of(line), !step.equals("send"), reader.name())
-                .items()
-                .getFirst();
+        LineResult result = service.request(line, !step.equals("send"), reader.name());
         if (result.status().equals("refused")) {
             String left = reader.money(stored.refundableMinor(), line.currency());
             Told why = Told.of(result);

@@ -1,5 +1,6 @@
 package dev.refundfence.app.reviews;
 
+import org.jspecify.annotations.Nullable;
 import dev.refundfence.app.operator.RefundRequestService;
 import dev.refundfence.http.RequestReader;
 import jakarta.servlet.http.HttpServletRequest;
@@ -22,24 +23,31 @@ class RefundRequestsController {
     }
 
     /**
-     * The refunds that an operator asks for.
+     * The refund that an operator asks for.
      *
      * @param dryRun If true, nothing is stored and the reply is a preview. It is required, so that a forgotten field
      *     never turns a preview into a request.
-     * @param refunds From 1 to 500 refunds.
+     * @param scope The caller that owns the payment.
+     * @param operationKey The refund's key, which it shares with that caller's keys.
+     * @param paymentId The caller's id of the payment.
+     * @param amountMinor The amount to refund.
+     * @param currency The payment's currency.
+     * @param reason Optional. A text for the approver.
      */
-    record RefundsBody(boolean dryRun, List<RefundRequestService.Line> refunds) {}
+    record AskBody(
+            boolean dryRun, String scope, String operationKey, String paymentId, long amountMinor, String currency, @Nullable String reason) {}
 
     /**
-     * Asks for refunds in a caller's name. Each is a proposal of {@code send} that another operator must approve. A refusal of one does not stop the others.
+     * Asks for a refund in a caller's name, as a proposal of {@code send} that another operator must approve. For many refunds, upload a batch.
      *
-     * @return 200 with {@link RefundRequestService.Requested}. Each item is {@link RefundRequestService.LineResult}, and its
-     *     status is {@code accepted}, {@code already_accepted} or {@code refused}. A refusal has a code of the callers'
-     *     API, or {@code operation_key_repeated} for a key's second line. The accepted amounts are summed by currency.
+     * @return 200 with {@link RefundRequestService.LineResult}. Its status is {@code accepted}, {@code already_accepted}, or
+     *     {@code refused} with a code of the callers' API.
      */
     @PostMapping("/refunds")
     String request(HttpServletRequest request, Principal operator) {
-        RefundsBody body = RequestReader.readBody(request, RefundsBody.class);
-        return OperatorJson.write(service.request(body.refunds(), body.dryRun(), operator.getName()));
+        AskBody body = RequestReader.readBody(request, AskBody.class);
+        var line = new RefundRequestService.Line(
+                body.scope(), body.operationKey(), body.paymentId(), body.amountMinor(), body.currency(), body.reason());
+        return OperatorJson.write(service.request(line, body.dryRun(), operator.getName()));
     }
 }

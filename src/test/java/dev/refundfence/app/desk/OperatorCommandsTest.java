@@ -132,7 +132,7 @@ class OperatorCommandsTest {
     /** A refund that ann has asked for, and that waits for its approval. */
     private long askedFor() {
         String payment = store.payment();
-        Map<String, Object> refund = Map.of(
+        Map<String, Object> refund = Map.of("dry_run", false,
                 "scope",
                 "shop",
                 "operation_key",
@@ -143,7 +143,7 @@ class OperatorCommandsTest {
                 1_500,
                 "currency",
                 "EUR");
-        call("ann", "/refunds", Map.of("dry_run", false, "refunds", List.of(refund)));
+        call("ann", "/refunds", refund);
         assertThat(desk.as("bob").open("/desk/approvals").text()).contains("€15.00", "Ledger · default");
         return new WorkList(store.transactions)
                 .find(Stories.key("shop", payment))

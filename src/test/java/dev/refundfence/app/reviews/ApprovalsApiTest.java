@@ -35,44 +35,10 @@ class ApprovalsApiTest {
 
     @Test
     void dry_run_says_what_would_be_accepted_and_why_not_and_stores_nothing() {
-        Response preview = ask(
-                "rita",
-                true,
-                line(name, 600),
-                line(name, 100),
-                line(name + "-b", 500),
-                line("no key", 1),
-                line(name + "-c", 400));
-
-        assertThat(preview.body()
-                        .path("items")
-                        .valueStream()
-                        .map(item -> item.path("status").asString() + " "
-                                + item.path("code").stringValueOpt().orElse("-")))
-                .containsExactly(
-                        "accepted -",
-                        "refused operation_key_repeated",
-                        "refused balance_undecided",
-                        "refused idempotency_key_invalid",
-                        "accepted -");
-        assertThat(preview.body().path("accepted_minor").toString()).isEqualTo("{\"TWD\":1000}");
-        assertThat(fixture.as("vera")
-                        .get("/operator/v1/refunds/desk-shop/" + name)
-                        .status())
-                .isEqualTo(404);
-    }
-
-    @Test
-    void refunds_that_are_asked_for_together_are_bulk_and_one_alone_is_not() {
-        ask("rita", false, line(name + "-a", 100), line(name + "-b", 100));
-        ask("rita", false, line(name + "-c", 100));
-
-        assertThat(fixture.sql
-                        .sql("SELECT bulk FROM refund_jobs WHERE payment_id = ? ORDER BY id")
-                        .param("pay-" + name)
-                        .query(Boolean.class)
-                        .list())
-                .containsExactly(true, true, false);
+        assertThat(ask("rita", true, line(name, 600)).body().path("status").asString()).isEqualTo("accepted");
+        assertThat(ask("rita", true, line(name, 1_001)).body().path("code").asString()).isEqualTo("exceeds_refundable");
+        assertThat(ask("rita", true, line("no key", 1)).body().path("code").asString()).isEqualTo("idempotency_key_invalid");
+        assertThat(fixture.as("vera").get(path).status()).isEqualTo(404);
     }
 
     @Test
@@ -105,7 +71,7 @@ class ApprovalsApiTest {
     @ValueSource(strings = {"vera", "removed"})
     void what_a_former_reviewer_asked_for_or_proposed_cannot_be_approved(String author) {
         var asked = new RefundRequestService.Line("desk-shop", name, "pay-" + name, 600, "TWD", null);
-        fixture.bean(RefundRequestService.class).request(List.of(asked), false, author);
+        fixture.bean(RefundRequestService.class).request(asked, false, author);
         String key = fixture.lookedUp(5_000, "TWD");
         var before = new Resolutions(
                 fixture.bean(Transactions.class),
@@ -128,12 +94,7 @@ class ApprovalsApiTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {
-                "{\"refunds\":[%s]}",
-                "{\"dry_run\":false,\"refunds\":[]}",
-                "{\"dry_run\":false,\"refunds\":[%s,null]}",
-                "{\"dry_run\":false,\"refunds\":[%s,{}]}"
-            })
+            strings = {"{%s}", "{\"dry_run\":false}", "{\"dry_run\":false,\"bulk\":true,%s}"})
     void malformed_request_stores_nothing(String body) {
         assertThat(fixture.as("ann")
                         .post("/operator/v1/refunds", body.formatted(line(name, 600)))
@@ -185,15 +146,14 @@ class ApprovalsApiTest {
         return "/operator/v1/resolutions/" + fixture.as("vera").get(path).body().path("proposal");
     }
 
-    private Response ask(String operator, boolean dryRun, String... lines) {
+    private Response ask(String operator, boolean dryRun, String fields) {
         return fixture.as(operator)
                 .post(
                         "/operator/v1/refunds",
-                        "{\"dry_run\":" + dryRun + ",\"refunds\":[" + String.join(",", lines) + "]}");
+                        "{\"dry_run\":" + dryRun + "," + fields + "}");
     }
 
     private String line(String key, long minor) {
-        return "{\"scope\":\"desk-shop\",\"operation_key\":\"%s\",\"payment_id\":\"pay-%s\",\"amount_minor\":%d,\"currency\":\"TWD\"}"
-                .formatted(key, name, minor);
+        return "\"scope\":\"desk-shop\",\"operation_key\":\"%s\",\"payment_id\":\"pay-%s\",\"amount_minor\":%d,\"currency\":\"TWD\"".formatted(key, name, minor);
     }
 }

@@ -52,9 +52,9 @@ record PaymentScene(Shop shop, String scope, String name, Money captured) {
     void operatorAsks(long minor) {
         Response asked = OPERATORS.post(
                 STACK.operators().first(), "/refunds", """
-                {"dry_run":false,"refunds":[{"scope":"%s","operation_key":"%s","payment_id":"%2$s","amount_minor":%d,\
-                "currency":"%s","reason":"goodwill"}]}""".formatted(scope, name, minor, captured.currency()));
-        assertThat(asked.body().at("/items/0/status").asString())
+                {"dry_run":false,"scope":"%s","operation_key":"%s","payment_id":"%2$s","amount_minor":%d,\
+                "currency":"%s","reason":"goodwill"}""".formatted(scope, name, minor, captured.currency()));
+        assertThat(asked.text("status"))
                 .as("%s", asked.body())
                 .isEqualTo("accepted");
     }

@@ -328,7 +328,7 @@ class ProductionIT {
     private static String ask(String name, String key) {
         SHOP.capture(key, 100, "TWD");
         String body = """
-                {"dry_run":false,"refunds":[{"scope":"%s","operation_key":"%2$s","payment_id":"%2$s","amount_minor":100,"currency":"TWD"}]}""";
+                {"dry_run":false,"scope":"%s","operation_key":"%2$s","payment_id":"%2$s","amount_minor":100,"currency":"TWD"}""";
         // On a starved machine a token can be ten seconds old before a cold instance has checked it.
         assertThat(Stream.generate(() -> send(token(name), "/refunds", "application/json", body.formatted(SCOPE, key))
                                 .status())

@@ -319,32 +319,14 @@ public final class RefundIntake {
         return refusal;
     }
 
-    /**
-     * What {@link #accept(RefundRequest, String)} would answer now to each of an operator's requests, whose keys must differ. The requests
-     * of one payment are stored in their order, in one transaction that is rolled back. Nothing is kept, logged or counted.
-     */
-    public Map<RefundKey, AcceptAnswer> preview(Collection<RefundRequest> requests, String operator) {
-        Map<RefundKey, AcceptAnswer> answers = new HashMap<>();
-        requests.stream()
-                .collect(Collectors.groupingBy(request -> List.of(request.key().scope(), request.paymentId())))
-                .values()
-                .forEach(ofPayment -> answers.putAll(transactions.read(sql -> storeAll(sql, ofPayment, operator))));
-        return answers;
-    }
-
-    private Map<RefundKey, AcceptAnswer> storeAll(DSLContext sql, List<RefundRequest> ofPayment, String operator) {
-        LockedPayment payment = lock(sql, ofPayment.getFirst());
-        Map<RefundKey, AcceptAnswer> answers = new HashMap<>();
-        for (RefundRequest request : ofPayment) {
-            // Read first, because a duplicate key would end the transaction.
+    /** What {@link #accept(RefundRequest, String)} would answer now to an operator's request. Nothing is kept, logged or counted. */
+    public AcceptAnswer preview(RefundRequest request, String operator) {
+        // A read is rolled back.
+        return transactions.read(sql -> {
+            LockedPayment payment = lock(sql, request);
             AcceptAnswer stored = replayIfStored(sql, request);
-            answers.put(
-                    request.key(),
-                    stored != null
-                            ? stored
-                            : store(sql, payment, request, operator, null).value());
-        }
-        return answers;
+            return stored != null ? stored : store(sql, payment, request, operator, null).value();
+        });
     }
 
     /** Null if the request's payment is not registered. */

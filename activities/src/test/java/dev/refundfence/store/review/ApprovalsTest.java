@@ -1,5 +1,6 @@
 package dev.refundfence.store.review;
 
+import java.util.ArrayList;
 import static dev.refundfence.schema.Tables.OPERATOR_ACTIONS;
 import static dev.refundfence.schema.Tables.OUTBOX_EVENTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
@@ -337,14 +338,14 @@ class ApprovalsTest {
                 StoreFixture.request(large, 12_000),
                 StoreFixture.request(disputed, 1),
                 StoreFixture.request("unknown", 1));
-        List<Integer> rowsBefore = rowCounts();
 
-        Map<RefundKey, AcceptAnswer> preview = limited.preview(requests, "ann");
-
-        assertThat(rowCounts()).isEqualTo(rowsBefore);
-        List<String> predicted = requests.stream()
-                .map(request -> brief(preview.get(request.key())))
-                .toList();
+        List<String> predicted = new ArrayList<>();
+        for (RefundRequest request : requests) {
+            List<Integer> rowsBefore = rowCounts();
+            predicted.add(brief(limited.preview(request, "ann")));
+            assertThat(rowCounts()).isEqualTo(rowsBefore);
+            assertThat(brief(limited.accept(request, "ann"))).isEqualTo(predicted.getLast());
+        }
 
         assertThat(predicted)
                 .containsExactly(
@@ -357,8 +358,6 @@ class ApprovalsTest {
                         "Accepted",
                         "payment_disputed",
                         "payment_unknown");
-        assertThat(requests.stream().map(request -> brief(limited.accept(request, "ann"))))
-                .isEqualTo(predicted);
     }
 
     private List<Integer> rowCounts() {
