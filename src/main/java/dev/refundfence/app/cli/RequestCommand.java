@@ -1,7 +1,6 @@
 package dev.refundfence.app.cli;
 
 import dev.refundfence.app.cli.call.RefusedException;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -43,7 +42,9 @@ final class RequestCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Map<String, Object> body = Map.of("dry_run", dryRun,
+        Map<String, Object> body = Map.of(
+                "dry_run",
+                dryRun,
                 "scope",
                 scope,
                 "operation_key",
@@ -56,8 +57,7 @@ final class RequestCommand implements Callable<Integer> {
                 currency,
                 "reason",
                 reason);
-        JsonNode result = OperatorClient.ofEnvironment()
-                .post("/refunds", body);
+        JsonNode result = OperatorClient.ofEnvironment().post("/refunds", body);
         if (result.hasNonNull("code")) {
             throw new RefusedException(result.path("code").asString() + ": "
                     + result.path("detail").asString());

@@ -1,21 +1,10 @@
 package dev.refundfence.app.operator;
 
 import dev.refundfence.activity.RefundRequests;
-import dev.refundfence.core.RefundKey;
-import dev.refundfence.http.StrictJson;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.workflow.contract.RefundOrder;
 import dev.refundfence.workflow.contract.RefundOrders;
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -50,11 +39,19 @@ public final class RefundRequestService {
     /** Asks for a refund through the callers' intake. It waits for another operator's approval. A dry run stores nothing. */
     public LineResult request(Line line, boolean dryRun, String operator) {
         var order = new RefundOrder(
-                line.scope(), line.operationKey(), line.paymentId(), line.amountMinor(), line.currency(), line.reason(), null);
+                line.scope(),
+                line.operationKey(),
+                line.paymentId(),
+                line.amountMinor(),
+                line.currency(),
+                line.reason(),
+                null);
         return switch (RefundOrders.parse(order)) {
             case RefundOrders.Refused wrong -> refused(line, wrong.code().word(), wrong.message());
             case RefundOrders.Parsed(RefundRequest request) ->
-                result(line, dryRun ? requests.intake().preview(request, operator) : requests.accept(request, operator));
+                result(
+                        line,
+                        dryRun ? requests.intake().preview(request, operator) : requests.accept(request, operator));
         };
     }
 

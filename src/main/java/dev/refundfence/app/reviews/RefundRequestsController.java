@@ -1,11 +1,10 @@
 package dev.refundfence.app.reviews;
 
-import org.jspecify.annotations.Nullable;
 import dev.refundfence.app.operator.RefundRequestService;
 import dev.refundfence.http.RequestReader;
 import jakarta.servlet.http.HttpServletRequest;
 import java.security.Principal;
-import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
@@ -35,7 +34,13 @@ class RefundRequestsController {
      * @param reason Optional. A text for the approver.
      */
     record AskBody(
-            boolean dryRun, String scope, String operationKey, String paymentId, long amountMinor, String currency, @Nullable String reason) {}
+            boolean dryRun,
+            String scope,
+            String operationKey,
+            String paymentId,
+            long amountMinor,
+            String currency,
+            @Nullable String reason) {}
 
     /**
      * Asks for a refund in a caller's name, as a proposal of {@code send} that another operator must approve. For many refunds, upload a batch.
@@ -47,7 +52,12 @@ class RefundRequestsController {
     String request(HttpServletRequest request, Principal operator) {
         AskBody body = RequestReader.readBody(request, AskBody.class);
         var line = new RefundRequestService.Line(
-                body.scope(), body.operationKey(), body.paymentId(), body.amountMinor(), body.currency(), body.reason());
+                body.scope(),
+                body.operationKey(),
+                body.paymentId(),
+                body.amountMinor(),
+                body.currency(),
+                body.reason());
         return OperatorJson.write(service.request(line, body.dryRun(), operator.getName()));
     }
 }

@@ -15,7 +15,6 @@ import dev.refundfence.store.review.Staff;
 import dev.refundfence.store.review.Subject;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
@@ -35,9 +34,12 @@ class ApprovalsApiTest {
 
     @Test
     void dry_run_says_what_would_be_accepted_and_why_not_and_stores_nothing() {
-        assertThat(ask("rita", true, line(name, 600)).body().path("status").asString()).isEqualTo("accepted");
-        assertThat(ask("rita", true, line(name, 1_001)).body().path("code").asString()).isEqualTo("exceeds_refundable");
-        assertThat(ask("rita", true, line("no key", 1)).body().path("code").asString()).isEqualTo("idempotency_key_invalid");
+        assertThat(ask("rita", true, line(name, 600)).body().path("status").asString())
+                .isEqualTo("accepted");
+        assertThat(ask("rita", true, line(name, 1_001)).body().path("code").asString())
+                .isEqualTo("exceeds_refundable");
+        assertThat(ask("rita", true, line("no key", 1)).body().path("code").asString())
+                .isEqualTo("idempotency_key_invalid");
         assertThat(fixture.as("vera").get(path).status()).isEqualTo(404);
     }
 
@@ -93,8 +95,7 @@ class ApprovalsApiTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"{%s}", "{\"dry_run\":false}", "{\"dry_run\":false,\"bulk\":true,%s}"})
+    @ValueSource(strings = {"{%s}", "{\"dry_run\":false}", "{\"dry_run\":false,\"bulk\":true,%s}"})
     void malformed_request_stores_nothing(String body) {
         assertThat(fixture.as("ann")
                         .post("/operator/v1/refunds", body.formatted(line(name, 600)))
@@ -147,13 +148,11 @@ class ApprovalsApiTest {
     }
 
     private Response ask(String operator, boolean dryRun, String fields) {
-        return fixture.as(operator)
-                .post(
-                        "/operator/v1/refunds",
-                        "{\"dry_run\":" + dryRun + "," + fields + "}");
+        return fixture.as(operator).post("/operator/v1/refunds", "{\"dry_run\":" + dryRun + "," + fields + "}");
     }
 
     private String line(String key, long minor) {
-        return "\"scope\":\"desk-shop\",\"operation_key\":\"%s\",\"payment_id\":\"pay-%s\",\"amount_minor\":%d,\"currency\":\"TWD\"".formatted(key, name, minor);
+        return "\"scope\":\"desk-shop\",\"operation_key\":\"%s\",\"payment_id\":\"pay-%s\",\"amount_minor\":%d,\"currency\":\"TWD\""
+                .formatted(key, name, minor);
     }
 }

@@ -54,9 +54,7 @@ record PaymentScene(Shop shop, String scope, String name, Money captured) {
                 STACK.operators().first(), "/refunds", """
                 {"dry_run":false,"scope":"%s","operation_key":"%s","payment_id":"%2$s","amount_minor":%d,\
                 "currency":"%s","reason":"goodwill"}""".formatted(scope, name, minor, captured.currency()));
-        assertThat(asked.text("status"))
-                .as("%s", asked.body())
-                .isEqualTo("accepted");
+        assertThat(asked.text("status")).as("%s", asked.body()).isEqualTo("accepted");
     }
 
     /** The second operator approves the first refund, which must wait for that. */

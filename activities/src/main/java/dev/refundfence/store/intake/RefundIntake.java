@@ -40,15 +40,12 @@ import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments.StoredPayment;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -325,7 +322,9 @@ public final class RefundIntake {
         return transactions.read(sql -> {
             LockedPayment payment = lock(sql, request);
             AcceptAnswer stored = replayIfStored(sql, request);
-            return stored != null ? stored : store(sql, payment, request, operator, null).value();
+            return stored != null
+                    ? stored
+                    : store(sql, payment, request, operator, null).value();
         });
     }
 

@@ -1,6 +1,5 @@
 package dev.refundfence.store.review;
 
-import java.util.ArrayList;
 import static dev.refundfence.schema.Tables.OPERATOR_ACTIONS;
 import static dev.refundfence.schema.Tables.OUTBOX_EVENTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
@@ -30,6 +29,7 @@ import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.job.Lane;
 import dev.refundfence.store.operations.BacklogCounts;
 import dev.refundfence.store.query.WorkList;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
