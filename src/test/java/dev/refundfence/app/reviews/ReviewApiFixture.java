@@ -4,6 +4,8 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.activity.Providers;
 import dev.refundfence.activity.RefundRequests;
 import dev.refundfence.activity.Registrations;
+import dev.refundfence.app.batch.BatchApi;
+import dev.refundfence.app.batch.BatchFiles;
 import dev.refundfence.app.cli.CommandFixture;
 import dev.refundfence.app.cli.Commands;
 import dev.refundfence.app.limits.Bulkhead;
@@ -36,6 +38,9 @@ import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.store.InMemoryRegistry;
 import dev.refundfence.store.Reports;
 import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.batch.BatchReports;
+import dev.refundfence.store.batch.BatchUploads;
+import dev.refundfence.store.batch.Batches;
 import dev.refundfence.store.database.DatabaseLogin;
 import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Schema;
@@ -121,6 +126,12 @@ final class ReviewApiFixture implements AutoCloseable {
         SettlementController.class,
         Settlements.class,
         BulkController.class,
+        OperatorBatchesController.class,
+        BatchApi.class,
+        BatchFiles.class,
+        Batches.class,
+        BatchUploads.class,
+        BatchReports.class,
         RefundRequestsController.class,
         RefundRequestService.class,
         PaymentReviewController.class,
@@ -185,6 +196,7 @@ final class ReviewApiFixture implements AutoCloseable {
                                     new DatabaseWatch.Settings(
                                             Duration.ofHours(1), Duration.ZERO, Duration.ZERO, false)));
                     beans.registerBean(Transactions.class, () -> transactions);
+                    beans.registerBean(Staff.class, () -> STAFF);
                     beans.registerBean(Providers.class, () -> new Providers(Map.of("ledger", LEDGER)));
                 })
                 .run(settings().entrySet().stream()
