@@ -383,7 +383,7 @@ CREATE TABLE batches (
     sha256          CHAR(64)     NULL,
     state           VARCHAR(16)  NOT NULL,
     pause           VARCHAR(16)  NULL,
-    -- Why it is paused or cancelled.
+    -- Why it is paused or cancelled, or its check waits.
     note            VARCHAR(500) NULL,
 
     -- How many lines are stored, and how far the check, the acceptance and the cancel have come.

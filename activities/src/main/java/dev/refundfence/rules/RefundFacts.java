@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param action what the current claim is for
  * @param firstSentAt when the first send under the present provider key began; null if none has
  * @param calls all claims under that key, oldest first; the last is the current one, with its call's outcome already recorded
- * @param pauseChangedAt when sends to the provider were last paused or resumed; null if never
+ * @param pauseChangedAt when sends to the provider, or those of the refund's batch, were last paused or resumed; null if never
  * @param trust what the database may have lost about it
  * @param lockedUntil the end of the provider's latest lock-out; null if it never had one
  * @param waitBefore the refund's wait before the current claim; null if it had none

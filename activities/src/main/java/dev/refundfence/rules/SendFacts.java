@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * All that {@link SendRules} decide on, as begin-call has read it under the payment's lock. Immutable. Times are the database's.
  *
  * @param contract null if this process is not configured for the refund's provider and account
- * @param pause an operator's words for why sends to the provider are paused; null if they are not
+ * @param pause why sends to the provider, or those of the refund's batch, are paused; null if they are not
  */
 public record SendFacts(
         Instant now,

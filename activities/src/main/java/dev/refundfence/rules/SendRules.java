@@ -91,7 +91,7 @@ public final class SendRules {
         send(WEBHOOK_GAP,                SendRules::waitsForWebhooks,   "webhooks about the payment may have been lost"),
         send(OTHER_MONEY_UNCONFIRMED,    SendRules::mayLostSendArrive,  "a lost send may still reach the provider"),
         send(LOST_COMMITS,               SendRules::undecidableLoss),
-        send(DATABASE_IN_DOUBT,          SendRules::isCancelRequested,  "its caller has cancelled it"),
+        send(DATABASE_IN_DOUBT,          SendRules::isCancelRequested,  "it or its batch was cancelled"),
 
         // The provider's view, where it makes our books meaningless.
         shown(PAYMENT_CURRENCY_DIFFERS,  SendRules::otherCurrency),

@@ -163,6 +163,24 @@ class BatchCheckTest {
     }
 
     @Test
+    void money_that_leaves_elsewhere_between_the_upload_and_the_acceptance_stops_the_line() {
+        shop.store.paymentIntake.register(
+                new Payment(SHOP, "order-1", new Payment.At(LEDGER, ACCOUNT, "debit-1"), new Money(10_000, "EUR")));
+        long id = shop.approved(tickets(1));
+        refundInDashboard("debit-1", 500);
+
+        shop.runAndSend();
+
+        assertThat(shop.outcomes(id)).containsOnly(entry(NEEDS_PERSON, 1));
+    }
+
+    private void refundInDashboard(String providerPaymentId, long minor) {
+        var dashboard = new DashboardProvider(providerPaymentId);
+        new EvidenceInbox(shop.store.transactions)
+                .store(Reports.webhooks(LEDGER, ACCOUNT, true), dashboard.event(dashboard.make(null, minor), DashboardProvider.Form.FULL));
+    }
+
+    @Test
     void two_exports_that_were_checked_side_by_side_pay_a_debt_once() {
         long first = shop.checked(ANN, List.of(carrying("monday", "order-1", "debit-1", 1_500L)));
         long second = shop.checked(ANN, List.of(carrying("tuesday", "order-1", "debit-1", 1_500L)));
@@ -207,11 +225,7 @@ class BatchCheckTest {
 
     @Test
     void a_carried_payment_takes_over_what_was_reported_before_its_registration() {
-        var dashboard = new DashboardProvider("debit-1");
-        new EvidenceInbox(shop.store.transactions)
-                .store(
-                        Reports.webhooks(LEDGER, ACCOUNT, true),
-                        dashboard.event(dashboard.make(null, 1_500), DashboardProvider.Form.FULL));
+        refundInDashboard("debit-1", 1_500);
         long id = shop.approved(tickets(2));
 
         shop.runAndSend();

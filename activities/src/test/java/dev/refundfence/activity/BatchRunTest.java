@@ -211,9 +211,10 @@ class BatchRunTest {
         watch.adopt(new By("ann", "the replica was behind"), true);
         shop.store.payment();
         shop.store.acceptGaps();
-        shop.store.rows.execute(
-                "UPDATE database_identity SET lost_until = UTC_TIMESTAMP(6) - INTERVAL 3 HOUR, old_before = lost_until");
-        shop.store.rows.execute("UPDATE batches SET started_at = started_at - INTERVAL 4 HOUR");
+        // The window in which callers repeat their lost requests is over.
+        shop.store.rows.execute("UPDATE database_identity SET lost_until = UTC_TIMESTAMP(6) - INTERVAL 3 HOUR,"
+                + " old_before = lost_until, doubt_until = lost_until");
+        shop.store.asOwner("UPDATE batches SET started_at = started_at - INTERVAL 4 HOUR, created_at = started_at");
 
         shop.runAndSend();
         assertThat(shop.batch(id).pause()).isEqualTo(Batch.Pause.FAILOVER);

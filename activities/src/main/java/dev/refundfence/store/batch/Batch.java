@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param uploadedBy the operator who uploaded it; null if its caller did
  * @param header the cells of the file's first row, and {@code format}, as the upload gave them
  * @param pause null unless the batch is paused
- * @param note why the batch is paused or cancelled; null otherwise. It may quote a person, so keep it out of logs
+ * @param note why the batch is paused or cancelled, or its check waits; null otherwise. It may quote a person, so keep it out of logs
  * @param lines how many lines the file has, without its header
  * @param checkedLines how many of those have been checked, and {@code acceptedLines} how many the acceptance has passed
  * @param needsApproval whether an approver must approve it; if not, its caller starts it. Final once the batch is checked

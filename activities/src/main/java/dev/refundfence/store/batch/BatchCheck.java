@@ -1,5 +1,6 @@
 package dev.refundfence.store.batch;
 
+import static dev.refundfence.schema.Tables.BATCHES;
 import static dev.refundfence.schema.Tables.BATCH_LINES;
 
 import dev.refundfence.core.Money;
@@ -103,6 +104,12 @@ final class BatchCheck {
             if (System.nanoTime() - began > LONGEST_CHUNK.toNanos()) {
                 break;
             }
+        }
+        if (verdicts.isEmpty() && batch.getNote() == null) {
+            transactions.writeBookkeeping(sql -> sql.update(BATCHES)
+                    .set(BATCHES.NOTE, "the check waits for a provider that must be asked about a payment, and does not answer")
+                    .where(BATCHES.ID.eq(batch.getId()), BATCHES.STATE.eq(Batch.State.CHECKING.word()))
+                    .execute());
         }
         return !verdicts.isEmpty() && store(verdicts);
     }
@@ -267,6 +274,7 @@ final class BatchCheck {
             }
             PlainSql.insertAll(sql, verdicts);
             row.setCheckedLines(checked);
+            row.setNote(null);
             row.setTotals(BatchRows.json(sums));
             row.setNeedsApproval(needsApproval);
             if (isComplete) {

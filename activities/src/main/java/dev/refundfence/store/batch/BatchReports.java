@@ -8,6 +8,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Worded;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.rules.Cause;
 import dev.refundfence.schema.tables.records.BatchVerdictsRecord;
 import dev.refundfence.schema.tables.records.BatchesRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
@@ -232,11 +233,10 @@ public record BatchReports(Transactions transactions) {
             code = refund.getFailureCode() == null ? refund.getReviewReason() : refund.getFailureCode();
         }
         if (refund != null && line.verdict() == Verdict.KNOWN) {
-            message = refund.getClosedAt() != null
-                            && refund.getEndedUnpaid()
-                            && !refund.getState().equals(RefundState.SUCCEEDED.word())
-                    ? "operation_key: its refund is " + refund.getState()
-                            + " and stays so; if it is still owed, use a new key"
+            boolean isUnpaid = refund.getClosedAt() != null
+                    && RefundState.of(refund.getState()) != RefundState.SUCCEEDED
+                    && !Cause.PAID_ANOTHER_WAY.word().equals(code);
+            message = isUnpaid ? "operation_key: its refund is " + refund.getState() + " and stays so; if it is still owed, use a new key"
                     : "operation_key: it was asked for before, and is not paid again";
         }
         return new LineResult(
