@@ -177,7 +177,9 @@ class BatchCheckTest {
     private void refundInDashboard(String providerPaymentId, long minor) {
         var dashboard = new DashboardProvider(providerPaymentId);
         new EvidenceInbox(shop.store.transactions)
-                .store(Reports.webhooks(LEDGER, ACCOUNT, true), dashboard.event(dashboard.make(null, minor), DashboardProvider.Form.FULL));
+                .store(
+                        Reports.webhooks(LEDGER, ACCOUNT, true),
+                        dashboard.event(dashboard.make(null, minor), DashboardProvider.Form.FULL));
     }
 
     @Test

@@ -107,7 +107,9 @@ final class BatchCheck {
         }
         if (verdicts.isEmpty() && batch.getNote() == null) {
             transactions.writeBookkeeping(sql -> sql.update(BATCHES)
-                    .set(BATCHES.NOTE, "the check waits for a provider that must be asked about a payment, and does not answer")
+                    .set(
+                            BATCHES.NOTE,
+                            "the check waits for a provider that must be asked about a payment, and does not answer")
                     .where(BATCHES.ID.eq(batch.getId()), BATCHES.STATE.eq(Batch.State.CHECKING.word()))
                     .execute());
         }

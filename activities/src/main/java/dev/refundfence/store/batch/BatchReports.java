@@ -236,7 +236,9 @@ public record BatchReports(Transactions transactions) {
             boolean isUnpaid = refund.getClosedAt() != null
                     && RefundState.of(refund.getState()) != RefundState.SUCCEEDED
                     && !Cause.PAID_ANOTHER_WAY.word().equals(code);
-            message = isUnpaid ? "operation_key: its refund is " + refund.getState() + " and stays so; if it is still owed, use a new key"
+            message = isUnpaid
+                    ? "operation_key: its refund is " + refund.getState()
+                            + " and stays so; if it is still owed, use a new key"
                     : "operation_key: it was asked for before, and is not paid again";
         }
         return new LineResult(

@@ -45,7 +45,10 @@ public record LostCommits(
     static final Condition IS_IN_DOUBT = DSL.exists(DSL.selectOne()
             .from(DATABASE_IDENTITY)
             .where(DATABASE_IDENTITY.EPOCH.gt(REFUND_JOBS.CLEARED_EPOCH))
-            .and(DATABASE_IDENTITY.DOUBT_UNTIL.gt(REFUND_JOBS.CREATED_AT).or(DATABASE_IDENTITY.LOST_UNTIL.gt(REFUND_JOBS.UPLOADED_AT))));
+            .and(DATABASE_IDENTITY
+                    .DOUBT_UNTIL
+                    .gt(REFUND_JOBS.CREATED_AT)
+                    .or(DATABASE_IDENTITY.LOST_UNTIL.gt(REFUND_JOBS.UPLOADED_AT))));
 
     /** Whether that provider's webhook gap is open. */
     public static Condition hasWebhookGap(Field<String> provider) {
@@ -119,12 +122,11 @@ public record LostCommits(
     // A refund that was accepted after the loss is in doubt too: its request may have been lost together with its send.
     // So is a line of a batch that is older than the loss, however long that batch has been paused since.
     private @Nullable Doubt doubt(RefundJobsRecord job) {
-        if (lostUntil == null
-                || epoch <= job.getClearedEpoch()
-                ) {
+        if (lostUntil == null || epoch <= job.getClearedEpoch()) {
             return null;
         }
-        boolean isOfOldBatch = job.getUploadedAt() != null && job.getUploadedAt().isBefore(lostUntil);
+        boolean isOfOldBatch =
+                job.getUploadedAt() != null && job.getUploadedAt().isBefore(lostUntil);
         if (!isOfOldBatch && !job.getCreatedAt().isBefore(doubtUntil)) {
             return null;
         }
