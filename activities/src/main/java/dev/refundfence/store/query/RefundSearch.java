@@ -146,7 +146,7 @@ public final class RefundSearch {
                     filter.ids().batchId() == null
                             ? DSL.noCondition()
                             : REFUND_JOBS.BATCH_ID.eq(filter.ids().batchId()),
-                    filter.givenBack() ? REFUND_JOBS.MOVED_MINOR.isNotNull() : DSL.noCondition(),
+                    filter.givenBack() ? REFUND_JOBS.MOVED_MINOR.isNotNull().andNot(IS_DECLARED) : DSL.noCondition(),
                     within(
                             filter.givenBack() ? REFUND_JOBS.CLOSED_AT : REFUND_JOBS.CREATED_AT,
                             filter.from(),
