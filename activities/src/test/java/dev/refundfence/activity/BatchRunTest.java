@@ -42,6 +42,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each line of a started batch is paid once or not at all, whatever stops the batch or its runners. */
 @Tag("service")
@@ -197,14 +199,19 @@ class BatchRunTest {
         assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 3));
     }
 
-    @Test
-    void a_cancel_that_a_failover_has_lost_pays_nothing_and_a_lost_payout_is_not_called_cancelled() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_cancel_that_a_failover_has_lost_pays_nothing_and_a_lost_payout_is_not_called_cancelled(
+            boolean isApprovalLostToo) {
         var watch = new DatabaseWatch(
                 shop.store.transactions,
                 new InMemoryRegistry(),
                 new DatabaseWatch.Settings(Duration.ofHours(1), Duration.ofDays(30), Duration.ZERO, false));
         watch.check();
         long id = shop.approved(tickets(2));
+        if (isApprovalLostToo) {
+            shop.store.asOwner("UPDATE batches SET state = 'checked', started_at = NULL, approved_by = NULL");
+        }
         // The old primary has accepted both lines, paid the first, and confirmed a cancel.
         shop.provider.carryOut(lostSendOf("k-1"));
         shop.store.rows.execute("UPDATE database_identity SET server = 'the old primary'");
@@ -214,10 +221,11 @@ class BatchRunTest {
         // The window in which callers repeat their lost requests is over.
         shop.store.rows.execute("UPDATE database_identity SET lost_until = UTC_TIMESTAMP(6) - INTERVAL 3 HOUR,"
                 + " old_before = lost_until, doubt_until = lost_until");
-        shop.store.asOwner("UPDATE batches SET started_at = started_at - INTERVAL 4 HOUR, created_at = started_at");
+        shop.store.asOwner(
+                "UPDATE batches SET started_at = started_at - INTERVAL 4 HOUR, created_at = created_at - INTERVAL 4 HOUR");
 
         shop.runAndSend();
-        assertThat(shop.batch(id).pause()).isEqualTo(Batch.Pause.FAILOVER);
+        assertThat(shop.batch(id).pause()).isEqualTo(isApprovalLostToo ? null : Batch.Pause.FAILOVER);
         assertThat(shop.batches.resume(id, CALLER)).isInstanceOf(Batches.Answer.Refused.class);
 
         shop.batches.cancel(id, ANN, "once more");

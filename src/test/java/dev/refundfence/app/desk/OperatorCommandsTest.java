@@ -132,7 +132,9 @@ class OperatorCommandsTest {
     /** A refund that ann has asked for, and that waits for its approval. */
     private long askedFor() {
         String payment = store.payment();
-        Map<String, Object> refund = Map.of("dry_run", false,
+        Map<String, Object> refund = Map.of(
+                "dry_run",
+                false,
                 "scope",
                 "shop",
                 "operation_key",

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.refundfence.core.Bounded;
 import dev.refundfence.core.Worded;
 import dev.refundfence.schema.tables.records.BatchesRecord;
+import dev.refundfence.schema.tables.records.DatabaseIdentityRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import java.util.List;
 import org.jooq.DSLContext;
@@ -77,5 +78,17 @@ final class BatchRows {
             // The parser's exception is left out, because it quotes the line, which may hold personal data.
             throw new IllegalStateException("a batch's stored " + type.getSimpleName() + " is unreadable");
         }
+    }
+
+    /**
+     * Whether a failover may have lost the batch's start, or the acceptance and the sends of some of its lines.
+     *
+     * @param database null if no instance has checked the database yet
+     */
+    static boolean mayHaveRunUnrecorded(BatchesRecord row, @Nullable DatabaseIdentityRecord database) {
+        return database != null
+                && (database.getUnadopted()
+                        || (database.getLostUntil() != null
+                                && database.getLostUntil().isAfter(row.getCreatedAt())));
     }
 }

@@ -104,13 +104,8 @@ public final class BatchRunner {
         if (batch.getCancelledLines().equals(batch.getLineCount()) || !takeTurn(batch)) {
             return false;
         }
-        // A failover may have lost the acceptance of further lines, together with their sends. As refunds of a
-        // cancelled batch they are
-        // never sent, and are looked up before they are called cancelled.
-        boolean mayHaveLostLines = hasLinesToAccept
-                && database != null
-                && database.getLostUntil() != null
-                && database.getLostUntil().isAfter(batch.getStartedAt());
+        // As refunds of a cancelled batch, such lines are never sent, and are looked up before they count as cancelled.
+        boolean mayHaveLostLines = hasLinesToAccept && BatchRows.mayHaveRunUnrecorded(batch, database);
         return (mayHaveLostLines && acceptance.acceptChunk(batch)) || cancelChunk(batch);
     }
 

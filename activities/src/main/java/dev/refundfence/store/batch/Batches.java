@@ -180,10 +180,18 @@ public record Batches(Transactions transactions, Staff staff) {
             case UPLOADING, FINISHED -> wrongState(row, "cancelled");
             case CANCELLED -> null;
             case CHECKING, CHECKED, RUNNING, PAUSED -> {
+                boolean mayHaveRun = row.getStartedAt() != null
+                        || BatchRows.mayHaveRunUnrecorded(row, sql.fetchOne(DATABASE_IDENTITY));
+                if (mayHaveRun && row.getDigest() == null) {
+                    yield refuse(
+                            Obstacle.WRONG_STATE,
+                            "a failover may have lost this batch's start, so its lines must be looked up: cancel it when"
+                                    + " its check has ended");
+                }
                 row.setSha256(null);
                 row.setOnTrial(false);
                 row.setTrialUntil(null);
-                row.setCancelledLines(row.getStartedAt() == null ? row.getLineCount() : 0);
+                row.setCancelledLines(mayHaveRun ? 0 : row.getLineCount());
                 BatchRows.enter(sql, row, Batch.State.CANCELLED, actor.name(), reason);
                 audit(sql, row, actor.operator(), OperatorActions.Kind.CANCEL_BATCH, reason);
                 yield null;
