@@ -11,14 +11,17 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Draws a started batch: a bar of its lines by outcome, and a plot of its ended refunds over time in a box of 240 by 40 units. The plot
  * reaches from the start to the expected end, and its top is all payable lines. Templates call the public methods.
  *
  * @param points not empty
+ * @param expectedEnd null if none can be estimated
  */
-record BatchChart(Progress progress, List<Point> points) {
+record BatchChart(
+        Progress progress, List<Point> points, @Nullable Instant expectedEnd) {
 
     private static final double WIDTH = 240;
     private static final double HEIGHT = 40;
@@ -52,9 +55,13 @@ record BatchChart(Progress progress, List<Point> points) {
         return lines(Outcome.PAID);
     }
 
+    public int refused() {
+        return lines(Outcome.REFUSED);
+    }
+
     /** The lines that were neither refused nor skipped. */
     public int payable() {
-        return progress.batch().lines() - lines(Outcome.REFUSED) - lines(Outcome.SKIPPED);
+        return progress.batch().lines() - refused() - lines(Outcome.SKIPPED);
     }
 
     /** The payable lines that have ended without a payment. */
@@ -76,8 +83,7 @@ record BatchChart(Progress progress, List<Point> points) {
     }
 
     public Instant end() {
-        return Objects.requireNonNullElse(
-                progress.expectedEnd(), points.getLast().at());
+        return Objects.requireNonNullElse(expectedEnd, points.getLast().at());
     }
 
     /** The corners of the area under the paid refunds. */

@@ -15,6 +15,7 @@ import dev.refundfence.store.batch.Batches.Answer;
 import dev.refundfence.store.batch.LineResult;
 import dev.refundfence.store.batch.Verdict;
 import dev.refundfence.store.job.WaitingRefunds;
+import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.query.WorkList;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Instant;
@@ -44,8 +45,10 @@ class BatchPagesController {
     private final Batches batches;
     private final BatchReports reports;
     private final ProviderService providers;
+    private final ProviderControls controls;
 
-    BatchPagesController(Batches batches, BatchReports reports, ProviderService providers) {
+    BatchPagesController(Batches batches, BatchReports reports, ProviderService providers, ProviderControls controls) {
+        this.controls = controls;
         this.batches = batches;
         this.reports = reports;
         this.providers = providers;
@@ -87,9 +90,7 @@ class BatchPagesController {
             page.addObject("refresh", "/desk/batch/progress?id=" + id + "&seen=" + stage(batch))
                     .addObject("every", LEAST_POLL_SECONDS + batch.lines() / LINES_PER_POLL_SECOND);
         }
-        return batch.startedAt() == null
-                ? page
-                : page.addObject("totals", reports.preview(id).totals());
+        return page;
     }
 
     /** The figures alone, so that a form keeps what was typed. Another stage has other forms, so then the whole page is loaded again. */
@@ -113,7 +114,17 @@ class BatchPagesController {
             return page;
         }
         Progress progress = reports.progress(batch.id());
-        return page.addObject("chart", new BatchChart(progress, reports.series(batch.id(), PLOT_STEPS)))
+        List<Total> totals = reports.preview(batch.id()).totals();
+        List<String> pausedProviders = totals.stream()
+                .map(Total::provider)
+                .distinct()
+                .filter(provider -> batch.state() == Batch.State.RUNNING
+                        && controls.of(provider).sendsPaused())
+                .toList();
+        Instant expectedEnd = pausedProviders.isEmpty() ? progress.expectedEnd() : null;
+        return page.addObject("chart", new BatchChart(progress, reports.series(batch.id(), PLOT_STEPS), expectedEnd))
+                .addObject("totals", totals)
+                .addObject("pausedProviders", pausedProviders)
                 .addObject(
                         "groups",
                         progress.needsPerson().stream()

@@ -106,12 +106,25 @@ final class Words {
         return has("cause", code) ? of("cause", code) : StringUtils.capitalize(of("failure", code));
     }
 
+    /** What a line has in the first of these columns that it fills, shortened; empty if it fills none. */
+    public static String cell(Batch batch, LineResult line, String... columns) {
+        return Stream.of(columns)
+                .filter(batch.header()::contains)
+                .map(column -> line.cells().get(batch.header().indexOf(column)))
+                .filter(cell -> !cell.isEmpty())
+                .map(StringUtils::truncate)
+                .findFirst()
+                .orElse("");
+    }
+
     /** Why a line of a batch is refused, and how to correct it. */
     public static Told fix(LineResult line) {
         String code = String.valueOf(line.code());
-        String kind = has("fix", code) ? "fix" : "request";
+        if (has("fix", code)) {
+            return Told.of(of("fix", code));
+        }
         // The message begins with a column's name, which must keep its spelling.
-        return has(kind, code) ? Told.of(of(kind, code)) : new Told(Told.gist(code), line.message() + ".");
+        return has("request", code) ? Told.of(of("request", code)) : new Told(Told.gist(code), line.message() + ".");
     }
 
     /** {@code 5 refunds wait for €225.00}. */

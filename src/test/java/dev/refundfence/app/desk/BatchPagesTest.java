@@ -44,7 +44,7 @@ class BatchPagesTest {
         check();
         assertThat(ann.open(page).text()).contains("1 refund for €15.00", "look in the provider's dashboard");
         assertThat(ann.open("/desk/batch/lines?id=" + id).text())
-                .contains("€15.00 Will be paid", "3 Refused operation_key is missing");
+                .contains("€15.00 Will be paid", "3 pay-typo Refused operation_key is missing");
 
         set("totals = JSON_SET(totals, '$[0].balanceMinor', 1000)");
         assertThat(ann.open(page).text()).contains("€10.00 €5.00 short", "does not cover this batch");
@@ -63,7 +63,8 @@ class BatchPagesTest {
     void a_cancel_that_was_confirmed_before_the_approval_is_asked_again() {
         check();
         DeskClient.Page confirmation = ann.open("/desk/batch/cancel?id=" + id);
-        bob.open(page).send("/desk/batch/approve");
+        assertThat(bob.open(page).send("/desk/batch/approve").text())
+                .contains("0 of 1 refunds paid", "Expected to end");
 
         DeskClient.Page again = confirmation.send("/desk/batch/cancel", "reason", "wrong file");
         assertThat(again.text()).contains("started meanwhile", "Will not be paid");
@@ -101,7 +102,7 @@ class BatchPagesTest {
         var file = new BatchUploads.File(StoreFixture.SHOP, "ann", payment + ".csv", List.of("payment_id"), ",");
         List<BatchLine> lines = List.of(
                 new BatchLine.Parsed(2, List.of(payment), request),
-                new BatchLine.Faulty(3, List.of(""), null, "key_invalid", "operation_key is missing"));
+                new BatchLine.Faulty(3, List.of("pay-typo"), null, "key_invalid", "operation_key is missing"));
         return new BatchUploads(store.transactions)
                 .upload(file, lines.iterator(), payment)
                 .batch()

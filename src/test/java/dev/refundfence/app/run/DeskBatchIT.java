@@ -64,7 +64,7 @@ class DeskBatchIT {
 
         try (DeskBrowser ann = scene.ann();
                 DeskBrowser bob = scene.bob()) {
-            ann.open("/desk/batches").follow("Upload a file").assertAccessible().picture("batch-upload");
+            ann.open("/desk/batches").follow("Upload a file").assertAccessible();
             assertThat(upload(ann, "key,<img src=x>\r\n1,2\r\n".getBytes(UTF_8)).text())
                     .contains("nothing of it is paid", "missing columns: operation_key", "<img src=x>");
             awaitText(upload(ann, file.getBytes(UTF_8)), "81 refunds for €7,200.00");
@@ -73,7 +73,8 @@ class DeskBatchIT {
                             "1 line may pay a customer a second time",
                             "3 lines are refused",
                             "counting the lines above",
-                            "No such payment is known",
+                            "festival-typo fair-77 12,50 Refused No such payment is known",
+                            "<img src=x>",
                             "another person must approve it")
                     .doesNotContain("Approve and send");
             String page = ann.page.url().substring(scene.stack.applicationUrl().length());
@@ -81,7 +82,9 @@ class DeskBatchIT {
             // Too late: the approver is shown this line as refused.
             scene.shop.capture("fair-77", 5_000, "EUR");
 
-            bob.open("/desk").follow("Batch festival.csv waits for approval").picture("batch-preview");
+            bob.open("/desk")
+                    .follow("Batch summer-festival.csv waits for approval")
+                    .picture("batch-preview");
             bob.page.evaluate("document.querySelector('#meant').required = false");
             assertThat(bob.press("Approve and send €7,200.00").text()).contains("The batch was not approved");
             bob.toggle("I have checked").press("Approve and send €7,200.00");
@@ -90,19 +93,18 @@ class DeskBatchIT {
             awaitText(ann.open(page), "Our balance at Stripe is too low");
             awaitText(ann, "Provider declines for now");
             ann.assertAccessible().picture("batch-paused");
-            assertThat(bob.open("/desk").text()).contains("Batch festival.csv is paused");
+            assertThat(bob.open("/desk").text()).contains("Batch summer-festival.csv is paused");
             unfunded.forEach(key -> scene.stripe.topUp(DeskScene.atStripe(key)));
             bob.open(page).type("How the balance at Stripe was topped up", "transfer 4711");
             bob.press("Report the top-up and go on");
             awaitText(ann, "80 of 81 refunds paid");
 
-            ann.follow("Decide together for “Provider declines for now");
+            ann.follow("Stop refreshing").follow("Decide together for “Provider declines for now");
             assertThat(DeskScene.decide(ann, "Send it again", "Decide the selected"))
                     .contains("1 of 1 saved");
             bob.open(scene.page("refund", declined)).press("Approve: ").follow("Batch " + page.replaceAll("\\D", ""));
             awaitText(ann.open(page), "Finished");
-            List<String> result =
-                    ann.assertAccessible().picture("batch-finished").download("Download the result");
+            List<String> result = ann.assertAccessible().download("Download the result");
 
             assertThat(result).hasSize(85).noneMatch(line -> line.contains(";=1+1"));
             assertThat(result).filteredOn(line -> line.contains(";paid;")).hasSize(81);
@@ -119,7 +121,7 @@ class DeskBatchIT {
                             .press("Cancel the batch")
                             .text())
                     .contains("Nothing was paid");
-            ann.open("/desk/batches").assertAccessible().picture("batch-list");
+            ann.open("/desk/batches").assertAccessible();
         }
         assertThat(tickets).allSatisfy(key -> assertThat(scene.moved(key)).containsExactly(8_950L));
         assertThat(scene.moved("festival-early")).containsExactly(4_000L, 4_000L);
@@ -146,15 +148,13 @@ class DeskBatchIT {
             assertThat(ann.text()).contains("金額必須大於零", "必須由其他人覆核");
 
             bob.open("/desk").follow("批次 演唱會.csv 待覆核").assertAccessible().picture("batch-preview-zh");
-            bob.press("核准並送出 NT$7,500").assertAccessible().picture("batch-running-zh");
+            assertThat(bob.press("核准並送出 NT$7,500").assertAccessible().text())
+                    .contains("Stripe 已暫停送出")
+                    .doesNotContain("預計");
             assertThat(bob.press("暫停").text()).contains("暫停了這個批次");
             assertThat(bob.press("恢復送出").text()).contains("支付中");
             bob.follow("所有列").assertAccessible().follow("回到批次");
-            assertThat(bob.follow("取消批次")
-                            .assertAccessible()
-                            .picture("batch-cancel-zh")
-                            .text())
-                    .contains("目前已退款的 0 筆", "最多 5 筆");
+            assertThat(bob.follow("取消批次").assertAccessible().text()).contains("目前已退款的 0 筆", "最多 5 筆");
             bob.type("原因", "改為延期").press("確定取消批次");
             scene.shop.allowSendsTo("stripe", true);
 
@@ -181,7 +181,7 @@ class DeskBatchIT {
     }
 
     private static DeskBrowser upload(DeskBrowser person, byte[] file) {
-        return upload(person, "festival.csv", file, "Shop", "Upload and check");
+        return upload(person, "summer-festival.csv", file, "Shop", "Upload and check");
     }
 
     private static DeskBrowser upload(DeskBrowser person, String name, byte[] file, String shop, String button) {
