@@ -16,7 +16,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [providers, desk, files, crashes, ledger, shop, model, instances, cluster, soak, recordings]
+        part: [providers, desk, files, batches, crashes, ledger, shop, model, instances, cluster, soak, recordings]
     steps:
       - uses: actions/checkout@v6
         with:

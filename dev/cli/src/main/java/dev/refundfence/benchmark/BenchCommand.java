@@ -17,7 +17,7 @@ import picocli.CommandLine.ScopeType;
 /** The options of {@code ./refunds bench}. */
 @Command(
         name = "bench",
-        subcommands = MassCommand.class,
+        subcommands = {MassCommand.class, BatchCommand.class},
         mixinStandardHelpOptions = true,
         sortOptions = false,
         showDefaultValues = true,

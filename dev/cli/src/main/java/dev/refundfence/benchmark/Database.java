@@ -101,6 +101,15 @@ final class Database {
         return column("SELECT operation_key FROM product.refund_jobs WHERE closed_at IS NULL");
     }
 
+    /** How many of a batch's lines one of its cursors has not passed yet. {@code cursor}: a column of the table {@code batches}. */
+    long linesLeft(long batchId, String cursor) throws SQLException {
+        return number("SELECT line_count - " + cursor + " FROM product.batches WHERE id = " + batchId);
+    }
+
+    long refundsOfBatch(long batchId) throws SQLException {
+        return number("SELECT COUNT(*) FROM product.refund_jobs WHERE batch_id = " + batchId);
+    }
+
     /** The product's refunds in review, and its cases. */
     long neededAPerson() throws SQLException {
         return number("SELECT COUNT(DISTINCT job_id) + (SELECT COUNT(*) FROM product.cases)"

@@ -18,6 +18,8 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -40,21 +42,36 @@ final class Demo implements Callable<Integer> {
 
     private static final String LEDGER = "ledger";
     private static final String LEDGER_CLIENT = "refunds";
+    private static final int REFUNDS = 60;
+    private static final int TICKETS = 500;
+    // With fewer, the batch could end before the last fault.
+    private static final int FEWEST_TICKETS = 300;
 
     private static final String NEXT = """
 
             What to try next
               ./refunds demo --keep              decide two stuck refunds in a browser, and see them in Temporal's UI
+              ./refunds demo --mass              a cancelled event, refunded from one file
               ./refunds demo --provider stripe   the same faults at a stand-in for another provider
               docs/tutorial/first-refund.md      your first refund, from a service of your own
               docs/explanation/fencing.md        why the late worker could not pay twice, with the SQL
             """;
 
     @Option(
+            names = "--mass",
+            description = {
+                "A cancelled event instead: one file at the fake Stripe, through lost replies, a kill, a pause and an empty balance,"
+                        + " while single refunds overtake it. Stripe's own count is then compared with the result file."
+            })
+    private boolean mass;
+
+    @Option(
             names = "--refunds",
             paramLabel = "N",
-            description = "The first N of the file's 300 lines (${DEFAULT-VALUE}, which show every story).")
-    private int refunds = 60;
+            description = "The first N of the file's 300 lines (" + REFUNDS
+                    + ", which show every story). With --mass, the number of tickets (" + TICKETS + ", at least "
+                    + FEWEST_TICKETS + ").")
+    private @Nullable Integer refunds;
 
     @Option(
             names = "--provider",
@@ -71,23 +88,44 @@ final class Demo implements Callable<Integer> {
 
     @Override
     public Integer call() throws SQLException, IOException {
-        if (refunds < 1) {
-            throw new IllegalArgumentException("--refunds must be at least 1, but is " + refunds);
+        int least = mass ? FEWEST_TICKETS : 1;
+        if (size() < least) {
+            throw new IllegalArgumentException("--refunds must be at least " + least + ", but is " + size());
+        }
+        if (mass && !List.of(LEDGER, "stripe").contains(provider)) {
+            throw new IllegalArgumentException("--mass runs only at the fake Stripe; leave out --provider");
         }
         return run(System.out, keep) ? ExitStatus.DONE : ExitStatus.WRONG;
     }
 
+    private int size() {
+        return Objects.requireNonNullElse(refunds, mass ? TICKETS : REFUNDS);
+    }
+
     /** Runs it; returns whether the records agree and nothing is left open. {@code forPeople} adds two refunds for the desk. */
     boolean run(PrintStream out, boolean forPeople) throws SQLException, IOException {
+        StackPlan plan = plan(Folders.home().resolve(".cache/demo/" + System.currentTimeMillis()));
+        if (mass) {
+            try (CancelledEvent event = new CancelledEvent(size())) {
+                return runOn(event.addTo(plan), out, stack -> refund(event, stack, plan.folder(), out));
+            }
+        }
+        try (StandInShop shop = provider.equals(LEDGER) ? null : new StandInShop(provider)) {
+            return runOn(
+                    shop == null ? plan : shop.addTo(plan), out, stack -> demonstrate(stack, shop, forPeople, out));
+        }
+    }
+
+    private interface Script {
+        boolean play(Stack stack) throws SQLException, IOException;
+    }
+
+    private boolean runOn(StackPlan plan, PrintStream out, Script script) throws SQLException, IOException {
         long started = System.nanoTime();
-        Path folder = Folders.home().resolve(".cache/demo/" + System.currentTimeMillis());
+        Path folder = plan.folder();
         boolean clean;
-        try (StandInShop shop = provider.equals(LEDGER) ? null : new StandInShop(provider);
-                Stack stack = Stack.start(
-                        Progress.to(out),
-                        shop == null ? plan(folder) : shop.addTo(plan(folder)),
-                        DatabaseStart::migrate)) {
-            clean = demonstrate(stack, shop, forPeople, out);
+        try (Stack stack = Stack.start(Progress.to(out), plan, DatabaseStart::migrate)) {
+            clean = script.play(stack);
             out.printf(
                     Locale.ROOT,
                     "%nThe demo took %d s.%n",
@@ -122,6 +160,15 @@ final class Demo implements Callable<Integer> {
         return StackPlan.passing(folder).with("REFUNDS_LEASE", "15s").with("REFUNDS_ADMISSION_TIMEOUT", "5s");
     }
 
+    private boolean refund(CancelledEvent event, Stack stack, Path folder, PrintStream out)
+            throws SQLException, IOException {
+        out.println("the provider is our own fake of Stripe, and the contract's waits are cut to seconds\n");
+        try (OurRecords records = new OurRecords(stack.applicationSchema())) {
+            return new MassDemo(stack, event, records, out)
+                    .run(noKill ? Set.of() : Set.of(MassDemo.Phase.SENDS), folder.resolve("festival.result.csv"));
+        }
+    }
+
     private boolean demonstrate(Stack stack, @Nullable StandInShop shop, boolean forPeople, PrintStream out)
             throws SQLException {
         List<RefundOrder> orders =
@@ -129,7 +176,7 @@ final class Demo implements Callable<Integer> {
                                 Folders.home().resolve("examples/refunds.csv"),
                                 stack.client().scope())
                         .stream()
-                        .limit(refunds)
+                        .limit(size())
                         .toList();
         List<PaidOrder> payments = ShopFiles.payments(Folders.home().resolve("examples/refunds.csv"));
         if (shop != null) {

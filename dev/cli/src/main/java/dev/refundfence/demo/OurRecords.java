@@ -48,6 +48,27 @@ final class OurRecords implements AutoCloseable {
         return count("refund_attempts WHERE called_at IS NOT NULL AND outcome IS NULL");
     }
 
+    /** The audit log's entries by action, in the order in which each first occurred. */
+    Map<String, Long> operatorActions() throws SQLException {
+        return counts("SELECT action, COUNT(*) FROM operator_actions GROUP BY action ORDER BY MIN(id)");
+    }
+
+    /** Counts what operators have proposed or decided in reviews, and the cases that were opened for them. */
+    long resolutionsAndCases() throws SQLException {
+        return count("review_resolutions") + count("cases");
+    }
+
+    /** How many of a batch's lines one of its cursors has passed. {@code column}: of the table {@code batches}. */
+    long batchCursor(long batchId, String column) throws SQLException {
+        return counts("SELECT 'lines', " + column + " FROM batches WHERE id = " + batchId)
+                .getOrDefault("lines", 0L);
+    }
+
+    /** Counts a batch's refunds whose first send has begun. */
+    long sendsBegun(long batchId) throws SQLException {
+        return count("refund_jobs WHERE first_sent_at IS NOT NULL AND batch_id = " + batchId);
+    }
+
     /** Calls that were begun, by kind. */
     Map<String, Long> calls() throws SQLException {
         return counts("SELECT kind, COUNT(*) FROM refund_attempts WHERE called_at IS NOT NULL GROUP BY kind");

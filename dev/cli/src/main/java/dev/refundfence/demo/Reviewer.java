@@ -6,6 +6,7 @@ import dev.refundfence.core.ProviderKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Scope;
 import dev.refundfence.services.Stack;
+import dev.refundfence.services.StackOperators;
 import dev.refundfence.workflow.contract.RefundOrder;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,20 +27,15 @@ final class Reviewer {
     private final RestClient approver;
 
     Reviewer(Stack stack) {
-        desk = login(
-                stack,
-                stack.operators().second().name(),
-                stack.operators().second().secret());
-        approver = login(
-                stack,
-                stack.operators().first().name(),
-                stack.operators().first().secret());
+        desk = login(stack, stack.operators().second());
+        approver = login(stack, stack.operators().first());
     }
 
-    private static RestClient login(Stack stack, String name, String password) {
+    /** A client of the operator API. */
+    static RestClient login(Stack stack, StackOperators.Operator operator) {
         return RestClient.builder()
                 .baseUrl(stack.applicationUrl() + "/operator/v1")
-                .requestInterceptor(new BasicAuthenticationInterceptor(name, password))
+                .requestInterceptor(new BasicAuthenticationInterceptor(operator.name(), operator.secret()))
                 .build();
     }
 

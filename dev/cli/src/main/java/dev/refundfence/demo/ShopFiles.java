@@ -62,7 +62,7 @@ final class ShopFiles {
                 .toList();
     }
 
-    private static List<CsvRow> read(Path file) {
+    static List<CsvRow> read(Path file) {
         try (CsvFile csv = new CsvFile(TextFiles.open(file))) {
             List<CsvRow> rows = new ArrayList<>();
             for (CsvRow row = csv.next(); row != null; row = csv.next()) {

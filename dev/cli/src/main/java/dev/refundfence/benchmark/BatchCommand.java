@@ -1,0 +1,45 @@
+package dev.refundfence.benchmark;
+
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
+
+/** The options of {@code ./refunds bench batch}. */
+@Command(
+        name = "batch",
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        showDefaultValues = true,
+        usageHelpWidth = 120,
+        description = {
+            "Measures how fast a file of refunds is checked and accepted, beside single HTTP requests.",
+            "Every line and every request carries its payment. The batch is not paid to its end.",
+            "The exit status is 1 if a line was not accepted, a refund was paid twice, or one needed a person."
+        })
+final class BatchCommand implements Callable<Integer> {
+
+    @ParentCommand
+    BenchCommand bench;
+
+    @Option(names = "--lines", paramLabel = "N", description = "The size of the file.")
+    int lines = 100_000;
+
+    @Option(names = "--limit", paramLabel = "N", description = "The provider's limit, in calls a second.")
+    int limit = 25;
+
+    @Option(
+            names = "--seconds",
+            paramLabel = "SECONDS",
+            description = "Of single requests, for each number of connections.")
+    int seconds = 6;
+
+    @Override
+    public Integer call() throws Exception {
+        if (bench.write || bench.databaseDelay < 0 || Math.min(lines, Math.min(limit, seconds)) < 1) {
+            throw new IllegalArgumentException(
+                    "--database-delay must be at least 0, and every other number at least 1; --write does not apply here");
+        }
+        return new BatchRun(this).run() ? 0 : 1;
+    }
+}

@@ -1,0 +1,247 @@
+package dev.refundfence.benchmark;
+
+import dev.refundfence.client.Batch;
+import dev.refundfence.client.BatchClient;
+import dev.refundfence.client.HttpRefundClient;
+import dev.refundfence.services.Progress;
+import java.io.IOException;
+import java.io.Writer;
+import java.net.URI;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Measures one batch beside single requests. A small batch goes first: it warms the JVM up, and starts a backlog that keeps the sends at
+ * the provider's limit during every measurement. One refund a second is requested throughout, and timed until it reaches the provider.
+ */
+final class BatchRun {
+    private static final List<Integer> CONNECTIONS = List.of(2, 4, 8, 16, 32);
+    private static final int WARM_UP_LINES = 2_000;
+    private static final int AMOUNT_MINOR = 1_500;
+
+    /** One measurement. {@code calls}: at the provider meanwhile. {@code waits}: of the single refunds, in seconds. */
+    private record Row(String what, long refunds, double seconds, int calls, Samples waits) {
+        double perSecond() {
+            return refunds / seconds;
+        }
+    }
+
+    private final BatchCommand options;
+    private final long started = System.nanoTime();
+    private final Progress progress =
+            line -> System.err.printf(Locale.ROOT, "%4.0f s  %s%n", Wait.secondsSince(started), line);
+    private final CountedStripe stripe = new CountedStripe();
+    private final AtomicInteger numbers = new AtomicInteger();
+    private final Servers servers;
+    private final Contender product;
+    private final BatchClient batches;
+    private long batchId;
+
+    BatchRun(BatchCommand options) throws IOException, SQLException {
+        this.options = options;
+        progress.say("starting; logs in " + Servers.LOGS);
+        servers = new Servers(progress, Duration.ofMillis(options.bench.databaseDelay));
+        Map<String, String> settings = stripe.settings(options.limit);
+        // The default of 200 would slow the single requests down.
+        settings.put("REFUNDS_CLIENTS_SHOP_REQUESTS_PER_SECOND", "10000");
+        product = new Contender(Design.PRODUCT, servers, options.bench, settings, progress);
+        product.worker.awaitReady();
+        batches = new HttpRefundClient(URI.create(product.worker.url()), Http.SCOPE, servers.secret).batches();
+    }
+
+    /** Prints the table. Returns whether every line was accepted, and no refund was paid twice or needed a person. */
+    boolean run() throws Exception {
+        progress.say("warming up");
+        check(file(Math.min(options.lines, WARM_UP_LINES)));
+        accept();
+        requestFor(2 * options.seconds, 8);
+
+        List<Row> singles = new ArrayList<>();
+        for (int connections : CONNECTIONS) {
+            singles.add(measureSingles(connections, ""));
+        }
+        int best = CONNECTIONS.get(singles.indexOf(fastest(singles)));
+        Path file = file(options.lines);
+        Row preview = measure("batch, from upload to preview", () -> check(file));
+        Row accepted = measure("batch, from start to last line accepted", this::accept);
+        // Again, because the JVM is warmer and the tables are larger now.
+        singles.add(measureSingles(best, ", afterwards"));
+
+        long people = servers.database.neededAPerson();
+        product.worker.kill();
+        stripe.close();
+        print(singles, preview, accepted, people);
+        return accepted.refunds() == options.lines && stripe.paidTwice() == 0 && people == 0;
+    }
+
+    private static Row fastest(List<Row> rows) {
+        return rows.stream().max(Comparator.comparingDouble(Row::perSecond)).orElseThrow();
+    }
+
+    private Row measureSingles(int connections, String when) throws Exception {
+        return measure(
+                "single requests, " + connections + " connections" + when,
+                () -> requestFor(options.seconds, connections));
+    }
+
+    /** {@code work} returns how many refunds it has handled. */
+    private Row measure(String what, Callable<Long> work) throws Exception {
+        progress.say(what);
+        long began = System.nanoTime();
+        try (ExecutorService threads = Executors.newCachedThreadPool()) {
+            Future<Row> timed = threads.submit(() -> new Row(
+                    what,
+                    work.call(),
+                    Wait.secondsSince(began),
+                    stripe.calls(began, System.nanoTime()).size(),
+                    new Samples()));
+            List<Future<Double>> probes = new ArrayList<>();
+            while (!timed.isDone()) {
+                probes.add(threads.submit(this::timeSingleRefund));
+                TimeUnit.NANOSECONDS.sleep(began + TimeUnit.SECONDS.toNanos(probes.size()) - System.nanoTime());
+            }
+            Row row = timed.get();
+            for (Future<Double> probe : probes) {
+                row.waits().add(probe.get());
+            }
+            return row;
+        }
+    }
+
+    /** In seconds, from the request until the refund's arrival at the provider. */
+    private double timeSingleRefund() throws Exception {
+        long began = System.nanoTime();
+        String key = request(false);
+        Wait.until(key + " has reached the provider", 20, () -> stripe.hasPaid(key));
+        return Wait.secondsSince(began);
+    }
+
+    private long requestFor(int seconds, int connections) throws Exception {
+        long began = System.nanoTime();
+        List<Long> accepted = Wait.forAll(connections, connection -> () -> {
+            long count = 0;
+            for (; Wait.secondsSince(began) < seconds; count++) {
+                request(true);
+            }
+            return count;
+        });
+        return accepted.stream().mapToLong(Long::longValue).sum();
+    }
+
+    /** Requests a refund with its payment, again after a 429 or a 503. Returns its key. */
+    private String request(boolean bulk) throws Exception {
+        String payment = newPayment();
+        String json = """
+                {"amount_minor":%s,"currency":"EUR","bulk":%s,\
+                "payment":{"provider":"stripe","provider_payment_id":"%s","captured_minor":%s,"currency":"EUR"}}\
+                """.formatted(AMOUNT_MINOR, bulk, payment, Database.CAPTURED);
+        Wait.until(payment + " is accepted", 50, () -> {
+            HttpResponse<String> answer =
+                    servers.http.sendSigned("POST", product.worker.url() + "/v1/refunds", payment, json);
+            return switch (answer.statusCode()) {
+                case 200, 201 -> true;
+                case 429, 503 -> false;
+                default -> throw new IOException(payment + " got " + answer.statusCode() + " " + answer.body());
+            };
+        });
+        return payment;
+    }
+
+    /** Its id is also the key of its refund. */
+    private String newPayment() {
+        String payment = "pi_" + numbers.incrementAndGet();
+        stripe.capture(payment);
+        return payment;
+    }
+
+    private Path file(int lines) throws IOException {
+        Path file = Files.createTempFile(servers.folder, "batch", ".csv");
+        try (Writer text = Files.newBufferedWriter(file)) {
+            text.write("operation_key,provider,provider_payment_id,captured_minor,amount_minor,currency\n");
+            for (int i = 0; i < lines; i++) {
+                String payment = newPayment();
+                text.write(payment + ",stripe," + payment + "," + Database.CAPTURED + "," + AMOUNT_MINOR + ",EUR\n");
+            }
+        }
+        return file;
+    }
+
+    /** Uploads the file, and returns how many lines its preview calls ready. */
+    private long check(Path file) throws Exception {
+        batchId = done(batches.upload(file, Wait.LIMIT)).id();
+        progress.say("uploaded");
+        awaitCursor("checked_lines");
+        return done(batches.status(batchId)).verdicts().getOrDefault("ready", 0L);
+    }
+
+    /** Starts the batch, and returns how many refunds it has become. */
+    private long accept() throws Exception {
+        done(batches.start(
+                batchId, Objects.requireNonNull(done(batches.status(batchId)).digest())));
+        awaitCursor("accepted_lines");
+        return servers.database.refundsOfBatch(batchId);
+    }
+
+    /** Fails only if the cursor stands still. */
+    private void awaitCursor(String cursor) throws Exception {
+        while (servers.database.linesLeft(batchId, cursor) > 0) {
+            long left = servers.database.linesLeft(batchId, cursor);
+            Wait.until(cursor + " moves", 100, () -> servers.database.linesLeft(batchId, cursor) < Math.max(1, left));
+        }
+    }
+
+    private static Batch done(BatchClient.Answer answer) throws IOException {
+        return switch (answer) {
+            case BatchClient.Done(Batch batch) -> batch;
+            case BatchClient.Refused refused -> throw new IOException("the batch was refused: " + refused);
+        };
+    }
+
+    private void print(List<Row> singles, Row preview, Row accepted, long people) throws SQLException {
+        System.out.print(
+                "\n" + servers.machine() + options.bench.conditions() + "Stripe's limit: " + options.limit + """
+                 calls a second. The waits are those of one more refund a second, until it reaches Stripe.
+
+                | | refunds | seconds | a second | Stripe's calls a second | median wait | longest wait |
+                |---|--:|--:|--:|--:|--:|--:|
+                """);
+        List<Row> rows = new ArrayList<>(singles);
+        rows.addAll(List.of(preview, accepted));
+        for (Row row : rows) {
+            System.out.printf(
+                    Locale.ROOT,
+                    "| %s | %,d | %.1f | %,.0f | %.1f | %.1f s | %.1f s |%n",
+                    row.what(),
+                    row.refunds(),
+                    row.seconds(),
+                    row.perSecond(),
+                    row.calls() / row.seconds(),
+                    row.waits().median(),
+                    row.waits().percentile(100));
+        }
+        double single = fastest(singles).perSecond();
+        System.out.printf(
+                Locale.ROOT,
+                "%nThe batch was accepted %.1f times as fast as the fastest single requests, or %.1f times with its upload and check.%n"
+                        + "Paid twice: %d. Needed a person: %d.%n",
+                accepted.perSecond() / single,
+                accepted.refunds() / (preview.seconds() + accepted.seconds()) / single,
+                stripe.paidTwice(),
+                people);
+    }
+}

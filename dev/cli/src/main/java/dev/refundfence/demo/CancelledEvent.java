@@ -1,0 +1,197 @@
+package dev.refundfence.demo;
+
+import dev.refundfence.client.Acceptance;
+import dev.refundfence.client.HttpRefundClient;
+import dev.refundfence.client.NewPayment;
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.core.Money;
+import dev.refundfence.csv.CsvRow;
+import dev.refundfence.services.Stack;
+import dev.refundfence.services.StackPlan;
+import dev.refundfence.standin.StandIn;
+import dev.refundfence.standin.StandInStripe;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * The tickets of a cancelled event at the fake Stripe, which loses a fifth of its replies to their refunds. The fake forgets its
+ * idempotency keys when a paid ticket is sent again, so that send would pay twice. Thread-safe.
+ *
+ * <p>A ticket that was refused for the low balance loses no reply. A refund with both a refusal and an unanswered send needs an operator
+ * ({@code declined_after_unknown} in docs/reference/refund-policy.md).
+ */
+final class CancelledEvent implements AutoCloseable {
+
+    private static final String PROVIDER = "stripe";
+    private static final String TICKET = "pi_ticket";
+    private static final int LOSES_EVERY = 5;
+    private static final List<Long> PRICES_MINOR = List.of(4_500L, 8_900L, 12_900L);
+    // More than twice any price, so that Stripe would not refuse a second refund.
+    private static final long CAPTURED_MINOR = 30_000;
+
+    final int tickets;
+    private final StandInStripe stripe = new StandInStripe();
+    private final Set<String> tried = new HashSet<>();
+    private final Set<String> unfunded = new HashSet<>();
+    private final Map<String, Long> singlesRequestedAt = new HashMap<>();
+    private int requests;
+    private int lostReplies;
+    private int singles;
+    private long slowestSingleNanos;
+    private boolean isBalanceEmpty;
+
+    CancelledEvent(int tickets) throws IOException {
+        this.tickets = tickets;
+        IntStream.range(0, tickets).forEach(number -> stripe.capture(TICKET + number, CAPTURED_MINOR, "EUR"));
+        stripe.beforeRefunding(this::receive);
+    }
+
+    /** Adds the provider to the plan, with a rate limit at which the sends take at least 40 seconds from 500 tickets up. */
+    StackPlan addTo(StackPlan plan) {
+        return plan.with(stripe.environment(PROVIDER))
+                .with("REFUNDS_PROVIDERS_STRIPE_CALLS_PER_SECOND", "" + Math.max(25, tickets / 20));
+    }
+
+    /** The file of refunds. Each line carries its payment. */
+    String file() {
+        return IntStream.range(0, tickets)
+                .mapToObj(number -> "ticket-" + number + "," + PROVIDER + "," + TICKET + number + "," + CAPTURED_MINOR
+                        + "," + price(number) + ",EUR\n")
+                .collect(Collectors.joining(
+                        "", "operation_key,provider,provider_payment_id,captured_minor,amount_minor,currency\n", ""));
+    }
+
+    private static long price(int number) {
+        return PRICES_MINOR.get(number % PRICES_MINOR.size());
+    }
+
+    private synchronized void receive(String payment) {
+        if (!payment.startsWith(TICKET)) {
+            Long requestedAt = singlesRequestedAt.remove(payment);
+            if (requestedAt != null) {
+                slowestSingleNanos = Math.max(slowestSingleNanos, System.nanoTime() - requestedAt);
+            }
+            return;
+        }
+        tried.add(payment);
+        if (!stripe.moved(payment).isEmpty()) {
+            stripe.forgetKeys();
+        }
+        if (isBalanceEmpty) {
+            unfunded.add(payment);
+            stripe.lackFunds(payment);
+        }
+        requests++;
+        if (!unfunded.contains(payment) && lostReplies < requests / LOSES_EVERY) {
+            lostReplies++;
+            stripe.injectFaults(payment, StandIn.Fault.REPLY_IS_LOST);
+        }
+    }
+
+    /** Stripe refuses the tickets' refunds until {@link #topUp}. */
+    synchronized void emptyBalance() {
+        isBalanceEmpty = true;
+    }
+
+    /** Returns how many tickets Stripe had refused. */
+    synchronized int topUp() {
+        isBalanceEmpty = false;
+        unfunded.forEach(stripe::topUp);
+        return unfunded.size();
+    }
+
+    /** Requests the refund of a payment that has nothing to do with the event, and does not wait for its send. */
+    void requestSingle(Stack stack) {
+        String payment;
+        synchronized (this) {
+            payment = "pi_single" + singles++;
+        }
+        var amount = new Money(price(0), "EUR");
+        stripe.capture(payment, amount.minor(), amount.currency());
+        var shop = new HttpRefundClient(
+                URI.create(stack.applicationUrl()),
+                stack.client().scope(),
+                stack.client().secret());
+        shop.register(new NewPayment(payment, PROVIDER, payment, amount));
+        synchronized (this) {
+            singlesRequestedAt.put(payment, System.nanoTime());
+        }
+        Acceptance answer = shop.request(new NewRefund("return-" + payment, payment, amount));
+        if (!(answer instanceof Acceptance.Accepted || answer instanceof Acceptance.AlreadyAccepted)) {
+            throw new IllegalStateException("a single refund was not accepted: " + answer);
+        }
+    }
+
+    synchronized boolean haveSinglesArrived() {
+        return singlesRequestedAt.isEmpty();
+    }
+
+    synchronized int singles() {
+        return singles;
+    }
+
+    /** From a single refund's request until its arrival at Stripe. */
+    synchronized Duration slowestSingle() {
+        return Duration.ofNanos(slowestSingleNanos);
+    }
+
+    /** For how many tickets Stripe has received a request. */
+    synchronized int ticketsTried() {
+        return tried.size();
+    }
+
+    synchronized int lostReplies() {
+        return lostReplies;
+    }
+
+    /**
+     * Stripe's records beside a result file.
+     *
+     * @param outcomes the file's lines by outcome
+     * @param paidTwice Stripe's refunds beyond the first of each ticket
+     * @param differences tickets whose line is missing, or names another outcome, amount or refund than Stripe has
+     */
+    record Comparison(Sum atProvider, Sum inFile, Map<String, Long> outcomes, long paidTwice, long differences) {}
+
+    Comparison compareWith(Path result) {
+        List<CsvRow> lines = ShopFiles.read(result);
+        Map<String, CsvRow> byPayment =
+                lines.stream().collect(Collectors.toMap(line -> line.text("provider_payment_id"), line -> line));
+        Sum atProvider = Sum.NOTHING;
+        Sum inFile = Sum.NOTHING;
+        long paidTwice = 0;
+        long differences = 0;
+        for (int number = 0; number < tickets; number++) {
+            List<Long> moved = stripe.moved(TICKET + number);
+            CsvRow line = byPayment.get(TICKET + number);
+            atProvider = moved.stream().reduce(atProvider, Sum::and, Sum::plus);
+            paidTwice += Math.max(0, moved.size() - 1);
+            if (line != null && line.text("outcome").equals("paid")) {
+                inFile = inFile.and(line.whole("amount_minor"));
+                boolean agrees = moved.equals(List.of(line.whole("amount_minor")))
+                        && stripe.refundIds(TICKET + number).equals(List.of(line.text("provider_refund_id")));
+                differences += agrees ? 0 : 1;
+            } else if (line == null || !moved.isEmpty()) {
+                differences++;
+            }
+        }
+        Map<String, Long> outcomes = lines.stream()
+                .collect(Collectors.groupingBy(line -> line.text("outcome"), TreeMap::new, Collectors.counting()));
+        return new Comparison(atProvider, inFile, outcomes, paidTwice, differences);
+    }
+
+    @Override
+    public void close() {
+        stripe.close();
+    }
+}
