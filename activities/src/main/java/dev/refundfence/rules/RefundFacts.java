@@ -159,6 +159,11 @@ public record RefundFacts(
         return begunSends().anyMatch(Call::isDeclined);
     }
 
+    /** How many of the newest open sends the provider has declined in a row. */
+    long refusalsInARow() {
+        return openSends().reversed().stream().takeWhile(Call::isDeclined).count();
+    }
+
     /** Whether the provider has answered a send with the refund that it made of it. */
     boolean hasAcceptedSend() {
         return begunSends().anyMatch(Call::isAccepted);

@@ -154,7 +154,10 @@ public final class RefundPolicy {
             return inDoubt;
         }
         if (!facts.everySendWasDeclined()) {
-            return onDeclinedAfterUnknown(text);
+            return mayAskByResend(declined)
+                            && resend(text + ", and another send got no answer") instanceof Reschedule again
+                    ? again
+                    : onDeclinedAfterUnknown(text);
         }
         ReviewReason reason = declined.reviewReason();
         if (reason == null) {
@@ -169,7 +172,7 @@ public final class RefundPolicy {
                     contract.lookup().visibilityDelay(),
                     Why.because(text + "; the payment is read again"));
         }
-        // An operator requested this send, and the provider replayed its old refusal without evaluating the request.
+        // The provider replayed its old refusal without evaluating the request, and the cause may have ended since.
         // The next claim replaces the key (KeyRenewal). This applies only to a resend: a key's first send cannot have
         // got a replay, and must not start an endless series of keys.
         if (declined.replayed()
@@ -205,10 +208,22 @@ public final class RefundPolicy {
                 : reconcile(Backoff.longer(absence.untilNext(now), lookUpBackoff()), why);
     }
 
+    /**
+     * Whether a resend under the same key may settle a send that got no answer, although another send was refused. For example, Stripe
+     * refuses 45.00 for a low balance, and the reply to the send after the top-up is lost. The resend gets the stored reply, or makes the
+     * one refund. Two refusals in a row show that the provider stores none, so a third send would settle nothing.
+     */
+    private boolean mayAskByResend(Declined declined) {
+        return declined.reviewReason() != null
+                && facts.action() == NextAction.RECONCILE
+                && absence.isConfirmed()
+                && isResendAllowedNow()
+                && facts.refusalsInARow() < 2;
+    }
+
     private Decision onDeclinedAfterUnknown(String refusal) {
         String text = refusal + ", but another send may have been carried out";
-        // After a refusal the key must not be sent again, so a confirmed not-found leads to review and never to a
-        // resend.
+        // A not-found is no proof, so it never fails the refund.
         if (absence.isConfirmed() || isUnknownForTooLong()) {
             return review(ReviewReason.DECLINED_AFTER_UNKNOWN, text);
         }
@@ -412,7 +427,7 @@ public final class RefundPolicy {
         }
         // The first resend replaces a lost request. Later ones wait longer, because the provider may replay the same
         // reply.
-        Duration wait = facts.openSends().size() == 1 ? Backoff.FIRST : Backoff.asLongAgain(sinceFirstSend());
+        Duration wait = facts.undeclinedSends().size() == 1 ? Backoff.FIRST : Backoff.asLongAgain(sinceFirstSend());
         // If begin-call would refuse the resend as too late, go to review now.
         return sinceFirstSend().plus(wait).compareTo(contract.resendWindow()) < 0
                 ? new Reschedule(NextAction.SEND, wait, Why.because(text + "; the same key may be sent again"))

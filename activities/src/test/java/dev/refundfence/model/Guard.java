@@ -137,7 +137,7 @@ enum Guard {
     DECLINED_LOOKS_FOR_OTHERS(
             Violation.CLOSED_WRONG,
             one(EXECUTES_FAILED_AGAIN, Fault.REFUSE),
-            "A refusal closes the refund only if no other send can have been executed.",
+            "A refusal closes the refund only if no other send can have been executed. A replayed refusal also answers the earlier sends under its key; the model leaves that to `TopUpTest`.",
             "One send is refused, another is executed, and our records say failed."),
     EVERY_SEND_WAS_REFUSED(
             Violation.MONEY_TWICE,

@@ -149,14 +149,24 @@ enum PolicyRow {
             not found without a usable look-up | send 0 unknown, send 400 declined, look-up 461 not_found | declined  | blind | 462         | reschedule reconcile 1.0s
             just within the limit              | send 0 unknown, send 400 declined, look-up 461 not_found | declined  | usual | 7199.999999 | reschedule reconcile 300.0s
             """),
+    DECLINED_RESEND(
+            "Declined",
+            "the same, but absence is confirmed, the refusal is not final, the newest two sends were not both refused, and the key allows a resend",
+            "reschedule send",
+            """
+            the first request was lost | send 0 unknown, send 400 declined, look-up 461 not_found, look-up 761 not_found | no_money | usual | 762 | reschedule send 1.0s
+            a send after a refusal has no reply | send 0 declined, send 400 unknown, look-up 461 not_found, look-up 761 not_found | no_money | usual | 762 | reschedule send 1.0s
+            """),
     DECLINED_UNRESOLVED(
             "Declined",
-            "the same, and absence is confirmed or `unknown-for` has passed",
+            "another send may have been executed, no such resend is allowed, and absence is confirmed or `unknown-for` has passed",
             "review declined_after_unknown",
             """
             not-found confirmed                    | send 0 unknown, send 400 declined, look-up 461 not_found, look-up 3600 not_found | declined | usual | 3601 | review declined_after_unknown
             not-found confirmed, decided by itself | send 0 unknown, send 400 declined, look-up 461 not_found, look-up 3600 not_found | not_found | usual | 3601 | review declined_after_unknown
             limit reached                          | send 0 unknown, send 400 declined, look-up 7199 not_found | declined  | usual | 7200 | review declined_after_unknown
+            refused twice in a row | send 0 unknown, send 400 declined, send 800 declined, look-up 861 not_found, look-up 3600 not_found | no_money | usual | 3601 | review declined_after_unknown
+            the key is too old for a resend | send 0 declined, send 90000 unknown, look-up 90061 not_found, look-up 93600 not_found | no_money | usual | 93601 | review declined_after_unknown
             the look-up never settled it            | send 0 unknown, send 400 declined, look-up 7199 unknown | unknown | usual | 7200 | review declined_after_unknown
             """),
     NOT_SENT("NotSent", "repeat the same action with backoff", "reschedule", """

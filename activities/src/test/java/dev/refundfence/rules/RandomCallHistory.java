@@ -21,6 +21,7 @@ import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ProviderOutcome.Pending;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import java.time.Duration;
 import java.util.List;
@@ -35,6 +36,7 @@ final class RandomCallHistory {
             new Pending(null, "processing"),
             new Failed("re_1", "account_closed"),
             new Declined("card_closed"),
+            new Declined("low", ReviewReason.INSUFFICIENT_BALANCE, false),
             new NotSent("connect_refused"),
             new NotSent(StopReason.DISPUTED, "disputed", Duration.ofMinutes(2)),
             new NotFound("by key"),

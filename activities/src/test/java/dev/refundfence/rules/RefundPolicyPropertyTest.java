@@ -84,7 +84,14 @@ class RefundPolicyPropertyTest {
                             || tried.outcome() instanceof NotSent
                             || tried.outcome() instanceof ProviderOutcome.Unknown)
                     && tried.openSends().stream().noneMatch(call -> "declined".equals(call.outcome()));
-            assertThat(didNotLeave || notThere || nothingElseCanAsk).isTrue();
+            boolean refusedForNow = tried.outcome() instanceof Declined declined && declined.reviewReason() != null;
+            boolean refusedTwice = tried.openSends().size() > 1
+                    && tried.openSends().reversed().stream()
+                            .limit(2)
+                            .allMatch(call -> "declined".equals(call.outcome()));
+            boolean asksForStoredReply = refusedForNow && !refusedTwice && confirmed(tried);
+            assertThat(didNotLeave || notThere || nothingElseCanAsk || asksForStoredReply)
+                    .isTrue();
         }
     }
 

@@ -11,6 +11,7 @@ import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ShownRefund;
 import dev.refundfence.rules.Backoff;
 import dev.refundfence.rules.CallResult;
+import dev.refundfence.rules.DatabaseTrust;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.MetricEvent;
@@ -64,7 +65,7 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
         }
         ProviderOutcome.NotSent notSent = outcome instanceof ProviderOutcome.NotSent stopped ? stopped : null;
         // By claim id, because after lost commits another claim may have the same attempt number.
-        PlainSql.execute(
+        int recorded = PlainSql.execute(
                 refund.sql,
                 "UPDATE refund_attempts SET outcome = ?, stop_reason = ?, detail = ?, retry_after_ms = ? WHERE claim_id = ? AND "
                         + "called_at IS NOT NULL AND outcome IS NULL",
@@ -73,6 +74,12 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
                 OutcomeColumns.detail(outcome),
                 Backoff.askedFor(outcome).toMillis(),
                 result.fence().claimId().toString());
+        if (recorded == 1
+                && result.kind() == NextAction.SEND
+                && outcome instanceof ProviderOutcome.Declined declined
+                && declined.replayed()) {
+            declineEarlierSends(refund, result.fence().attempt().number());
+        }
         boolean late = !result.fence().equals(refund.holder());
         if (result.reply() != null) {
             observe(refund, result, result.reply(), late);
@@ -83,6 +90,30 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
             refund.payment.recount();
         }
         return late ? Stored.LATE : Stored.IN_TIME;
+    }
+
+    /**
+     * Records a replayed refusal as the outcome of the earlier unanswered sends under the present key.
+     *
+     * <p>For example, Stripe refuses 45.00 for a low balance, the reply is lost, and the resend gets Stripe's stored refusal. Had the first
+     * send paid, the key would hold its success. If the first send is still under way, it gets the same refusal: a resend after an
+     * unanswered send begins only within {@link ProviderContract#resendWindow}, so both arrive before the key expires. That does not hold
+     * for a send that began later, or for a key that a lost send may have made older than our records show.
+     */
+    private static void declineEarlierSends(LockedRefund refund, long replayedAttempt) {
+        // Not the refund's own history, which must be read after this reply is stored.
+        DatabaseTrust trust = RefundHistory.read(refund.sql, refund.row).facts().trust();
+        if (trust.mayHaveLostSend() || trust.lostKeys() != null) {
+            return;
+        }
+        PlainSql.execute(
+                refund.sql,
+                "UPDATE refund_attempts SET outcome = 'declined', detail = ? WHERE job_id = ? AND attempt > ? AND attempt < ? "
+                        + "AND kind = 'send' AND called_at IS NOT NULL AND (outcome IS NULL OR outcome = 'unknown')",
+                "got no answer; attempt " + replayedAttempt + " got the provider's stored refusal for the same key",
+                refund.row.getId(),
+                refund.row.getKeyRenewedAfter(),
+                replayedAttempt);
     }
 
     /** Without keys, a late reply and the difference can both show our one send, under the provider's id and under a local one. The first name stays. */

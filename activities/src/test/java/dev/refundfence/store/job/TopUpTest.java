@@ -28,6 +28,7 @@ import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.evidence.Origin;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.job.LowBalances.LowBalance;
+import dev.refundfence.store.operations.DatabaseWatch;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.payment.Outflows;
 import dev.refundfence.store.review.Proposal.Details;
@@ -56,6 +57,8 @@ class TopUpTest {
             .with(ProviderContract.LookupPromise.NONE);
 
     private static final Declined NO_MONEY = new Declined("low", INSUFFICIENT_BALANCE, false);
+
+    private static final Declined REPLAYED = new Declined("low", INSUFFICIENT_BALANCE, true);
 
     private static final Money AMOUNT = new Money(1_500, "EUR");
 
@@ -159,11 +162,7 @@ class TopUpTest {
     void a_stalled_send_and_a_repeated_webhook_of_the_old_key_do_not_use_up_the_new_key() {
         long job = store.accepted();
         String first = key(job);
-        Fence stalled = store.claimed(job);
-        begin(stalled, SEND);
-        store.rows.leaseIsOver(job);
-        call(job, RECONCILE, Unknown.NO_WAY);
-        store.rows.goesBy(job, "1 MINUTE");
+        Fence stalled = stalledSend(job);
         call(job, SEND, failed("pr-1"));
         release();
         call(job, SEND, new Unknown("timeout"));
@@ -205,7 +204,7 @@ class TopUpTest {
         String first = key(job);
         release();
 
-        call(job, SEND, new Declined("low", INSUFFICIENT_BALANCE, true));
+        call(job, SEND, REPLAYED);
         assertThat(key(job)).isEqualTo(first);
 
         store.rows.goesBy(job, "1 MINUTE");
@@ -214,22 +213,64 @@ class TopUpTest {
     }
 
     @Test
-    void a_replayed_refusal_renews_no_key_while_another_send_is_unanswered() {
-        long job = waiting(new Unknown("timeout"));
+    void a_replayed_refusal_answers_an_earlier_send_whose_own_result_comes_late() {
+        long job = store.accepted();
         String first = key(job);
+        Fence stalled = stalledSend(job);
+
+        call(job, SEND, REPLAYED);
+        store.answered(stalled, SEND, new Unknown("timeout"));
         store.rows.goesBy(job, "1 MINUTE");
-        call(job, RECONCILE, Unknown.NO_WAY);
-        store.rows.goesBy(job, "1 MINUTE");
-        Fence resend = store.claimed(job);
-        begin(resend, SEND);
-        store.answered(resend, SEND, new Declined("low", INSUFFICIENT_BALANCE, true));
-        store.toReview(resend);
+        store.claimed(job);
+
+        assertThat(store.rows.attempt(stalled).getOutcome()).isEqualTo("declined");
+        assertThat(key(job)).isNotEqualTo(first);
+    }
+
+    @Test
+    void a_replayed_refusal_renews_no_key_while_a_later_send_is_unanswered() {
+        long job = store.accepted();
+        String first = key(job);
+        Fence stalled = stalledSend(job);
+        call(job, SEND, new Unknown("timeout"));
+        store.answered(stalled, SEND, REPLAYED);
+        store.rows.goesBy(job, "2 HOUR");
+        store.toReview(store.claimed(job));
 
         assertThat(store.decide(store.proposal(job, Resolution.SEND_AGAIN, Details.NONE)))
                 .isInstanceOf(ResolutionAnswer.Applied.class);
         store.claimed(job);
 
         assertThat(key(job)).isEqualTo(first);
+    }
+
+    @Test
+    void a_replayed_refusal_answers_no_send_under_an_earlier_key() {
+        long job = store.accepted();
+        Fence stalled = stalledSend(job);
+        call(job, SEND, failed("pr-1"));
+        release();
+
+        call(job, SEND, REPLAYED);
+
+        assertThat(store.rows.attempt(stalled).getOutcome()).isNull();
+    }
+
+    @Test
+    void a_replayed_refusal_answers_no_other_send_after_lost_commits() {
+        long job = store.accepted();
+        Fence stalled = stalledSend(job);
+        Fence resend = store.claimed(job);
+        begin(resend, SEND);
+        DatabaseWatch watch = store.watch();
+        watch.check();
+        store.rows.execute("UPDATE database_identity SET server = 'the old primary'");
+        watch.adopt(new ProviderControls.ProviderControl.By("ann", "checked"), true);
+
+        store.answered(resend, SEND, REPLAYED);
+
+        assertThat(store.rows.attempt(resend).getOutcome()).isEqualTo("declined");
+        assertThat(store.rows.attempt(stalled).getOutcome()).isNull();
     }
 
     @Test
@@ -297,6 +338,16 @@ class TopUpTest {
         long job = store.accepted();
         call(job, SEND, firstReply);
         return job;
+    }
+
+    /** Begins a send that stores no result, and leaves the refund due for a resend. */
+    private Fence stalledSend(long job) {
+        Fence stalled = store.claimed(job);
+        begin(stalled, SEND);
+        store.rows.leaseIsOver(job);
+        call(job, RECONCILE, Unknown.NO_WAY);
+        store.rows.goesBy(job, "1 MINUTE");
+        return stalled;
     }
 
     private void call(long job, NextAction kind, ProviderOutcome outcome) {
