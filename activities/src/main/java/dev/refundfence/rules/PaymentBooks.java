@@ -59,6 +59,11 @@ public final class PaymentBooks {
             boolean paidAnotherWay,
             @Nullable Booking booking,
             @Nullable InBatch batch) {
+        /** When its request reached us: a batch's line with its file. */
+        Instant askedAt() {
+            return batch == null ? acceptedAt : batch.uploadedAt();
+        }
+
         /** Whether both are lines of one batch. Whoever uploaded and approved it saw both, so they are two debts. */
         boolean isOfSameBatchAs(Refund other) {
             return batch != null && batch.equals(other.batch());
@@ -280,11 +285,7 @@ public final class PaymentBooks {
                         refunds.values().stream()
                                 .filter(other -> other.mayBeAskedAgain() || other.refused())
                                 .map(Refund::acceptedAt))
-                .reduce(
-                        refund.batch() == null
-                                ? refund.acceptedAt()
-                                : refund.batch().uploadedAt(),
-                        BinaryOperator.minBy(Comparator.naturalOrder()));
+                .reduce(refund.askedAt(), BinaryOperator.minBy(Comparator.naturalOrder()));
     }
 
     /** Whether two operators have answered "both are owed" about this refund and the suspect that {@code about} selects. */

@@ -1,5 +1,6 @@
 package dev.refundfence.rules;
 
+import static dev.refundfence.provider.StopReason.BATCH_CANCELLED;
 import static dev.refundfence.provider.StopReason.CAPTURED_LESS;
 import static dev.refundfence.provider.StopReason.CAPTURED_MORE;
 import static dev.refundfence.provider.StopReason.CAPTURE_ENDED;
@@ -91,6 +92,7 @@ public final class SendRules {
         send(WEBHOOK_GAP,                SendRules::waitsForWebhooks,   "webhooks about the payment may have been lost"),
         send(OTHER_MONEY_UNCONFIRMED,    SendRules::mayLostSendArrive,  "a lost send may still reach the provider"),
         send(LOST_COMMITS,               SendRules::undecidableLoss),
+        send(BATCH_CANCELLED,            SendRules::isCancelledAfterSend, "its batch was cancelled"),
         send(DATABASE_IN_DOUBT,          SendRules::isCancelRequested,  "it or its batch was cancelled"),
 
         // The provider's view, where it makes our books meaningless.
@@ -171,6 +173,7 @@ public final class SendRules {
             case EXCEEDS_REFUNDABLE -> Effect.REVIEW_UNLESS_IN_DOUBT.then(ReviewReason.EXCEEDS_REFUNDABLE);
 
             case DISPUTE_LOST -> Effect.FAIL.then(ReviewReason.PAYMENT_DISPUTED);
+            case BATCH_CANCELLED -> Effect.FAIL.then(ReviewReason.REFUSED_FOR_NOW);
             case PAYMENT_CURRENCY_DIFFERS -> Effect.FAIL.then(ReviewReason.AMOUNT_MISMATCH);
         };
     }
@@ -256,7 +259,7 @@ public final class SendRules {
      * How many requests a send is expected to make, with the read of its payment. Only the rate limit uses this, and it charges the
      * difference when the requests are made.
      *
-     * @param waited since the refund was accepted
+     * @param waited since the refund was accepted, or its batch was uploaded
      */
     public static int expectedRequests(ProviderContract contract, boolean hasEarlierRefunds, Duration waited) {
         if (contract.terms().readsPayment()) {
@@ -338,6 +341,11 @@ public final class SendRules {
         return isCancelRequested() || hasLostDispute() || lacksApproval() || isDisputed()
                 ? "a send may be lost, and no other may be made"
                 : null;
+    }
+
+    // Only a refund that was never sent can be called cancelled, so one whose sends were turned away fails.
+    private boolean isCancelledAfterSend() {
+        return isCancelRequested() && refund.batch() != null && refund.sent();
     }
 
     // The next claim closes the refund.
@@ -509,7 +517,7 @@ public final class SendRules {
                 || books.hasHadTrouble()
                 || facts.refund().neededAPerson()
                 || facts.payment().unplaced() != SendFacts.Unplaced.NONE
-                || facts.now().isAfter(refund.acceptedAt().plus(LONG_WAIT));
+                || facts.now().isAfter(refund.askedAt().plus(LONG_WAIT));
     }
 
     private boolean isOverruled(StopReason reason) {

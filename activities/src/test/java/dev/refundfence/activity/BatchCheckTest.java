@@ -121,6 +121,50 @@ class BatchCheckTest {
     }
 
     @Test
+    void nobody_approves_the_file_of_an_operator_who_is_no_longer_a_reviewer() {
+        long id = shop.checked(Actor.operator("removed"), tickets(1));
+
+        Batches.Answer answer = shop.start(id, BOB);
+        shop.runAndSend();
+
+        assertThat(shop.sends()).isZero();
+        assertThat(((Batches.Answer.Refused) answer).obstacle().word()).isEqualTo("author_removed");
+    }
+
+    @Test
+    void a_line_looks_repeated_while_another_batch_is_about_to_pay_it_under_another_key() {
+        shop.batches.cancel(shop.checked(CALLER, List.of(carrying("a", "order-3", "debit-3", 1_500L))), ANN, null);
+        shop.checked(CALLER, tickets(2));
+
+        long second = shop.checked(
+                CALLER,
+                List.of(
+                        carrying("new-1", "order-1", "debit-1", 1_500L),
+                        carrying("k-2", "order-2", "debit-2", 1_500L),
+                        carrying("new-3", "order-3", "debit-3", 1_500L),
+                        carrying("new-4", "order-1", "debit-1", 500L)));
+
+        assertThat(shop.lines(second))
+                .extracting(LineResult::verdict)
+                .containsExactly(Verdict.LOOKS_REPEATED, Verdict.READY, Verdict.READY, Verdict.READY);
+    }
+
+    @Test
+    void a_refund_by_hand_while_the_file_waited_stops_its_line_even_without_a_webhook() {
+        var ledger = new DashboardProvider(ACCOUNT);
+        long id = shop.checked(CALLER, List.of(carrying("late", "order-1", ACCOUNT, 1_500L)));
+        shop.store.asOwner("UPDATE batches SET created_at = created_at - INTERVAL 2 DAY");
+        ledger.make(null, 1_500);
+        shop.sendTo(ledger);
+
+        shop.start(id, CALLER);
+        shop.runAndSend();
+
+        assertThat(ledger.refunds).hasSize(1);
+        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly("refunded_outside");
+    }
+
+    @Test
     void a_callers_lines_need_one_approval_if_they_would_need_one_singly() {
         shop.approvalAbove = Map.of("EUR", 5_000L);
         long id = shop.checked(

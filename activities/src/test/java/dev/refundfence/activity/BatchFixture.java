@@ -10,6 +10,7 @@ import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.PaymentRequest;
 import dev.refundfence.store.StoreFixture;
@@ -67,14 +68,29 @@ final class BatchFixture implements AutoCloseable {
     Map<String, Long> dailyLimits = Map.of();
     Map<String, Long> approvalAbove = Map.of();
 
-    private final FencedCalls calls =
-            new FencedCalls(store.transactions, any -> CONTRACT, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
-    private final FencedWrites writes = new FencedWrites(store.transactions, "worker-1", any -> CONTRACT);
-    private final ProviderCall call =
-            new ProviderCall(calls, provider.alone(), controls, new EvidenceInbox(store.transactions), () -> 0);
+    private FencedWrites writes;
+    private ProviderCall call;
 
     BatchFixture() {
+        sendTo(provider, CONTRACT);
         controls.change(LEDGER, new Change(null, 1_000_000.0, null), new By("ann", "no test waits for the rate limit"));
+    }
+
+    /** Later sends go to this provider, which lists a payment's refunds as the ledger does. */
+    void sendTo(DashboardProvider gateway) {
+        sendTo(gateway, gateway.contract());
+    }
+
+    private void sendTo(ProviderGateway gateway, ProviderContract contract) {
+        var calls =
+                new FencedCalls(store.transactions, any -> contract, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
+        writes = new FencedWrites(store.transactions, "worker-1", any -> contract);
+        call = new ProviderCall(
+                calls,
+                new Providers(Map.of(LEDGER, gateway)),
+                controls,
+                new EvidenceInbox(store.transactions),
+                () -> 0);
     }
 
     /** A new runner, as after a restart. */

@@ -37,6 +37,7 @@ import dev.refundfence.store.operations.DatabaseWatch;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
@@ -133,6 +134,29 @@ class BatchRunTest {
         assertThat(shop.lines(shop.checked(ANN, tickets(12))))
                 .filteredOn(line -> line.verdict() == Verdict.KNOWN && line.state() == RefundState.CANCELLED)
                 .hasSize(9);
+    }
+
+    @Test
+    void a_cancel_ends_the_refunds_whose_sends_paid_nothing_but_not_one_whose_reply_was_lost() {
+        long id = shop.approved(tickets(3));
+        declineNext(new ProviderOutcome.Declined("low", ReviewReason.INSUFFICIENT_BALANCE, false));
+        shop.provider.answersNext(order -> FakeProvider.silence(new ProviderOutcome.NotSent("connection refused")));
+        shop.provider.losesNextReply();
+        shop.runWithoutSends();
+        List<String> keys = List.of("k-1", "k-2", "k-3");
+        keys.forEach(key -> shop.finish(shop.store.claim(shop.job(key))));
+
+        shop.batches.cancel(id, ANN, "wrong file");
+        shop.controls.reportTopUp(LEDGER, new By("ann", "for other refunds"));
+        new LowBalances(shop.store.transactions).releaseToppedUp(10);
+        keys.forEach(key -> shop.store.rows.isDue(shop.job(key)));
+        shop.runAndSend();
+
+        assertThat(keys).map(shop::payouts).containsExactly(0L, 0L, 1L);
+        assertThat(shop.lines(id))
+                .extracting(LineResult::code)
+                .containsExactly("batch_cancelled", "batch_cancelled", null);
+        assertThat(shop.batch(id).endedAt()).isNotNull();
     }
 
     @Test

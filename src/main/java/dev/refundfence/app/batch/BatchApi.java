@@ -151,7 +151,7 @@ public final class BatchApi {
     private static ProblemCode code(Batches.Obstacle obstacle) {
         return switch (obstacle) {
             case NOT_FOUND -> RequestProblem.NOT_FOUND;
-            case NOT_ALLOWED -> BatchProblem.NOT_ALLOWED;
+            case NOT_ALLOWED, AUTHOR_REMOVED -> BatchProblem.NOT_ALLOWED;
             case OWN_BATCH -> BatchProblem.OWN_BATCH;
             case APPROVAL_REQUIRED -> BatchProblem.APPROVAL_REQUIRED;
             case DIGEST_DIFFERS -> BatchProblem.DIGEST_DIFFERS;

@@ -256,7 +256,7 @@ final class BatchCheck {
         totals.put(
                 group,
                 new BatchReports.Total(verdict.getProvider(), lines, new Money(sum, verdict.getCurrency()), null, 0));
-        verdict.setVerdict((payment.hasGivenBack(minor) ? Verdict.LOOKS_REPEATED : Verdict.READY).word());
+        verdict.setVerdict((payments.looksRepeated(payment, minor) ? Verdict.LOOKS_REPEATED : Verdict.READY).word());
         payment.earlierMinor += minor;
         payments.put(payment);
         needsApproval = needsApproval || intake.needsApproval(payment.row, payment.earlierMinor);

@@ -60,6 +60,8 @@ public record Batches(Transactions transactions, Staff staff) {
         NOT_ALLOWED,
         /** The approver has uploaded the batch. */
         OWN_BATCH,
+        /** The operator who has uploaded the batch is no longer a reviewer. */
+        AUTHOR_REMOVED,
         /** A caller wants to start a batch that needs an approver. */
         APPROVAL_REQUIRED,
         /** The digest is not that of the batch's preview. */
@@ -103,7 +105,7 @@ public record Batches(Transactions transactions, Staff staff) {
     }
 
     /**
-     * Starts a checked batch. An operator approves it, and must be an approver who has not uploaded it. A caller can start only a batch
+     * Starts a checked batch. An operator approves it, and must be an approver who has not uploaded it. Its uploader must still be a reviewer. A caller can start only a batch
      * that needs no approval.
      *
      * @param digest the {@link Batch#digest} of the preview that the actor has seen
@@ -128,6 +130,12 @@ public record Batches(Transactions transactions, Staff staff) {
             }
             if (operator == null && row.getNeedsApproval()) {
                 return refuse(Obstacle.APPROVAL_REQUIRED, "an operator with the role approver must approve this batch");
+            }
+            if (row.getUploadedBy() != null && !staff.has(row.getUploadedBy(), Staff.Role.REVIEWER)) {
+                return refuse(
+                        Obstacle.AUTHOR_REMOVED,
+                        row.getUploadedBy()
+                                + " is no longer a reviewer; cancel the batch, and if it is right, have a reviewer upload it anew");
             }
             row.setApprovedBy(operator);
             row.setStartedAt(DatabaseClock.read(sql));

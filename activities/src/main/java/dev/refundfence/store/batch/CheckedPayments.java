@@ -1,5 +1,7 @@
 package dev.refundfence.store.batch;
 
+import static dev.refundfence.schema.Tables.BATCHES;
+import static dev.refundfence.schema.Tables.BATCH_LINES;
 import static dev.refundfence.schema.Tables.BATCH_VERDICTS;
 import static dev.refundfence.schema.Tables.PAYMENTS;
 
@@ -12,6 +14,7 @@ import dev.refundfence.store.payment.KnownPayments;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments.StoredPayment;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -22,6 +25,7 @@ import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
+import org.jooq.Records;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +44,9 @@ final class CheckedPayments implements KnownPayments {
     private final Set<String> loadedProviderIds = new HashSet<>();
     private final Map<String, Entry> byId = new HashMap<>();
     private final Map<Payment.At, Entry> byPlace = new HashMap<>();
+    private final Set<Planned> ofOtherBatches = new HashSet<>();
+
+    private record Planned(String paymentId, long amountMinor) {}
 
     /** One payment. Its row is never written. */
     static final class Entry {
@@ -72,8 +79,7 @@ final class CheckedPayments implements KnownPayments {
                             .orElse(0);
         }
 
-        /** Whether this amount has left the payment before, or is about to, other than by this batch. */
-        boolean hasGivenBack(long amountMinor) {
+        private boolean hasGivenBack(long amountMinor) {
             if (books == null) {
                 return row.getOutsideMinor() == amountMinor;
             }
@@ -113,6 +119,12 @@ final class CheckedPayments implements KnownPayments {
         return byId.get(paymentId);
     }
 
+    /** Whether this amount has left the payment or is about to, by a refund, in another way, or by a line of another open batch. */
+    boolean looksRepeated(Entry payment, long amountMinor) {
+        return payment.hasGivenBack(amountMinor)
+                || ofOtherBatches.contains(new Planned(payment.row.getPaymentId(), amountMinor));
+    }
+
     /** Lets later lines see this entry. */
     void put(Entry entry) {
         byId.put(entry.row.getPaymentId(), entry);
@@ -135,11 +147,38 @@ final class CheckedPayments implements KnownPayments {
                     .where(isPayable(), BATCH_VERDICTS.PROVIDER_PAYMENT_ID.in(providerPaymentIds))
                     .fetch(BATCH_VERDICTS.PAYMENT_ID));
             ids.removeAll(loadedIds);
+            // Before the books, so that a line which is accepted meanwhile shows in one of the two.
+            ofOtherBatches.addAll(readOtherBatches(sql, ids));
             return read(sql, ids);
         });
         entries.forEach(this::put);
         loadedIds.addAll(ids);
         loadedProviderIds.addAll(providerPaymentIds);
+    }
+
+    /** The lines that the caller's other batches have not accepted yet. A key that this batch has too is paid once, and is left out. */
+    private List<Planned> readOtherBatches(DSLContext sql, Set<String> ids) {
+        Map<Long, Integer> acceptedLines = sql.select(BATCHES.ID, BATCHES.ACCEPTED_LINES)
+                .from(BATCHES.forceIndex("ix_batches_open"))
+                .where(BATCHES.ENDED_AT.isNull(), BATCHES.SCOPE.eq(scope), BATCHES.ID.ne(batchId))
+                .and(BATCHES.STATE.ne(Batch.State.CANCELLED.word()))
+                .and(BATCHES.ACCEPTED_LINES.lt(BATCHES.CHECKED_LINES))
+                .fetchMap(BATCHES.ID, BATCHES.ACCEPTED_LINES);
+        var own = BATCH_LINES.as("own");
+        List<Planned> planned = new ArrayList<>();
+        acceptedLines.forEach((other, accepted) ->
+                planned.addAll(sql.selectDistinct(BATCH_VERDICTS.PAYMENT_ID, BATCH_VERDICTS.AMOUNT_MINOR)
+                        .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_payment"))
+                        .straightJoin(BATCH_LINES.forceIndex("PRIMARY"))
+                        .on(BATCH_LINES.BATCH_ID.eq(other), BATCH_LINES.LINE.eq(BATCH_VERDICTS.LINE))
+                        .where(BATCH_VERDICTS.BATCH_ID.eq(other), BATCH_VERDICTS.PAYMENT_ID.in(ids))
+                        .and(BATCH_VERDICTS.LINE.gt(accepted))
+                        .and(BATCH_VERDICTS.VERDICT.in(PAYABLE))
+                        .andNotExists(DSL.selectOne()
+                                .from(own.forceIndex("ix_batch_lines_key"))
+                                .where(own.BATCH_ID.eq(batchId), own.OPERATION_KEY.eq(BATCH_LINES.OPERATION_KEY)))
+                        .fetch(Records.mapping(Planned::new))));
+        return planned;
     }
 
     private List<Entry> read(DSLContext sql, Set<String> ids) {

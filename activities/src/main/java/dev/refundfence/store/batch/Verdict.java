@@ -7,7 +7,7 @@ import dev.refundfence.schema.tables.records.BatchVerdictsRecord;
 public enum Verdict implements Worded {
     /** It will be paid. */
     READY,
-    /** It will be paid, but its payment already has a refund or an outside outflow of this amount, as after a repeated run. */
+    /** It will be paid, but its payment already has a refund, an outside outflow or a line in another open batch of this amount, as after a repeated run. */
     LOOKS_REPEATED,
     /** A refund of this payment and amount already has its key. The batch leaves that refund as it is, even if it was cancelled. */
     KNOWN,

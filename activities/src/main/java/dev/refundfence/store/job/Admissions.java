@@ -405,6 +405,7 @@ public final class Admissions {
                             REFUND_JOBS.ATTEMPT,
                             REFUND_JOBS.PERMITS,
                             REFUND_JOBS.CREATED_AT,
+                            REFUND_JOBS.UPLOADED_AT,
                             HAS_EARLIER_REFUNDS)
                     .from(REFUND_JOBS.forceIndex("ix_refund_jobs_queue"))
                     .where(queue.refunds(), REFUND_JOBS.DUE_AT.le(dueBy(queue)))
@@ -414,7 +415,8 @@ public final class Admissions {
                     .skipLocked()
                     .fetch(row -> {
                         RefundJobsRecord job = row.into(REFUND_JOBS);
-                        Duration waited = Duration.between(job.getCreatedAt(), limit.now());
+                        Duration waited = Duration.between(
+                                Objects.requireNonNullElse(job.getUploadedAt(), job.getCreatedAt()), limit.now());
                         int permits = switch (queue.lane()) {
                             case NO_CALL -> 0;
                             case LOOK_UP, POLL -> 1;

@@ -8,7 +8,7 @@ public enum BatchGate implements Worded {
     OPEN,
     /** No send begins, unless an earlier one may have paid. That also holds after a loss of commits, which may include a pause or a cancel. */
     PAUSED,
-    /** A refund that was never sent is cancelled. */
+    /** A refund that was never sent is cancelled, and one whose sends have paid nothing fails. */
     CANCELLED;
 
     /** SQL for the gate's word, where {@code b} is {@code batches} and {@code i} is {@code database_identity}. */

@@ -224,14 +224,16 @@ public record RefundHistory(
             return "batch " + row.getBatchId() + " is paused";
         }
         // The next claim closes the refund. In doubt it must be looked up first, which a pause would prevent.
-        return isCancelRequested() && facts().trust().allowsCancel()
+        return isCancelRequested()
+                        && row.getFirstSentAt() == null
+                        && facts().trust().allowsCancel()
                 ? "batch " + row.getBatchId() + " is cancelled"
                 : null;
     }
 
-    /** Whether the refund must be cancelled as soon as that is safe: by itself, or with its batch. */
+    /** Whether the refund must end unpaid as soon as that is safe: by its own cancel, or by its batch's unless a send may have paid. */
     boolean isCancelRequested() {
-        return row.getCancelRequested() || (batch == BatchGate.CANCELLED && row.getFirstSentAt() == null);
+        return row.getCancelRequested() || (batch == BatchGate.CANCELLED && !mayPresentKeyHavePaid());
     }
 
     /** The observation with this id. It must have been stored before this history was read. */

@@ -25,6 +25,8 @@ public enum StopReason {
     LOST_COMMITS,
     /** A failover may have lost reports about the payment, and no read would show them. */
     WEBHOOK_GAP,
+    /** The refund's batch was cancelled after sends of this refund that have paid nothing. */
+    BATCH_CANCELLED,
     /** A dispute of the payment was lost after the refund was accepted. */
     DISPUTE_LOST,
     /** The refund needs an approval, and has none for what would be sent. */
