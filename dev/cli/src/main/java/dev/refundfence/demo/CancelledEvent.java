@@ -26,9 +26,6 @@ import java.util.stream.IntStream;
 /**
  * The tickets of a cancelled event at the fake Stripe, which loses a fifth of its replies to their refunds. The fake forgets its
  * idempotency keys when a paid ticket is sent again, so that send would pay twice. Thread-safe.
- *
- * <p>A ticket that was refused for the low balance loses no reply. A refund with both a refusal and an unanswered send needs an operator
- * ({@code declined_after_unknown} in docs/reference/refund-policy.md).
  */
 final class CancelledEvent implements AutoCloseable {
 
@@ -92,7 +89,7 @@ final class CancelledEvent implements AutoCloseable {
             stripe.lackFunds(payment);
         }
         requests++;
-        if (!unfunded.contains(payment) && lostReplies < requests / LOSES_EVERY) {
+        if (lostReplies < requests / LOSES_EVERY) {
             lostReplies++;
             stripe.injectFaults(payment, StandIn.Fault.REPLY_IS_LOST);
         }

@@ -132,7 +132,7 @@ final class MassDemo {
     void approve() throws SQLException {
         await("the check", () -> records.batchCursor(id, "checked_lines") == event.tickets);
         post("/batches/" + id + "/start", Map.of("digest", Objects.requireNonNull(read().digest())));
-        say("a second operator has approved the preview; Stripe loses a fifth of its replies, but no refusal");
+        say("a second operator has approved the preview; Stripe loses a fifth of its replies");
     }
 
     private void killDuring(String phase, String cursor, int afterLines) throws SQLException {
