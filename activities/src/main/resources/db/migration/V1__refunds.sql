@@ -186,6 +186,8 @@ CREATE TABLE payments (
     provider_payment_id VARCHAR(255) NOT NULL,
     currency            CHAR(3)      NOT NULL,
     captured_minor      BIGINT       NOT NULL,
+    -- When its caller last corrected the provider or the id there; null if never. Earlier checks were of another payment.
+    id_corrected_at     DATETIME(6)  NULL,
     -- The orders of its open refunds, the outflows of its succeeded refunds, and all other outflows (PaymentBooks).
     reserved_minor      BIGINT       NOT NULL DEFAULT 0,
     refunded_minor      BIGINT       NOT NULL DEFAULT 0,

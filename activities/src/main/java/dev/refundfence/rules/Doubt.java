@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param from no lost send began earlier; null if that is unknown
  * @param until no lost send began later
- * @param mayBeUnwanted whether the refund is so old that a cancel or an operator's decision may be lost too
+ * @param mayBeUnwanted whether only operators can allow a send: the refund is so old that a cancel or a decision may be lost too, or
+ *     its payment's id was corrected, so that a look-up can miss a lost send
  */
 public record Doubt(@Nullable Instant from, Instant until, boolean mayBeUnwanted) {
 

@@ -322,7 +322,7 @@ public final class PaymentBooks {
     }
 
     /** Whether any request for the payment is unpaid, so that somebody may pay its debt in another way. */
-    boolean hasUnpaidRequest() {
+    public boolean hasUnpaidRequest() {
         return firstRefusedAt != null || refunds.values().stream().anyMatch(Refund::mayBeAskedAgain);
     }
 

@@ -12,9 +12,13 @@ import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.PaymentRequest;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.store.intake.RegisterAnswer;
+import dev.refundfence.store.review.Proposal;
+import dev.refundfence.store.review.Resolution;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A registration can grow or be corrected, and no refund then leaves twice or leaves the wrong payment. */
 @Tag("service")
@@ -82,6 +86,25 @@ class CorrectionTest extends PaymentWithAPast {
 
         assertThat(work(job)).isEqualTo("manual_review");
         assertThat(sentTo).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void operators_overrule_a_stop_only_for_the_id_that_caused_it(boolean decidesFirst) {
+        captured = 9_000;
+        registrations.register(payment(wrongId, euros(10_000)));
+        long job = accepted("waits", 3_000);
+        assertThat(work(job)).isEqualTo("manual_review");
+        Runnable sendAgain = () -> books.resolve(job, Resolution.SEND_AGAIN, Proposal.Details.NONE);
+        List<Runnable> steps = List.of(sendAgain, () -> correct(10_000));
+
+        (decidesFirst ? steps : steps.reversed()).forEach(Runnable::run);
+
+        assertThat(work(job)).isEqualTo("manual_review");
+        assertThat(sentTo).isEmpty();
+
+        sendAgain.run();
+        assertThat(work(job)).isEqualTo("succeeded");
     }
 
     @Test

@@ -118,6 +118,21 @@ class HistoryTest extends PaymentWithAPast {
         assertThat(sentTo).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_key_that_the_old_system_has_paid_with_another_amount_is_not_sent(boolean readable) {
+        isReadable = readable;
+        old.madeBy = LONG_AGO;
+        register();
+        long job = accepted("old", 2_500);
+
+        register(whole);
+        webhook(old);
+
+        assertThat(work(job)).isEqualTo("manual_review");
+        assertThat(sentTo).isEmpty();
+    }
+
     @Test
     void a_declared_key_outweighs_the_earlier_answer_that_both_are_owed() {
         register();
@@ -148,6 +163,21 @@ class HistoryTest extends PaymentWithAPast {
         String state = work(job);
         assertThat(provider.refunds).containsExactly(old, byHand);
         assertThat(state).isEqualTo("manual_review");
+    }
+
+    @Test
+    void a_match_by_amount_and_date_does_not_clear_money_that_may_have_paid_a_cancelled_refund() {
+        isReadable = false;
+        register();
+        store.cancels.cancel(store.rows.key(accepted("cancelled", 3_000)));
+        Refund byHand = provider.make(null, 3_000);
+        byHand.madeBy = LONG_AGO.plusSeconds(3_600);
+        webhook(byHand);
+
+        register(new EarlierRefund(3_000, LONG_AGO, null, key("old")));
+
+        assertThat(work(accepted("asked-again", 3_000))).isEqualTo("manual_review");
+        assertThat(sentTo).isEmpty();
     }
 
     @Test

@@ -212,7 +212,6 @@ final class Registrar {
         Mistake mistake = truth.mistake;
         boolean hasRefunds = !truth.requests.isEmpty();
         boolean mayBeRefused = !truth.payouts.isEmpty()
-                || truth.failedOverAt != null
                 || !truth.requests(request -> request.sends > 0).isEmpty()
                 || (mistake == Mistake.CURRENCY
                         && (hasRefunds || product.refundable(0).isEmpty()));

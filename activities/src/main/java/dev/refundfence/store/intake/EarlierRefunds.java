@@ -186,16 +186,17 @@ final class EarlierRefunds {
     }
 
     /**
-     * Whether only an amount and a date would make history of money that may have paid an open refund. For example, a request for 30.00
-     * is in review because support has refunded 30.00 in Adyen's dashboard. An older export then declares another 30.00 of the day
-     * before, without an id. Taking the two for one would send the request.
+     * Whether only an amount and a date would make history of money that may have paid an open or unpaid request. For example, a request
+     * for 30.00 is in review because support has refunded 30.00 in Adyen's dashboard. An older export then declares another
+     * 30.00 of the day before, without an id. Taking the two for one would send the request.
      */
     private boolean clearsOnAGuess(EarlierRefund refund, @Nullable Known match) {
         String key = refund.operationKey();
+        PaymentBooks books = payment.allBooks();
         return match != null
                 && !match.isExpected()
                 && !match.reference().equals(refund.providerRefundId())
-                && payment.allBooks().sums().reserved() > 0
+                && (books.sums().reserved() > 0 || books.hasUnpaidRequest())
                 && key != null
                 && Jobs.find(payment.sql, refundKey(key)) == null;
     }

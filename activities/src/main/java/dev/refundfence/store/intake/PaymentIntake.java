@@ -179,6 +179,9 @@ public final class PaymentIntake {
                     "captured_minor must cover what has left the payment or is being sent; it is " + missing
                             + " too low");
         }
+        if (!wrong.at().equals(right.at())) {
+            refunds(locked, REFUND_JOBS.CLOSED_AT.isNull()).forEach(LostCommits::doubtAgain);
+        }
         reopenReviews(locked);
         // An approval names the provider's id of the payment, and a dispute belongs to that id.
         refunds(locked, REFUND_JOBS.CLOSED_AT.isNull()).forEach(Holds::update);
@@ -198,13 +201,6 @@ public final class PaymentIntake {
             throw conflict(
                     "a refund of this payment was sent, so only captured_minor can be corrected; register the right"
                             + " payment under another payment_id");
-        }
-        if (LostCommits.mayHaveLostRequest(locked.sql, locked.lockedAt)
-                || refunds(locked, REFUND_JOBS.CLOSED_AT.isNull())
-                        .anyMatch(refund -> refund.facts().trust().mayHaveLostSend())) {
-            throw conflict(
-                    "a failover of the database may have lost a send of this payment, so for now only captured_minor can be"
-                            + " corrected; cancel its open refunds, and ask for none until a repeat of this correction succeeds");
         }
     }
 

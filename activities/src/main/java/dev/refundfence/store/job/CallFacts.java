@@ -16,7 +16,9 @@ import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.payment.Disputes;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Set;
+import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the {@link SendFacts} of a claimed refund. For the usual refund that takes no statement besides its lock and its history. */
@@ -69,8 +71,12 @@ final class CallFacts {
                                 : read));
     }
 
-    /** The causes of the reviews that operators answered with a send. Such a send overrules no cause that they were not shown. */
+    /**
+     * The causes of the reviews that operators answered with a send. Such a send overrules no cause that they were not shown, and a stop
+     * from before a correction of the payment's id has shown them another payment.
+     */
     private static Set<StopReason> overruled(LockedRefund refund) {
+        Instant correctedAt = refund.payment.row.getIdCorrectedAt();
         return refund.sql
                 .selectDistinct(REFUND_ATTEMPTS.STOP_REASON)
                 .from(REVIEW_RESOLUTIONS)
@@ -81,6 +87,7 @@ final class CallFacts {
                 .and(REVIEW_RESOLUTIONS.RESOLUTION.eq(Cause.SEND_AGAIN.word()))
                 .and(REVIEW_RESOLUTIONS.APPLIED_AT.isNotNull())
                 .and(REFUND_ATTEMPTS.STOP_REASON.isNotNull())
+                .and(correctedAt == null ? DSL.noCondition() : REFUND_ATTEMPTS.CLAIMED_AT.gt(correctedAt))
                 .fetchSet(row -> StopReason.of(row.value1()));
     }
 

@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Turns the rows of {@code database_identity} and {@code closed_gaps} into a refund's {@link DatabaseTrust}. Those tables explain the
  * fields. Each {@link RefundHistory} reads them.
+ *
+ * @param idCorrectedAt that column of the refund's payment
  */
 public record LostCommits(
         Check check,
@@ -33,13 +35,14 @@ public record LostCommits(
         @Nullable Instant lostFrom,
         @Nullable Instant lostUntil,
         @Nullable Instant oldBefore,
-        @Nullable Instant doubtUntil) {
+        @Nullable Instant doubtUntil,
+        @Nullable Instant idCorrectedAt) {
 
     /** Takes {@link Witnesses#values}. */
     static final String COLUMNS = "(i.unadopted OR i.server <> " + Witnesses.SERVER + " OR NOT " + Witnesses.ARE_PRESENT
             + ") AS database_changed, " + Witnesses.SERVER_START
             + " AS server_start, i.unadopted, i.epoch, g.closed_epoch,"
-            + " i.lost_from, i.lost_until, i.old_before, i.doubt_until,\n";
+            + " i.lost_from, i.lost_until, i.old_before, i.doubt_until, p.id_corrected_at,\n";
 
     /** The refunds whose send may be among the commits that the last adoption has given up. */
     static final Condition IS_IN_DOUBT = DSL.exists(DSL.selectOne()
@@ -77,7 +80,8 @@ public record LostCommits(
                 RefundHistory.timeOrNull(row, "lost_from"),
                 RefundHistory.timeOrNull(row, "lost_until"),
                 RefundHistory.timeOrNull(row, "old_before"),
-                RefundHistory.timeOrNull(row, "doubt_until"));
+                RefundHistory.timeOrNull(row, "doubt_until"),
+                RefundHistory.timeOrNull(row, "id_corrected_at"));
     }
 
     // The lease is asked after the statement has read the time, so a send that is dated by that time began within the
@@ -123,11 +127,24 @@ public record LostCommits(
                 || !job.getCreatedAt().isBefore(doubtUntil)) {
             return null;
         }
-        return new Doubt(lostFrom, lostUntil, isOld(job) && !job.getCancelRequested());
+        return new Doubt(lostFrom, lostUntil, (isOld(job) || mayHaveUsedAnotherId()) && !job.getCancelRequested());
+    }
+
+    // Example: a lost send has paid pi_12, and the caller then corrects the id to pi_21. No look-up there finds it.
+    private boolean mayHaveUsedAnotherId() {
+        return idCorrectedAt != null && (lostFrom == null || idCorrectedAt.isAfter(lostFrom));
     }
 
     private boolean isOld(RefundJobsRecord job) {
         return job.getCreatedAt().isBefore(oldBefore);
+    }
+
+    /** Undoes {@link #clear} after a correction of the payment's id, because a lost send was looked for only under the old id. */
+    public static void doubtAgain(LockedRefund refund) {
+        if (refund.row.getClearedEpoch() > 0) {
+            refund.row.setClearedEpoch(0L);
+            refund.update();
+        }
     }
 
     /** Ends the refund's doubt. The row must be locked, and updated afterwards. */

@@ -216,6 +216,7 @@ public final class LockedPayment {
                 outflow.save();
             }
             row.setDisputeOpen(false);
+            row.setIdCorrectedAt(DatabaseClock.read(sql));
             // A read of the old id may be under way, and must not allow a send.
             PaymentReads.outdate(this);
             Locks.of(sql).held.remove(at());
