@@ -33,6 +33,8 @@ CREATE TABLE refund_jobs (
     approval_required  BOOLEAN      NOT NULL DEFAULT FALSE,
     -- The operator who asked for it; null if its caller did.
     requested_by       VARCHAR(128) NULL,
+    -- Its request found the payment by the provider's id, and not by payment_id. So it must not follow a correction of that id.
+    by_providers_id    BOOLEAN      NOT NULL DEFAULT FALSE,
     -- Its request said that it is one of many, so single refunds go ahead of it.
     bulk               BOOLEAN      NOT NULL DEFAULT FALSE,
     -- The batch whose line it is, and when that batch was uploaded; null for a single refund.

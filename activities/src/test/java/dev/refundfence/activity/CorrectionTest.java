@@ -210,4 +210,13 @@ class CorrectionTest extends PaymentWithAPast {
         assertRefusedWhole(() -> correct(10_000), RefusalCode.PAYMENT_UNKNOWN, "register it first");
         assertThat(store.payments.find(SHOP, id)).isEmpty();
     }
+
+    @Test
+    void refund_that_was_asked_for_by_the_providers_id_alone_does_not_follow_a_correction_of_that_id() {
+        String wrong = key("wrong");
+        registrations.register(payment(wrong, euros(10_000)));
+        assertThat(ask("k", 3_000, new PaymentRequest(SHOP, wrong, at(wrong), null))).isInstanceOf(AcceptAnswer.Accepted.class);
+
+        assertRefusedWhole(() -> correct(10_000), RefusalCode.PAYMENT_CONFLICT, "was asked for by the old provider_payment_id");
+    }
 }

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param paymentId the payment to be refunded, by the caller's own id; same form as an operation key
  * @param amount what to refund
  * @param extras fields outside {@link #hash}; the first request's values are kept
- * @param payment the payment with this {@code paymentId}, to be registered first; null if the request does not carry it
+ * @param payment the payment as the request carries it, to be registered first; null if it carries none. Once that is done, {@code
+ *     paymentId} is the id under which the payment is stored
  */
 public record RefundRequest(
         RefundKey key,

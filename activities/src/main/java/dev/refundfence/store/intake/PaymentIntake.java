@@ -217,6 +217,7 @@ public final class PaymentIntake {
         if (!onlyTheAmount) {
             requireNothingSent(locked);
             requireNothingLeftBehind(locked.allBooks(), wrong, right);
+            requireOnlyItsOwnRefunds(locked);
         }
         locked.registerAs(right);
         long missing = locked.row.getExcessMinor() - locked.allBooks().unsent();
@@ -243,6 +244,17 @@ public final class PaymentIntake {
                         "was " + describe(wrong),
                         null));
         return locked.stored();
+    }
+
+    /** Example: order-7 is wrongly registered as pi_1, and somebody asks for a refund of pi_1. That refund is not for order-7's customer. */
+    private static void requireOnlyItsOwnRefunds(LockedPayment locked) {
+        LockedRefund other = refunds(locked, REFUND_JOBS.CLOSED_AT.isNull().and(REFUND_JOBS.BY_PROVIDERS_ID.isTrue()))
+                .findAny()
+                .orElse(null);
+        if (other != null) {
+            throw conflict("refund " + other.row.getOperationKey() + " was asked for by the old provider_payment_id; cancel it,"
+                    + " or have operators end its review, and repeat this correction");
+        }
     }
 
     private static void requireNothingSent(LockedPayment locked) {

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An uploaded file of refunds at one moment. The words are those of docs/how-to/submit-files.md. Immutable.
  *
- * @param state {@code checking}, {@code checked}, {@code running}, {@code paused}, {@code finished} or {@code cancelled}
+ * @param state {@code checking}, {@code checked}, {@code running}, paused, {@code finished} or {@code cancelled}
  * @param pause why it is paused; null if it is not
  * @param needsApproval whether an approver must start it, in place of its caller
  * @param digest what {@link BatchClient#start} must repeat; null until the batch is checked
