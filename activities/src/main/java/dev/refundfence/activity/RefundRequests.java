@@ -37,7 +37,8 @@ public record RefundRequests(RefundIntake intake, Payments payments, Registratio
     }
 
     private static RefundRequest of(StoredPayment stored, RefundRequest request) {
-        return new RefundRequest(request.key(), stored.payment().paymentId(), request.amount(), request.extras(), request.payment());
+        return new RefundRequest(
+                request.key(), stored.payment().paymentId(), request.amount(), request.extras(), request.payment());
     }
 
     private AcceptAnswer acceptRegistered(RefundRequest request, @Nullable String operator) {

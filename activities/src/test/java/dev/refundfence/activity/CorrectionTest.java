@@ -215,8 +215,10 @@ class CorrectionTest extends PaymentWithAPast {
     void refund_that_was_asked_for_by_the_providers_id_alone_does_not_follow_a_correction_of_that_id() {
         String wrong = key("wrong");
         registrations.register(payment(wrong, euros(10_000)));
-        assertThat(ask("k", 3_000, new PaymentRequest(SHOP, wrong, at(wrong), null))).isInstanceOf(AcceptAnswer.Accepted.class);
+        assertThat(ask("k", 3_000, new PaymentRequest(SHOP, wrong, at(wrong), null)))
+                .isInstanceOf(AcceptAnswer.Accepted.class);
 
-        assertRefusedWhole(() -> correct(10_000), RefusalCode.PAYMENT_CONFLICT, "was asked for by the old provider_payment_id");
+        assertRefusedWhole(
+                () -> correct(10_000), RefusalCode.PAYMENT_CONFLICT, "was asked for by the old provider_payment_id");
     }
 }

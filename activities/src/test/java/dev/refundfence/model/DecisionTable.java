@@ -92,7 +92,8 @@ final class DecisionTable {
                 possible.add(WriteDecision.SEND_NEXT);
             }
         }
-        if (outcome == CallOutcome.NOT_SENT) {
+        // After a temporary refusal, a not-found may lead to a resend that settles the other send.
+        if (outcome == CallOutcome.NOT_SENT || (outcome == CallOutcome.NOT_FOUND && !isFinal)) {
             possible.addAll(undecided(world, outcome));
         }
         return possible;

@@ -156,6 +156,7 @@ class OperatorBatchesController {
      *
      * @return 200 with {@code text/csv}.
      */
+    @SuppressWarnings("ReturnFromVoid") // The API's page takes the reply from that tag.
     @GetMapping("/{id}/result")
     void result(@PathVariable String id, HttpServletResponse response, Principal operator) throws IOException {
         api.sendResult(actor(operator), id, response);

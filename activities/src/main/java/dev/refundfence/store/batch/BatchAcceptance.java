@@ -128,7 +128,8 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
                 new RefundKey(new Scope(batch.getScope()), asked.key()),
                 checked.getPaymentId(),
                 line.amount(),
-                new RefundRequest.Extras(asked.reason(), asked.metadata(), true), asked.payment());
+                new RefundRequest.Extras(asked.reason(), asked.metadata(), true),
+                asked.payment());
         return new RefundIntake.BatchRequest(request, CheckedLine.at(checked), checked.getNewestChecked());
     }
 

@@ -511,7 +511,8 @@ public final class RefundIntake {
         row.setReason(request.extras().reason());
         row.setMetadata(metadata.isEmpty() ? null : metadata.toString());
         row.setBulk(request.extras().bulk());
-        row.setByProvidersId(request.payment() != null && !request.payment().paymentId().equals(request.paymentId()));
+        row.setByProvidersId(
+                request.payment() != null && !request.payment().paymentId().equals(request.paymentId()));
         row.setProvider(payment.row.getProvider());
         row.setProviderAccount(payment.row.getProviderAccount());
         // Stored, so that a later change of the contract cannot change the key of an existing refund.
