@@ -114,8 +114,8 @@ public final class BatchApi {
             files.writeResult(batch, response.getOutputStream());
         } catch (RuntimeException failure) {
             if (response.isCommitted()) {
-                // The handler of a database's failure would append its problem to the file, and end the response in
-                // good order.
+                // An IOException cuts the connection. The handler of the original exception would append its error
+                // to the CSV and end the response normally, so half a result would look complete.
                 throw new IOException("the result of batch " + batch.id() + " broke off", failure);
             }
             response.reset();

@@ -101,7 +101,10 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
         return batch.getOnTrial() && batch.getTrialUntil() == null;
     }
 
-    /** A caller may ask again for a line that the check has refused, and somebody may pay the customer meanwhile, as after any refusal. */
+    /**
+     * Marks the payments of a caller's unpaid lines as having had a refused request, as a single request does. Somebody may now pay that
+     * customer in another way while the caller asks again. A key that names an operator's unpaid refund counts as refused too.
+     */
     private void noteRefusals(String scope, List<CheckedLine> lines) {
         List<String> knownKeys = lines.stream()
                 .filter(line -> line.verdict() == Verdict.KNOWN)

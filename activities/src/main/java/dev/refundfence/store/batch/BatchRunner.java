@@ -104,7 +104,8 @@ public final class BatchRunner {
         if (batch.getCancelledLines().equals(batch.getLineCount()) || !takeTurn(batch)) {
             return false;
         }
-        // As refunds of a cancelled batch, such lines are never sent, and are looked up before they count as cancelled.
+        // A failover may have lost the acceptance and the send of the remaining lines. So they are accepted despite
+        // the cancel: their refunds are never sent, but are looked up before they count as cancelled.
         boolean mayHaveLostLines = hasLinesToAccept && BatchRows.mayHaveRunUnrecorded(batch, database);
         return (mayHaveLostLines && acceptance.acceptChunk(batch)) || cancelChunk(batch);
     }

@@ -99,8 +99,8 @@ final class BatchWatch {
         return failAlike ? pause(Batch.Pause.FAILING_ALIKE, commonest.getKey()) : row.update() == 1;
     }
 
-    // A refund that became due after the trial began is not admitted during it, so the trial must not wait for that
-    // refund.
+    // The trial is the wait for the results of the batch's first ten refunds. The dispatcher admits no refund that
+    // became due after the trial began, so the trial must not wait for such a refund.
     private static boolean awaitsFirstResult(RefundJobsRecord refund, Instant trialUntil) {
         return switch (RefundState.of(refund.getState())) {
             case RUNNING -> true;

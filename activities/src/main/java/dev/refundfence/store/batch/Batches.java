@@ -105,8 +105,8 @@ public record Batches(Transactions transactions, Staff staff) {
     }
 
     /**
-     * Starts a checked batch. An operator approves it, and must be an approver who has not uploaded it. Its uploader must still be a reviewer. A caller can start only a batch
-     * that needs no approval.
+     * Starts a checked batch. An operator approves it, and must be an approver who has not uploaded it. Its uploader must still be a
+     * reviewer. A caller can start only a batch that needs no approval.
      *
      * @param digest the {@link Batch#digest} of the preview that the actor has seen
      */
@@ -162,7 +162,7 @@ public record Batches(Transactions transactions, Staff staff) {
         });
     }
 
-    /** Ends a pause. The batch pauses again if the balance is still too low, or the daily limit is still met. */
+    /** Ends a pause. The batch pauses again if another send is refused for a low balance, or the daily limit is still reached. */
     public Answer resume(long id, Actor actor) {
         return command(id, actor, (sql, row) -> {
             if (BatchRows.state(row) != Batch.State.PAUSED) {
@@ -213,7 +213,8 @@ public record Batches(Transactions transactions, Staff staff) {
         Answer apply(DSLContext sql, BatchesRecord row);
     }
 
-    // A repeat commits too: the first COMMIT may have gone unconfirmed, and so have no witness.
+    // A repeated command commits too, although it changes nothing. If the first COMMIT went unconfirmed, no instance
+    // has seen it, and so none would notice if a failover lost it.
     private Answer command(long id, Actor actor, Command command) {
         if (actor.operator() != null && !staff.mayReject(actor.operator())) {
             return refuse(Obstacle.NOT_ALLOWED, "changing a batch needs the role reviewer or approver");

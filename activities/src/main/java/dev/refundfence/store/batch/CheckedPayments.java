@@ -147,7 +147,8 @@ final class CheckedPayments implements KnownPayments {
                     .where(isPayable(), BATCH_VERDICTS.PROVIDER_PAYMENT_ID.in(providerPaymentIds))
                     .fetch(BATCH_VERDICTS.PAYMENT_ID));
             ids.removeAll(loadedIds);
-            // Before the books, so that a line which is accepted meanwhile shows in one of the two.
+            // Read other batches before the payments' books. A line that is accepted between the two reads then
+            // shows as a planned line or as a refund, and is not missed by both.
             ofOtherBatches.addAll(readOtherBatches(sql, ids));
             return read(sql, ids);
         });

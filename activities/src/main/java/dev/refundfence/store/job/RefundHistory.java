@@ -223,7 +223,8 @@ public record RefundHistory(
         if (batch == BatchGate.PAUSED && !mayPresentKeyHavePaid()) {
             return "batch " + row.getBatchId() + " is paused";
         }
-        // The next claim closes the refund. In doubt it must be looked up first, which a pause would prevent.
+        // An unsent refund of a cancelled batch waits here until its next claim closes it. If a failover may have
+        // lost its send, it must not wait, because it has to be looked up first.
         return isCancelRequested()
                         && row.getFirstSentAt() == null
                         && facts().trust().allowsCancel()
