@@ -50,7 +50,7 @@ final class BatchFixture implements AutoCloseable {
     static final Actor CALLER = Actor.caller(SHOP);
 
     // A provider that stores its refusals could not pay after a top-up.
-    private static final ProviderContract CONTRACT = StoreFixture.CONTRACT.with(new ProviderContract.KeyPromise(
+    static final ProviderContract CONTRACT = StoreFixture.CONTRACT.with(new ProviderContract.KeyPromise(
             ProviderContract.Alphabet.LETTERS_AND_DIGITS,
             32,
             Duration.ofDays(1),
@@ -81,7 +81,8 @@ final class BatchFixture implements AutoCloseable {
         sendTo(gateway, gateway.contract());
     }
 
-    private void sendTo(ProviderGateway gateway, ProviderContract contract) {
+    /** Later sends go to this provider, under this contract. */
+    void sendTo(ProviderGateway gateway, ProviderContract contract) {
         var calls =
                 new FencedCalls(store.transactions, any -> contract, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
         writes = new FencedWrites(store.transactions, "worker-1", any -> contract);

@@ -6,7 +6,9 @@ import static dev.refundfence.activity.BatchFixture.CALLER;
 import static dev.refundfence.activity.BatchFixture.key;
 import static dev.refundfence.activity.BatchFixture.line;
 import static dev.refundfence.activity.BatchFixture.tickets;
+import static dev.refundfence.store.StoreFixture.ACCOUNT;
 import static dev.refundfence.store.StoreFixture.LEDGER;
+import static dev.refundfence.store.StoreFixture.SHOP;
 import static dev.refundfence.store.batch.LineResult.Outcome.CANCELLED;
 import static dev.refundfence.store.batch.LineResult.Outcome.FAILED;
 import static dev.refundfence.store.batch.LineResult.Outcome.PAID;
@@ -19,10 +21,12 @@ import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.store.InMemoryRegistry;
+import dev.refundfence.store.Reports;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.batch.Batch;
 import dev.refundfence.store.batch.BatchReports;
@@ -35,6 +39,7 @@ import dev.refundfence.store.database.Paused;
 import dev.refundfence.store.job.LowBalances;
 import dev.refundfence.store.operations.DatabaseWatch;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
+import dev.refundfence.store.payment.Payment;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -227,44 +232,59 @@ class BatchRunTest {
     @ValueSource(booleans = {false, true})
     void a_cancel_that_a_failover_has_lost_pays_nothing_and_a_lost_payout_is_not_called_cancelled(
             boolean isApprovalLostToo) {
-        var watch = new DatabaseWatch(
-                shop.store.transactions,
-                new InMemoryRegistry(),
-                new DatabaseWatch.Settings(Duration.ofHours(1), Duration.ofDays(30), Duration.ZERO, false));
-        watch.check();
         long id = shop.approved(tickets(2));
         if (isApprovalLostToo) {
             shop.store.asOwner("UPDATE batches SET state = 'checked', started_at = NULL, approved_by = NULL");
         }
         // The old primary has accepted both lines, paid the first, and confirmed a cancel.
-        shop.provider.carryOut(lostSendOf("k-1"));
-        shop.store.rows.execute("UPDATE database_identity SET server = 'the old primary'");
-        watch.adopt(new By("ann", "the replica was behind"), true);
-        shop.store.payment();
-        shop.store.acceptGaps();
-        // The window in which callers repeat their lost requests is over.
-        shop.store.rows.execute("UPDATE database_identity SET lost_until = UTC_TIMESTAMP(6) - INTERVAL 3 HOUR,"
-                + " old_before = lost_until, doubt_until = lost_until");
-        shop.store.asOwner(
-                "UPDATE batches SET started_at = started_at - INTERVAL 4 HOUR, created_at = created_at - INTERVAL 4 HOUR");
+        failOverAfterPayingFirstLine();
 
         shop.runAndSend();
         assertThat(shop.batch(id).pause()).isEqualTo(isApprovalLostToo ? null : Batch.Pause.FAILOVER);
         assertThat(shop.batches.resume(id, CALLER)).isInstanceOf(Batches.Answer.Refused.class);
 
         shop.batches.cancel(id, ANN, "once more");
-        shop.runAndSend();
-        for (int turn = 0; turn < 3; turn++) {
-            for (LineResult line : shop.lines(id)) {
-                if (line.outcome() == WAITING) {
-                    shop.store.rows.isDue(shop.job(line.key()));
-                    shop.finish(shop.store.claim(shop.job(line.key())));
-                }
-            }
-        }
+        runAndLookUp(id);
 
         assertThat(shop.lines(id).getFirst().outcome()).isEqualTo(PAID);
         assertThat(shop.sends()).isZero();
+    }
+
+    @Test
+    void the_daily_limit_does_not_keep_a_cancelled_batch_from_looking_for_a_lost_payout() {
+        long id = shop.approved(tickets(2));
+        failOverAfterPayingFirstLine();
+        shop.dailyLimits = Map.of("EUR", 1_000L);
+
+        shop.batches.cancel(id, ANN, null);
+        runAndLookUp(id);
+
+        assertThat(shop.lines(id).getFirst().outcome()).isEqualTo(PAID);
+        assertThat(shop.sends()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_line_is_not_refused_because_its_own_lost_payout_has_been_reported(boolean isCancelled) {
+        var whole = new Money(1_500, "EUR");
+        shop.store.paymentIntake.register(
+                new Payment(SHOP, "order-1", new Payment.At(LEDGER, ACCOUNT, "debit-1"), whole));
+        long id = shop.approved(List.of(line("k-1", "order-1", null)));
+        failOverAfterPayingFirstLine();
+        String payout = "re-" + lostSendOf("k-1").providerKey();
+        Reports.prove(
+                shop.store,
+                new ReportedRefund(payout, List.of("debit-1"), whole, ReportedRefund.Status.SUCCEEDED, null));
+        shop.runWithoutSends();
+
+        if (isCancelled) {
+            shop.batches.cancel(id, ANN, null);
+        } else {
+            shop.batches.resume(id, ANN);
+        }
+        runAndLookUp(id);
+
+        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 1));
     }
 
     @Test
@@ -281,6 +301,37 @@ class BatchRunTest {
         shop.batches.resume(id, ANN);
         shop.runAndSend();
         assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 1));
+    }
+
+    /** The old primary has paid k-1, and the new one knows of no accepted line. */
+    private void failOverAfterPayingFirstLine() {
+        var watch = new DatabaseWatch(
+                shop.store.transactions,
+                new InMemoryRegistry(),
+                new DatabaseWatch.Settings(Duration.ofHours(1), Duration.ofDays(30), Duration.ZERO, false));
+        watch.check();
+        shop.provider.carryOut(lostSendOf("k-1"));
+        shop.store.rows.execute("UPDATE database_identity SET server = 'the old primary'");
+        watch.adopt(new By("ann", "the replica was behind"), true);
+        shop.store.payment();
+        shop.store.acceptGaps();
+        // The window in which callers repeat their lost requests is over.
+        shop.store.rows.execute("UPDATE database_identity SET lost_until = UTC_TIMESTAMP(6) - INTERVAL 3 HOUR,"
+                + " old_before = lost_until, doubt_until = lost_until");
+        shop.store.asOwner(
+                "UPDATE batches SET started_at = started_at - INTERVAL 4 HOUR, created_at = created_at - INTERVAL 4 HOUR");
+    }
+
+    private void runAndLookUp(long id) {
+        shop.runAndSend();
+        for (int turn = 0; turn < 3; turn++) {
+            for (LineResult line : shop.lines(id)) {
+                if (line.outcome() == WAITING) {
+                    shop.store.rows.isDue(shop.job(line.key()));
+                    shop.finish(shop.store.claim(shop.job(line.key())));
+                }
+            }
+        }
     }
 
     private void declineNext(ProviderOutcome.Declined refusal) {

@@ -33,8 +33,13 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
     // A single refund of one of these payments waits for the chunk's commit: about a tenth of a second.
     private static final int CHUNK = 200;
 
-    /** Returns whether the cursor has moved. {@code batch} is the row as it was read without a lock. */
-    boolean acceptChunk(BatchesRecord batch) {
+    /**
+     * Returns whether the cursor has moved.
+     *
+     * @param batch the row as it was read without a lock
+     * @param mayHaveRun see {@link BatchRows#mayHaveRunUnrecorded}
+     */
+    boolean acceptChunk(BatchesRecord batch, boolean mayHaveRun) {
         List<CheckedLine> lines = transactions.read(sql -> readChunk(sql, batch));
         List<CheckedLine> payable =
                 lines.stream().filter(line -> line.verdict().pays()).toList();
@@ -57,7 +62,8 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
                     || row.getCancelledLines() > 0) {
                 return TransactionResult.rollBack(false);
             }
-            List<AcceptAnswer> answers = requests.isEmpty() ? List.of() : intake.acceptAll(sql, terms(row), requests);
+            List<AcceptAnswer> answers =
+                    requests.isEmpty() ? List.of() : intake.acceptAll(sql, terms(row, mayHaveRun), requests);
             AcceptAnswer.Refused overLimit = !answers.isEmpty()
                             && answers.getLast() instanceof AcceptAnswer.Refused refused
                             && refused.code() == RefusalCode.DAILY_LIMIT_EXCEEDED
@@ -119,9 +125,15 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
         Stream.concat(ofOperators, refused).distinct().forEach(paymentId -> intake.noteRefusal(scope, paymentId));
     }
 
-    private static RefundIntake.BatchTerms terms(BatchesRecord row) {
+    private static RefundIntake.BatchTerms terms(BatchesRecord row, boolean mayHaveRun) {
         return new RefundIntake.BatchTerms(
-                row.getId(), row.getScope(), row.getCreatedAt(), row.getUploadedBy(), row.getApprovedBy() != null);
+                row.getId(),
+                row.getScope(),
+                row.getCreatedAt(),
+                row.getUploadedBy(),
+                row.getApprovedBy() != null,
+                mayHaveRun,
+                BatchRows.state(row) == Batch.State.CANCELLED);
     }
 
     private static RefundIntake.BatchRequest request(BatchesRecord batch, CheckedLine line) {

@@ -98,16 +98,19 @@ public final class BatchRunner {
         }
         var acceptance = new BatchAcceptance(transactions, intake);
         boolean hasLinesToAccept = batch.getAcceptedLines() < batch.getLineCount();
+        boolean mayHaveLostLines = hasLinesToAccept && BatchRows.mayHaveRunUnrecorded(batch, database);
         if (BatchRows.state(batch) != Batch.State.CANCELLED) {
-            return BatchRows.sends(batch) && hasLinesToAccept && takeTurn(batch) && acceptance.acceptChunk(batch);
+            return BatchRows.sends(batch)
+                    && hasLinesToAccept
+                    && takeTurn(batch)
+                    && acceptance.acceptChunk(batch, mayHaveLostLines);
         }
         if (batch.getCancelledLines().equals(batch.getLineCount()) || !takeTurn(batch)) {
             return false;
         }
         // A failover may have lost the acceptance and the send of the remaining lines. So they are accepted despite
         // the cancel: their refunds are never sent, but are looked up before they count as cancelled.
-        boolean mayHaveLostLines = hasLinesToAccept && BatchRows.mayHaveRunUnrecorded(batch, database);
-        return (mayHaveLostLines && acceptance.acceptChunk(batch)) || cancelChunk(batch);
+        return (mayHaveLostLines && acceptance.acceptChunk(batch, true)) || cancelChunk(batch);
     }
 
     /** Each refund is cancelled under its own lock, so that it is either cancelled or has begun its send, and never both. */

@@ -199,13 +199,17 @@ public final class RefundIntake {
      *
      * @param operator who has uploaded it; null if its caller has
      * @param isApproved whether an approver has approved it, which then stands for the approval of each of its refunds
+     * @param mayHaveRun whether a failover may have lost the acceptance and the sends of its lines
+     * @param isCancelled whether its lines are accepted only to be looked up. They are never sent, so the daily limit does not apply
      */
     public record BatchTerms(
             long id,
             String scope,
             Instant uploadedAt,
             @Nullable String operator,
-            boolean isApproved) {}
+            boolean isApproved,
+            boolean mayHaveRun,
+            boolean isCancelled) {}
 
     /** A line as it was checked: at that payment of the provider, whose newest refund then had that id, or 0. */
     public record BatchRequest(RefundRequest request, Payment.At at, long newestChecked) {}
@@ -378,10 +382,12 @@ public final class RefundIntake {
      * A refund that a failover has lost may have been paid, and have been reported as an outside refund or disputed since. A stored refusal
      * would call it unpaid, so it is accepted as if it had come before those. Begin-call still sends nothing that does not fit.
      */
-    private static boolean mayBeLostRequest(LockedPayment payment, long amountMinor) {
+    private static boolean mayBeLostRequest(
+            LockedPayment payment, long amountMinor, @Nullable String operator, @Nullable InBatch batch) {
         PaymentsRecord row = payment.row;
         return row.getReservedMinor() + row.getRefundedMinor() + amountMinor <= row.getCapturedMinor()
-                && LostCommits.mayHaveLostRequest(payment.sql, payment.lockedAt);
+                && ((batch != null && batch.terms().mayHaveRun())
+                        || (operator == null && LostCommits.mayHaveLostRequest(payment.sql, payment.lockedAt)));
     }
 
     /** An operator's request or a batch's line that ends in a rollback has written nothing, so its transaction may go on. */
@@ -404,9 +410,8 @@ public final class RefundIntake {
         }
         RefusalCode refusal =
                 refusal(payment.row, request.amount().minor(), () -> undecided(sql, payment.row, payment.books()));
-        boolean mayBeLost = refusal != null
-                && operator == null
-                && mayBeLostRequest(payment, request.amount().minor());
+        boolean mayBeLost =
+                refusal != null && mayBeLostRequest(payment, request.amount().minor(), operator, batch);
         if (mayBeLost) {
             refusal = null;
             payment.recount();
@@ -417,7 +422,7 @@ public final class RefundIntake {
         if (refusal != null && !refusal.isStored()) {
             return refuseUnstored(sql, request, balanceRefusal(refusal));
         }
-        Refused tooLarge = refusal != null
+        Refused tooLarge = refusal != null || (batch != null && batch.terms().isCancelled())
                 ? null
                 : batch == null ? limits.check(request) : batch.allowance().take(request);
         if (tooLarge != null) {
