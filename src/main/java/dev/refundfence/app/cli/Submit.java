@@ -69,6 +69,9 @@ final class Submit implements Callable<Integer> {
             description = "Start without asking. Without it and without a terminal, only the preview is shown.")
     private boolean yes;
 
+    @Option(names = "--pay-repeats", description = "With --yes, start even if some lines look like a repeated run.")
+    private boolean payRepeats;
+
     @Option(
             names = "--scope",
             description =
@@ -108,12 +111,13 @@ final class Submit implements Callable<Integer> {
         if (is(batch, "checked")) {
             printPreview(api, batch);
             boolean mayStart = scope == null ? !batch.path("needs_approval").asBoolean() : !isNew;
-            if (mayStart && isConfirmed()) {
+            if (mayStart && isConfirmed(batch)) {
                 batch = start(api, batch);
             } else {
                 print(
                         mayStart
                                 ? "nothing was paid; to start the batch, run this again with --yes"
+                                        + (looksRepeated(batch) ? " --pay-repeats" : "")
                                 : awaitsApproval(batch));
             }
         }
@@ -234,9 +238,14 @@ final class Submit implements Callable<Integer> {
         }
     }
 
-    private boolean isConfirmed() throws IOException {
+    private static boolean looksRepeated(JsonNode batch) {
+        return batch.at("/preview/verdicts/looks_repeated").asLong() > 0;
+    }
+
+    // Nobody reads a script's preview, and a second export with new keys would pay every line again.
+    private boolean isConfirmed(JsonNode batch) throws IOException {
         if (yes || !Ansi.AUTO.enabled() || file.equals("-")) {
-            return yes;
+            return yes && (payRepeats || !looksRepeated(batch));
         }
         print("Type yes to pay this:");
         return "yes"

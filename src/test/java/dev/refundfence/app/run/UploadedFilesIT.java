@@ -73,6 +73,19 @@ class UploadedFilesIT {
     }
 
     @Test
+    void script_does_not_pay_a_second_export_with_new_keys_unless_it_says_so() throws IOException {
+        Path file = file(line("exported", "5", ""));
+        assertThat(refunds("submit", "--yes", file)).endsWith("exit 0");
+        Files.writeString(file, Files.readString(file).replace("\nexported;", "\nexported_again;"));
+
+        assertThat(refunds("submit", "--yes", file)).contains("--pay-repeats").endsWith("exit 4");
+        assertThat(SharedStack.STRIPE.moved("pi_exported")).containsExactly(500L);
+
+        assertThat(refunds("submit", "--yes", "--pay-repeats", file)).endsWith("exit 0");
+        assertThat(SharedStack.STRIPE.moved("pi_exported")).containsExactly(500L, 500L);
+    }
+
+    @Test
     void operators_file_is_paid_only_after_another_operator_has_approved_it() throws IOException {
         Path file = file(line("by_operator", "5", ""));
         OperatorProbe operators = new OperatorProbe(STACK);
