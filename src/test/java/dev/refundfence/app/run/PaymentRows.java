@@ -47,12 +47,13 @@ record PaymentRows(String scope, String paymentId, String providerPaymentId) {
         return new Transactions(Databases.pool(login, "payment-rows", 2));
     }
 
-    /** {@code refund_jobs} comes last, because the rows of other tables are found through it. */
+    /** {@code refund_jobs} comes last, because the rows of other tables are found through it. A batch's rows belong to no payment. */
     private static Map<String, List<Column>> readTables() {
         Map<String, List<Column>> tables = new LinkedHashMap<>();
         for (Record row : OWNER.read(sql -> sql.fetch("""
                 SELECT table_name, column_name, data_type, extra FROM information_schema.columns
-                WHERE table_schema = DATABASE() ORDER BY table_name = 'refund_jobs', table_name, ordinal_position"""))) {
+                WHERE table_schema = DATABASE() AND table_name NOT LIKE 'batch%'
+                ORDER BY table_name = 'refund_jobs', table_name, ordinal_position"""))) {
             tables.computeIfAbsent(row.get(0, String.class), any -> new ArrayList<>())
                     .add(new Column(
                             row.get(1, String.class),
