@@ -100,7 +100,6 @@
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <!-- The connection pool. -->
     <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId></dependency>
-    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <!-- Reads application.yml, and comes with Spring Boot. A test reads the rendered Helm chart. -->
     <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><scope>runtime</scope></dependency>
