@@ -15,6 +15,7 @@ import dev.refundfence.store.database.Paused;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.outbox.Outbox.OutgoingEvent;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
@@ -78,15 +79,18 @@ class OutboxTest {
         OutgoingEvent accepted = taken();
         everythingIsDue();
         store.rows.execute("UPDATE outbox_events SET next_try_at = UTC_TIMESTAMP(6) + INTERVAL 1 HOUR WHERE tries > 0");
+        List<OutgoingEvent> taken = new ArrayList<>();
         try (Paused<List<OutgoingEvent>> putsOff =
                 Paused.at(PausePoint.BEFORE_COMMIT, () -> outbox.take(StoreFixture.SHOP, 10, HOLD))) {
             CompletableFuture<Void> arrives =
                     CompletableFuture.runAsync(() -> outbox.delivered(accepted.id()), Thread::startVirtualThread);
             Blocked.untilWaiting(store, arrives);
-            assertThat(putsOff.goOn()).isEmpty();
+            // The paused take reads one more page after its commit, where the event may be due already.
+            taken.addAll(putsOff.goOn());
             arrives.join();
         }
-        assertThat(taken().type()).isEqualTo("refund.succeeded");
+        taken.addAll(outbox.take(StoreFixture.SHOP, 10, HOLD));
+        assertThat(taken).extracting(OutgoingEvent::type).containsExactly("refund.succeeded");
     }
 
     @Test
