@@ -112,12 +112,18 @@ class AdmissionsTest {
         admissions.admitDueWork().forEach(this::claim);
         timePasses();
 
-        var rounds = IntStream.range(0, 3)
+        List<Admissions> others = IntStream.range(0, 3)
                 .mapToObj(n -> instance(store.transactions, new PermitBalances()))
+                .toList();
+        var rounds = others.stream()
                 .map(other -> CompletableFuture.supplyAsync(other::admitDueWork, Thread.ofVirtual()::start))
                 .toList();
+        List<Admissions.Work> admitted = new ArrayList<>();
+        rounds.forEach(round -> admitted.addAll(round.join()));
+        // The instance that wins the race may have skipped the rows that a loser had locked. Its next round finds them.
+        others.forEach(other -> admitted.addAll(other.admitDueWork()));
 
-        assertThat(rounds.stream().flatMap(round -> round.join().stream())).hasSize(1);
+        assertThat(admitted).hasSize(1);
     }
 
     @Test
