@@ -134,10 +134,10 @@ class BacklogFailoverIT {
                 .toArray(CompletableFuture[]::new));
     }
 
-    /** Fails if the next twentieth of the refunds takes longer than the scene's patience. */
+    /** Fails if the next 500 refunds take longer than the scene's patience. */
     private void awaitCount(IntSupplier count, int wanted) {
         while (count.getAsInt() < wanted) {
-            int next = Math.min(wanted, count.getAsInt() + Math.ceilDiv(REFUNDS, 20));
+            int next = Math.min(wanted, count.getAsInt() + 500);
             scene.await("the backlog to move", () -> count.getAsInt() >= next);
             say("going on");
         }

@@ -22,6 +22,7 @@ record MysqlGroup(List<MysqlNode> members) implements AutoCloseable {
             members.get(i)
                     .configure(List.of(
                             "--max-connections=500",
+                            "--innodb-buffer-pool-size=1G",
                             "--plugin-load-add=group_replication.so",
                             "--group-replication-group-name=" + group,
                             "--group-replication-local-address=" + addresses.get(i),
