@@ -1,5 +1,5 @@
 # The stack in containers. `./refunds up` uses its database and Temporal if Docker is available. To run all of it:
-#   src/main/docker/make-secrets && docker compose --profile all up --wait
+#   deploy/make-secrets && docker compose --profile all up --wait
 # With `--profile all --profile watch` also Prometheus and Grafana, for metrics and alerts (docs/reference/metrics.md).
 # Ports, variables and settings are the ones of `./refunds up` (a test compares them). Everything listens on this machine only.
 name: refund-fence
@@ -16,15 +16,15 @@ services:
       - --sync-binlog=1
       - --innodb-flush-log-at-trx-commit=1
     environment:
-      MYSQL_ROOT_PASSWORD: ${STACK_DATABASE_PASSWORD:?run src/main/docker/make-secrets}
-      MIGRATION_DB_PASSWORD: ${STACK_MIGRATION_DB_PASSWORD:?run src/main/docker/make-secrets}
-      APPLICATION_DB_PASSWORD: ${STACK_APPLICATION_DB_PASSWORD:?run src/main/docker/make-secrets}
-      LEDGER_DB_PASSWORD: ${STACK_LEDGER_DB_PASSWORD:?run src/main/docker/make-secrets}
+      MYSQL_ROOT_PASSWORD: ${STACK_DATABASE_PASSWORD:?run deploy/make-secrets}
+      MIGRATION_DB_PASSWORD: ${STACK_MIGRATION_DB_PASSWORD:?run deploy/make-secrets}
+      APPLICATION_DB_PASSWORD: ${STACK_APPLICATION_DB_PASSWORD:?run deploy/make-secrets}
+      LEDGER_DB_PASSWORD: ${STACK_LEDGER_DB_PASSWORD:?run deploy/make-secrets}
     ports:
       - "127.0.0.1:${STACK_DATABASE_PORT:-13306}:3306"
     volumes:
       - database:/var/lib/mysql
-      - ./src/main/docker/schemas.sh:/docker-entrypoint-initdb.d/schemas.sh:ro
+      - ./deploy/schemas.sh:/docker-entrypoint-initdb.d/schemas.sh:ro
     healthcheck:
       # Over TCP: while it makes its data folder the server answers on the socket only.
       test: ["CMD-SHELL", "mysqladmin ping -h 127.0.0.1 -u root -p$$MYSQL_ROOT_PASSWORD"]
@@ -71,16 +71,16 @@ services:
     profiles: [all]
     build:
       context: .
-      dockerfile: src/main/docker/Dockerfile
+      dockerfile: deploy/Dockerfile
       args:
         JAR: ledger/target/ledger-exec.jar
     environment:
       LEDGER_DB_URL: jdbc:mysql://database:3306/ledger?connectTimeout=3000&socketTimeout=15000&connectionTimeZone=UTC&forceConnectionTimeZoneToSession=true&useAffectedRows=false&sslMode=PREFERRED&allowPublicKeyRetrieval=true
       LEDGER_DB_USER: ledger
-      LEDGER_DB_PASSWORD: ${STACK_LEDGER_DB_PASSWORD:?run src/main/docker/make-secrets}
-      LEDGER_CLIENTS_REFUNDS_SECRETS_0: ${STACK_LEDGER_SECRET:?run src/main/docker/make-secrets}
+      LEDGER_DB_PASSWORD: ${STACK_LEDGER_DB_PASSWORD:?run deploy/make-secrets}
+      LEDGER_CLIENTS_REFUNDS_SECRETS_0: ${STACK_LEDGER_SECRET:?run deploy/make-secrets}
       LEDGER_CLIENTS_REFUNDS_WEBHOOK_URL: http://application:8080/webhooks/ledger
-      LEDGER_CLIENTS_REFUNDS_WEBHOOK_SECRET: ${STACK_WEBHOOK_SECRET:?run src/main/docker/make-secrets}
+      LEDGER_CLIENTS_REFUNDS_WEBHOOK_SECRET: ${STACK_WEBHOOK_SECRET:?run deploy/make-secrets}
       SERVER_PORT: "8090"
       # Reachable from outside its container; the port mappings below restrict it to this machine.
       SERVER_ADDRESS: 0.0.0.0
@@ -107,7 +107,7 @@ services:
     profiles: [all]
     build: &refunds-build
       context: .
-      dockerfile: src/main/docker/Dockerfile
+      dockerfile: deploy/Dockerfile
       args:
         JAR: src/target/refunds-exec.jar
     command: [migrate]
@@ -115,7 +115,7 @@ services:
       REFUNDS_DB_URL: &refunds-url jdbc:mysql://database:3306/refunds?connectTimeout=3000&socketTimeout=15000&connectionTimeZone=UTC&forceConnectionTimeZoneToSession=true&useAffectedRows=false&sslMode=PREFERRED&allowPublicKeyRetrieval=true
       REFUNDS_DB_USER: refunds_app
       REFUNDS_DB_MIGRATION_USER: refunds_migrate
-      REFUNDS_DB_MIGRATION_PASSWORD: ${STACK_MIGRATION_DB_PASSWORD:?run src/main/docker/make-secrets}
+      REFUNDS_DB_MIGRATION_PASSWORD: ${STACK_MIGRATION_DB_PASSWORD:?run deploy/make-secrets}
     depends_on:
       database:
         condition: service_healthy
@@ -129,21 +129,21 @@ services:
     environment:
       REFUNDS_DB_URL: *refunds-url
       REFUNDS_DB_USER: refunds_app
-      REFUNDS_DB_PASSWORD: ${STACK_APPLICATION_DB_PASSWORD:?run src/main/docker/make-secrets}
+      REFUNDS_DB_PASSWORD: ${STACK_APPLICATION_DB_PASSWORD:?run deploy/make-secrets}
       TEMPORAL_ADDRESS: temporal:7233
       TEMPORAL_NAMESPACE: default
       REFUNDS_PROVIDERS_LEDGER_BASE_URL: http://ledger:8090
-      REFUNDS_PROVIDERS_LEDGER_SECRET: ${STACK_LEDGER_SECRET:?run src/main/docker/make-secrets}
-      REFUNDS_PROVIDERS_LEDGER_WEBHOOK_SECRETS_0: ${STACK_WEBHOOK_SECRET:?run src/main/docker/make-secrets}
+      REFUNDS_PROVIDERS_LEDGER_SECRET: ${STACK_LEDGER_SECRET:?run deploy/make-secrets}
+      REFUNDS_PROVIDERS_LEDGER_WEBHOOK_SECRETS_0: ${STACK_WEBHOOK_SECRET:?run deploy/make-secrets}
       # To request refunds: REFUNDS_CLIENT=shop and REFUNDS_SECRET with this value from .env.
-      REFUNDS_CLIENTS_SHOP_SECRETS_0: ${STACK_CLIENT_SECRET:?run src/main/docker/make-secrets}
+      REFUNDS_CLIENTS_SHOP_SECRETS_0: ${STACK_CLIENT_SECRET:?run deploy/make-secrets}
       # For the review commands: REFUNDS_OPERATOR=operator, and REFUNDS_OPERATOR_PASSWORD with this value from .env.
       REFUNDS_OPERATORS_0_NAME: operator
-      REFUNDS_OPERATORS_0_PASSWORD: "{noop}${STACK_OPERATOR_PASSWORD:?run src/main/docker/make-secrets}"
+      REFUNDS_OPERATORS_0_PASSWORD: "{noop}${STACK_OPERATOR_PASSWORD:?run deploy/make-secrets}"
       REFUNDS_OPERATORS_0_ROLES_0: reviewer
       REFUNDS_OPERATORS_0_ROLES_1: approver
       REFUNDS_OPERATORS_1_NAME: second-operator
-      REFUNDS_OPERATORS_1_PASSWORD: "{noop}${STACK_SECOND_OPERATOR_PASSWORD:?run src/main/docker/make-secrets}"
+      REFUNDS_OPERATORS_1_PASSWORD: "{noop}${STACK_SECOND_OPERATOR_PASSWORD:?run deploy/make-secrets}"
       REFUNDS_OPERATORS_1_ROLES_0: reviewer
       REFUNDS_OPERATORS_1_ROLES_1: approver
       # The port is published on loopback only, but requests come from Docker's gateway.
@@ -175,7 +175,7 @@ services:
     ports:
       - "127.0.0.1:${STACK_PROMETHEUS_PORT:-9090}:9090"
     volumes:
-      - ./src/main/docker/prometheus:/etc/prometheus:ro
+      - ./deploy/prometheus:/etc/prometheus:ro
       - prometheus:/prometheus
     healthcheck:
       test: ["CMD", "wget", "-q", "--spider", "http://127.0.0.1:9090/-/ready"]
@@ -189,14 +189,14 @@ services:
     environment:
       # Viewing needs no login; changes need the password.
       GF_AUTH_ANONYMOUS_ENABLED: "true"
-      GF_SECURITY_ADMIN_PASSWORD: ${STACK_GRAFANA_PASSWORD:?run src/main/docker/make-secrets}
+      GF_SECURITY_ADMIN_PASSWORD: ${STACK_GRAFANA_PASSWORD:?run deploy/make-secrets}
       GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: /var/lib/grafana/dashboards/refunds.json
       GF_ANALYTICS_REPORTING_ENABLED: "false"
     ports:
       - "127.0.0.1:${STACK_GRAFANA_PORT:-3000}:3000"
     volumes:
-      - ./src/main/docker/grafana/provisioning:/etc/grafana/provisioning:ro
-      - ./src/main/docker/grafana/dashboards:/var/lib/grafana/dashboards:ro
+      - ./deploy/grafana/provisioning:/etc/grafana/provisioning:ro
+      - ./deploy/grafana/dashboards:/var/lib/grafana/dashboards:ro
     healthcheck:
       test: ["CMD", "wget", "-q", "--spider", "http://127.0.0.1:3000/api/health"]
       interval: 3s

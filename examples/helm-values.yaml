@@ -1,4 +1,4 @@
-# An example for src/main/helm/refund-fence; docs/how-to/deploy.md makes its two Secrets.
+# An example for deploy/helm/refund-fence; docs/how-to/deploy.md makes its two Secrets.
 image: {repository: registry.example/refund-fence, tag: a15e4a8}
 database: {url: "jdbc:mysql://mysql-router:6446/refunds"}
 temporal: {address: "temporal-frontend:7233"}

@@ -1,6 +1,6 @@
 # Every alert fires when it should, and none on a healthy day with some noise. Needs Prometheus' own tool:
 #   promtool test rules src/test/resources/prometheus/alerts-test.yml
-rule_files: [../../../main/docker/prometheus/alerts.yml]
+rule_files: [../../../../deploy/prometheus/alerts.yml]
 evaluation_interval: 15s
 tests:
   # Everything is wrong; two instances show the same reviews, which are counted once.

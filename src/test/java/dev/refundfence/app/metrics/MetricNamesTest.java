@@ -41,8 +41,8 @@ import org.junit.jupiter.api.Test;
 class MetricNamesTest {
 
     static final Path HOME = Folders.home();
-    private static final Path DOCKER = HOME.resolve("src/main/docker");
-    static final Path ALERTS = DOCKER.resolve("prometheus/alerts.yml");
+    private static final Path DEPLOY = HOME.resolve("deploy");
+    static final Path ALERTS = DEPLOY.resolve("prometheus/alerts.yml");
 
     private static final Pattern METER = Pattern.compile("(?m)^\\| `(refund\\.[a-z.]+)`");
     private static final Pattern SERIES = Pattern.compile("\\brefund_[a-z_]+");
@@ -110,7 +110,7 @@ class MetricNamesTest {
         List<Path> speaking = List.of(
                 ALERTS,
                 HOME.resolve("src/test/resources/prometheus/alerts-test.yml"),
-                DOCKER.resolve("grafana/dashboards/refunds.json"),
+                DEPLOY.resolve("grafana/dashboards/refunds.json"),
                 HOME.resolve("docs/reference/metrics.md"));
 
         assertThat(speaking)

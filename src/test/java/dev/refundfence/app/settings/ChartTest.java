@@ -38,7 +38,7 @@ class ChartTest {
     private static String helm(String command, String... more) throws IOException, InterruptedException {
         Path helm = CondaForge.HELM.find(Progress.to(System.out)).orElseGet(() -> abort("there is no helm"));
         List<String> line = new ArrayList<>(
-                List.of("" + helm, command, "src/main/helm/refund-fence", "--values", "examples/helm-values.yaml"));
+                List.of("" + helm, command, "deploy/helm/refund-fence", "--values", "examples/helm-values.yaml"));
         line.addAll(List.of(more));
         Process process = new ProcessBuilder(line)
                 .directory(Folders.home().toFile())

@@ -87,7 +87,7 @@ final class Compose {
 
     /** Reads the secrets in the file, after generating the missing ones. */
     static Map<String, String> secrets(Path file, Path log) {
-        Child.run(List.of("sh", "" + Folders.home().resolve("src/main/docker/make-secrets"), "" + file), log, DOWN);
+        Child.run(List.of("sh", "" + Folders.home().resolve("deploy/make-secrets"), "" + file), log, DOWN);
         Map<String, String> secrets = new HashMap<>();
         Folders.lines(file).stream()
                 .filter(line -> line.matches("STACK_\\w+_(PASSWORD|SECRET)=.+"))

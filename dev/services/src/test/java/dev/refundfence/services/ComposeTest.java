@@ -126,7 +126,7 @@ class ComposeTest {
         assertThat(Files.readAllLines(file)).contains("STACK_GRAFANA_PORT=3001");
         assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
         String required =
-                "(\\{noop})?\\$\\{(" + String.join("|", made.keySet()) + "):\\?run src/main/docker/make-secrets}";
+                "(\\{noop})?\\$\\{(" + String.join("|", made.keySet()) + "):\\?run deploy/make-secrets}";
         for (Map<String, Object> service : services.values()) {
             assertThat(map(service.getOrDefault("environment", Map.of())).entrySet())
                     .filteredOn(variable -> variable.getKey().matches(".*(PASSWORD|SECRET).*"))
@@ -134,7 +134,7 @@ class ComposeTest {
                     .doesNotHaveDuplicates()
                     .allMatch(value -> value.matches(required));
         }
-        assertThat(Folders.home().resolve("src/main/docker/schemas.sh"))
+        assertThat(Folders.home().resolve("deploy/schemas.sh"))
                 .content()
                 .doesNotContainPattern("IDENTIFIED BY '[^$]");
     }
@@ -154,7 +154,7 @@ class ComposeTest {
 
     @Test
     void files_that_it_names_are_there() {
-        Path docker = Folders.home().resolve("src/main/docker");
+        Path docker = Folders.home().resolve("deploy");
         assertThat(docker.resolve("Dockerfile")).exists();
         assertThat(services.values().stream()
                         .filter(service -> service.containsKey("volumes"))

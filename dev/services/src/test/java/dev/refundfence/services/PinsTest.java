@@ -15,7 +15,7 @@ class PinsTest {
 
     @Test
     void images_have_a_full_version_and_a_digest() {
-        for (String file : List.of("docker-compose.yml", "src/main/docker/Dockerfile")) {
+        for (String file : List.of("docker-compose.yml", "deploy/Dockerfile")) {
             assertThat(lines(file))
                     .filteredOn(line -> line.matches(" *(image:|FROM) (?!runtime).*"))
                     .isNotEmpty()

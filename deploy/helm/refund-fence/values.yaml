@@ -1,7 +1,7 @@
 # docs/how-to/deploy.md has an example. No value of this file is a secret.
 
 image:
-  # Required. No image is published: build src/main/docker/Dockerfile and push it to your registry.
+  # Required. No image is published: build deploy/Dockerfile and push it to your registry.
   repository: ""
   # Required, and new for each build: otherwise an upgrade would migrate the tables and keep the old pods.
   tag: ""

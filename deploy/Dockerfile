@@ -1,4 +1,4 @@
-# Builds from a clean clone:  docker build -f src/main/docker/Dockerfile -t refund-fence .
+# Builds from a clean clone:  docker build -f deploy/Dockerfile -t refund-fence .
 # With --build-arg JAR=ledger/target/ledger-exec.jar it is the image of the ledger.
 FROM eclipse-temurin:25.0.5.1_2-jre-noble@sha256:2ec98aa522c472deadfd2b7c5b39bca680e33ef522a53a72f10789bdf89a6bb5 AS runtime
 
