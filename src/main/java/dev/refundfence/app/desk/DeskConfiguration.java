@@ -12,7 +12,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.ObjectProvider;
@@ -32,9 +31,6 @@ import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.ResourceHandlerRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 import org.springframework.web.servlet.i18n.AcceptHeaderLocaleResolver;
-import org.thymeleaf.context.IExpressionContext;
-import org.thymeleaf.linkbuilder.StandardLinkBuilder;
-import org.thymeleaf.spring6.SpringTemplateEngine;
 import org.thymeleaf.spring6.view.ThymeleafViewResolver;
 
 /** Wires the desk's pages. Nothing here changes the answer to a request outside {@code /desk}. */
@@ -76,18 +72,6 @@ class DeskConfiguration implements WebMvcConfigurer {
     @Bean
     InitializingBean pagesAreHtml(ObjectProvider<ThymeleafViewResolver> views) {
         return () -> views.ifAvailable(resolver -> resolver.setForceContentType(true));
-    }
-
-    // SubPath adds the context path to every link, so those that Thymeleaf builds must not have it yet.
-    @Bean
-    InitializingBean linksLackTheContextPath(ObjectProvider<SpringTemplateEngine> engines) {
-        return () -> engines.ifAvailable(engine -> engine.setLinkBuilder(new StandardLinkBuilder() {
-            @Override
-            protected String computeContextPath(
-                    IExpressionContext context, String base, Map<String, Object> parameters) {
-                return "";
-            }
-        }));
     }
 
     @Override

@@ -46,7 +46,7 @@ enum DeskCookie {
         response.addHeader(
                 HttpHeaders.SET_COOKIE,
                 ResponseCookie.from(cookie, value)
-                        .path(SubPath.of(request) + "/desk")
+                        .path(request.getContextPath() + "/desk")
                         .httpOnly(this != ZONE)
                         .secure(request.isSecure())
                         .sameSite("Lax")

@@ -283,9 +283,9 @@ class DeskSecurity {
         response.setStatus(HttpServletResponse.SC_SEE_OTHER);
         response.setHeader(
                 HttpHeaders.LOCATION,
-                SubPath.of(request) + "/desk/login?why=" + (isForm ? "unsaved" : why) + "&next="
+                request.getContextPath() + "/desk/login?why=" + (isForm ? "unsaved" : why) + "&next="
                         + Reader.encode(LoginController.ownPage(
-                                next.replaceFirst("^" + Pattern.quote(SubPath.of(request)), ""))));
+                                next.replaceFirst("^" + Pattern.quote(request.getContextPath()), ""))));
     }
 
     private static String query(HttpServletRequest request) {

@@ -1,5 +1,6 @@
 package dev.refundfence.app.desk;
 
+import java.io.Serializable;
 import java.util.List;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
@@ -8,7 +9,7 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
  *
  * @param good false for a refusal
  */
-record Notice(boolean good, List<Told> parts) {
+record Notice(boolean good, List<Told> parts) implements Serializable {
 
     /** The model's attribute. */
     static final String ATTRIBUTE = "notice";

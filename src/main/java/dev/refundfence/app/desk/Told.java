@@ -1,5 +1,6 @@
 package dev.refundfence.app.desk;
 
+import java.io.Serializable;
 import dev.refundfence.app.operator.RefundRequestService.LineResult;
 import dev.refundfence.http.Problem;
 import dev.refundfence.http.ProblemException;
@@ -13,7 +14,7 @@ import org.springframework.util.StringUtils;
  * @param text in the reader's language
  * @param english what follows it: technical detail from the store or a file, which exists only in English
  */
-record Told(String text, String english) {
+record Told(String text, String english) implements Serializable {
 
     static Told of(String text) {
         return new Told(text, "");

@@ -128,6 +128,13 @@ class BundlesTest {
                 .isEqualTo("of payment <a href=\"&quot;&gt;&lt;b&gt;\">&lt;i&gt;</a>");
     }
 
+    @Test
+    void every_link_to_the_desk_is_a_link_expression_and_so_gets_the_context_path() {
+        assertThat(all("[\\s:](?:href|src|action|formaction|hx-get)=\"([^\"]*)", TEMPLATES))
+                .allMatch(link -> link.matches("(.* )?@\\{.*|#[a-z]+|\\$\\{(dashboard|workflow)}"));
+        assertThat(ENGLISH.values()).noneMatch(message -> message.contains("href=\"/"));
+    }
+
     /** Big5 has no simplified characters. */
     @Test
     void the_chinese_is_that_of_taiwan() {
