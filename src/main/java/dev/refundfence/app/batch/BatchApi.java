@@ -6,6 +6,7 @@ import dev.refundfence.app.batch.BatchAnswer.BatchProgress;
 import dev.refundfence.app.batch.BatchAnswer.LineAnswer;
 import dev.refundfence.app.batch.BatchAnswer.LinePage;
 import dev.refundfence.core.Worded;
+import dev.refundfence.http.Created;
 import dev.refundfence.http.ProblemCode;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
@@ -22,7 +23,6 @@ import java.io.InputStream;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
-import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
 
@@ -50,8 +50,9 @@ public final class BatchApi {
             throws IOException {
         try {
             BatchUploads.Uploaded uploaded = files.upload(scope, actor.operator(), name == null ? "" : name, bytes);
-            return ResponseEntity.status(uploaded.isNew() ? HttpStatus.CREATED : HttpStatus.OK)
-                    .body(describe(actor, uploaded.batch()));
+            BatchAnswer batch = describe(actor, uploaded.batch());
+            String list = actor.operator() == null ? "/v1/batches/" : "/operator/v1/batches/";
+            return uploaded.isNew() ? Created.at(list + batch.id()).body(batch) : ResponseEntity.ok(batch);
         } catch (RefusedFileException refused) {
             throw new ProblemException(refused.code(), "nothing was stored; " + refused.getMessage());
         }

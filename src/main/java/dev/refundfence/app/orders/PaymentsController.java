@@ -7,6 +7,7 @@ import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.Scope;
+import dev.refundfence.http.Created;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.StrictJson;
@@ -30,7 +31,6 @@ import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -180,7 +180,7 @@ class PaymentsController {
     private static ResponseEntity<PaymentAnswer> answer(RegisterAnswer answer) {
         return switch (answer) {
             case RegisterAnswer.Registered r ->
-                ResponseEntity.status(HttpStatus.CREATED).body(PaymentAnswer.of(r.payment()));
+                Created.at("/v1/payments/" + r.payment().payment().paymentId()).body(PaymentAnswer.of(r.payment()));
             case RegisterAnswer.Same s -> ResponseEntity.ok(PaymentAnswer.of(s.payment()));
             case RegisterAnswer.Refused r -> throw OrderProblem.of(r.code(), r.message());
         };

@@ -7,6 +7,7 @@ import dev.refundfence.activity.RefundRequests;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Scope;
+import dev.refundfence.http.Created;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestNonce;
 import dev.refundfence.http.RequestProblem;
@@ -30,6 +31,8 @@ import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +43,6 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springdoc.core.annotations.ParameterObject;
-import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.WebDataBinder;
 import org.springframework.web.bind.annotation.BindParam;
@@ -125,8 +127,9 @@ class RefundsController {
                 .withBulk(Boolean.TRUE.equals(body.bulk()))
                 .withPayment(payment == null ? null : payment.order(client, paymentId));
         RefundAnswer answer = accept(order, nonce);
-        return ResponseEntity.status(answer.replayed() ? HttpStatus.OK : HttpStatus.CREATED)
-                .body(answer);
+        return answer.replayed()
+                ? ResponseEntity.ok(answer)
+                : Created.at("/v1/refunds/" + key).body(answer);
     }
 
     /** Stores the refund, or returns the one already stored under its key. */
@@ -262,6 +265,8 @@ class RefundsController {
      * @param providerRefundId Only the refund that has this id at its provider.
      * @param bankReference Only refunds with this bank reference.
      * @param batchId Only refunds of this batch.
+     * @param createdFrom Only refunds accepted at or after this time: a day in UTC such as 2026-06-14, or a time such as 2026-06-14T09:30:00Z.
+     * @param createdBefore Only refunds accepted before this time, in the same form.
      * @param limit The size of the page, from 1 to 500. The default is 100.
      * @param cursor The {@code next_cursor} of the page before.
      */
@@ -272,6 +277,8 @@ class RefundsController {
             @BindParam("provider_refund_id") @Nullable String providerRefundId,
             @BindParam("bank_reference") @Nullable String bankReference,
             @BindParam("batch_id") @Nullable String batchId,
+            @BindParam("created_from") @Nullable String createdFrom,
+            @BindParam("created_before") @Nullable String createdBefore,
             @Nullable String limit,
             @Nullable String cursor) {
 
@@ -293,8 +300,17 @@ class RefundsController {
                             "bank_reference must be 1 to 255 printable characters"),
                     read(batchId, Long::valueOf, "batch_id must be the id of a batch"));
             String at = text(provider, OperationKey::isValid, "provider must be a provider's name");
+            Instant from = time(createdFrom, "created_from");
+            Instant before = time(createdBefore, "created_before");
             return new RefundFilter(
-                    null, only == null ? Set.of() : Set.of(only), at, scope, null, false, null, null, ids);
+                    null, only == null ? Set.of() : Set.of(only), at, scope, null, false, from, before, ids);
+        }
+
+        private static @Nullable Instant time(@Nullable String text, String name) {
+            String must = name + " must look like 2026-06-14 or 2026-06-14T09:30:00Z";
+            // Instant would also take years that the database cannot compare.
+            String checked = text(text, given -> given.matches("[12]\\d{3}-.*"), must);
+            return read(checked, given -> Instant.parse(given.contains("T") ? given : given + "T00:00:00Z"), must);
         }
 
         /** Null for the first page. */
@@ -329,7 +345,7 @@ class RefundsController {
         private static <T> @Nullable T read(@Nullable String text, Function<String, T> reading, String must) {
             try {
                 return text == null ? null : reading.apply(text);
-            } catch (IllegalArgumentException unreadable) {
+            } catch (IllegalArgumentException | DateTimeParseException unreadable) {
                 throw new ProblemException(RequestProblem.PARAMETER_INVALID, must);
             }
         }

@@ -4,6 +4,7 @@ import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.Scope;
+import dev.refundfence.http.Created;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.RequestReader;
@@ -16,7 +17,6 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.security.Principal;
 import java.util.List;
 import java.util.Objects;
-import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -102,7 +102,7 @@ class PaymentReviewController {
             Principal operator) {
         ResolutionBody body = RequestReader.readBody(request, ResolutionBody.class);
         ReviewService.Outcome outcome = service.resolve(subject(scope, paymentId), body, operator.getName());
-        return ResponseEntity.status(HttpStatus.CREATED).body(OperatorJson.write(outcome));
+        return Created.at("/operator/v1/resolutions?ids=" + outcome.id()).body(OperatorJson.write(outcome));
     }
 
     // The database ignores trailing blanks, so an unvalidated id could match another payment.

@@ -5,6 +5,7 @@ import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Scope;
+import dev.refundfence.http.Created;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.RequestReader;
@@ -28,7 +29,6 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -164,7 +164,7 @@ class ReviewController {
         ResolutionBody body = RequestReader.readBody(request, ResolutionBody.class);
         ReviewService.Outcome outcome =
                 service.resolve(new Subject.OfRefund(key(scope, operationKey)), body, operator.getName());
-        return ResponseEntity.status(HttpStatus.CREATED).body(OperatorJson.write(outcome));
+        return Created.at("/operator/v1/resolutions?ids=" + outcome.id()).body(OperatorJson.write(outcome));
     }
 
     /**

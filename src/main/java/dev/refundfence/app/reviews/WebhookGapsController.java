@@ -2,6 +2,7 @@ package dev.refundfence.app.reviews;
 
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.operator.ReviewService;
+import dev.refundfence.http.Created;
 import dev.refundfence.http.RequestReader;
 import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.WebhookGaps;
@@ -11,7 +12,6 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.security.Principal;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -65,6 +65,6 @@ class WebhookGapsController {
                 ResolutionBody.text("evidence", body.evidence()), ResolutionBody.text("reason", body.reason()));
         ReviewService.Outcome outcome =
                 ReviewService.outcome(gaps.propose(provider, body.version(), grounds, operator.getName()));
-        return ResponseEntity.status(HttpStatus.CREATED).body(OperatorJson.write(outcome));
+        return Created.at("/operator/v1/webhook-gaps").body(OperatorJson.write(outcome));
     }
 }

@@ -27,6 +27,7 @@ class BatchUploadTest {
 
         assertThat(first.brief() + ", " + again.brief()).isEqualTo("201 checking, 200 checking");
         assertThat(again.text("id") + " " + again.text("lines")).isEqualTo(first.text("id") + " 601");
+        assertThat(first.location()).isEqualTo("/v1/batches/" + first.text("id"));
         assertThat(stored()).isEqualTo(1);
     }
 

@@ -6,6 +6,7 @@ import dev.refundfence.app.orders.OrdersCaller.Response;
 import dev.refundfence.refund.AcceptAnswer;
 import java.net.http.HttpRequest;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The intake's HTTP responses to a caller. */
@@ -232,6 +234,39 @@ class IntakeTest {
         assertThat(all.body().has("next_cursor")).isFalse();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "created_from=2020-06-15, c b",
+        "created_before=2020-06-15, a",
+        "created_from=2020-06-14&created_before=2020-06-16, b a",
+        "created_from=2020-06-15T08:00:01%2B08:00, c"
+    })
+    void list_is_limited_to_a_period_that_includes_its_start_and_not_its_end(String period, String expected) {
+        shop.pay(pay, 100);
+        Map.of("a", "2020-06-14 23:59:59", "b", "2020-06-15", "c", "2020-06-16").forEach((end, time) -> {
+            shop.refund(name + end, pay, 10);
+            fixture.sql
+                    .sql("UPDATE refund_jobs SET created_at = ? WHERE operation_key = ?")
+                    .params(time, name + end)
+                    .update();
+        });
+
+        JsonNode page = shop.get("/v1/refunds?payment_id=" + pay + "&" + period).body();
+
+        assertThat(page.findValuesAsString("operation_key"))
+                .map(key -> key.substring(name.length()))
+                .containsExactly(expected.split(" "));
+    }
+
+    @Test
+    void location_of_a_201_shows_what_was_created() {
+        Response payment = shop.pay(pay, 100);
+        Response refund = shop.refund(name + ":a@b", pay, 10);
+
+        assertThat(shop.get(payment.location()).text("payment_id")).isEqualTo(pay);
+        assertThat(shop.get(refund.location()).text("operation_key")).isEqualTo(name + ":a@b");
+    }
+
     @Test
     void refund_is_found_by_the_providers_id_and_only_by_its_owner() {
         shop.pay(pay, 100);
@@ -251,6 +286,7 @@ class IntakeTest {
     @ParameterizedTest
     @CsvSource({"limit=0", "limit=501", "limit=x", "cursor=x", "state=open", "payment_id=a%20b"})
     @CsvSource({"status=failed", "paymentId=a", "state%5B0%5D=ready", "provider_refund_id=a&provider_refund_id=b"})
+    @CsvSource({"created_from=yesterday", "created_from=2026-02-30", "created_before=%2B999999999-01-01"})
     void parameter_that_cannot_be_is_refused(String query) {
         assertThat(shop.get("/v1/refunds?" + query).brief()).isEqualTo("400 parameter_invalid");
     }

@@ -30,6 +30,10 @@ public record OrdersCaller(String url, String client, String secret) {
             return status + " " + text(body.has("code") ? "code" : "state");
         }
 
+        public String location() {
+            return raw.headers().firstValue("Location").orElseThrow();
+        }
+
         public String text(String field) {
             return body.path(field).asString("");
         }

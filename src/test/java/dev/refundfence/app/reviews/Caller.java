@@ -28,6 +28,10 @@ record Caller(int port, String operator, String secret) {
             return status + " " + word;
         }
 
+        String location() {
+            return raw.headers().firstValue("Location").orElseThrow();
+        }
+
         long id() {
             return body.path("id").asLong();
         }

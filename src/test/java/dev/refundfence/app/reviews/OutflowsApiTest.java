@@ -121,6 +121,8 @@ class OutflowsApiTest {
                 .isEqualTo("403 role_missing");
         Response proposed = fixture.as("rita").post(payment + "/resolutions", body);
         assertThat(proposed.brief()).isEqualTo("201 awaiting_approval");
+        assertThat(fixture.as("vera").get(proposed.location()).body().toString())
+                .contains("record_transfer", "proposed_at", "waiting");
         String reject = "/operator/v1/resolutions/" + proposed.id() + "/reject";
         assertThat(fixture.as("vera").post(reject, "{\"reason\":\"r\"}").brief())
                 .isEqualTo("403 role_missing");

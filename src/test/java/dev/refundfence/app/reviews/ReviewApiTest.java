@@ -248,6 +248,8 @@ class ReviewApiTest {
         Response proposed = fixture.as("ann").resolve(key, "send_again");
 
         assertThat(proposed.brief()).isEqualTo("201 awaiting_approval");
+        assertThat(fixture.as("ann").get(proposed.location()).body().findValuesAsString("operation_key"))
+                .containsExactly(key);
         assertThat(fixture.as("ann").approve(proposed.id(), "send 0.01 TWD").brief())
                 .isEqualTo("403 own_resolution");
         assertThat(fixture.as("ANN").approve(proposed.id(), "send 0.01 TWD").brief())

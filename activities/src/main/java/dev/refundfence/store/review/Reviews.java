@@ -206,7 +206,7 @@ public final class Reviews {
                 .asTable("reviews");
     }
 
-    /** A proposal as its approver sees it; it never changes. {@code operationKey} is null if it is about a payment. {@code effect} is text such as {@code send 15.00 EUR}. */
+    /** A proposal as its approver sees it; only its {@code status} changes. {@code operationKey} is null if it is about a payment. {@code effect} is text such as {@code send 15.00 EUR}. */
     public record ProposalSummary(
             long id,
             String scope,
@@ -218,7 +218,9 @@ public final class Reviews {
             @Nullable String providerRefundId,
             String evidence,
             String reason,
-            String proposedBy) {}
+            String proposedBy,
+            Instant proposedAt,
+            String status) {}
 
     /** The proposals with these ids, waiting or not, the oldest first. */
     public List<ProposalSummary> proposals(List<Long> ids) {

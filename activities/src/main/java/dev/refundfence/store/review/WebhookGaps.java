@@ -63,7 +63,8 @@ public final class WebhookGaps {
             @Nullable Proposed proposal) {}
 
     /** A proposal to accept a gap. Its approval repeats {@code effect}. */
-    public record Proposed(long id, String effect, String evidence, String reason, String proposedBy) {}
+    public record Proposed(
+            long id, String effect, String evidence, String reason, String proposedBy, Instant proposedAt) {}
 
     /** The open gaps of all providers that have a payment, by name. */
     public List<Gap> open() {
@@ -98,7 +99,12 @@ public final class WebhookGaps {
                 .and(REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.WAITING))
                 .and(REVIEW_RESOLUTIONS.VERSION.eq(loss.getEpoch().toString()))
                 .fetchOne(row -> new Proposed(
-                        row.getId(), row.getEffect(), row.getEvidence(), row.getReason(), row.getProposedBy()));
+                        row.getId(),
+                        row.getEffect(),
+                        row.getEvidence(),
+                        row.getReason(),
+                        row.getProposedBy(),
+                        row.getProposedAt()));
         // An earlier gap that is still open began before lost_from.
         boolean isStartKnown = closed(sql, provider).getClosedEpoch() >= loss.getEpochBeforeLoss();
         return new Gap(

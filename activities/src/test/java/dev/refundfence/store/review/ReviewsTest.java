@@ -26,6 +26,7 @@ import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
 import dev.refundfence.store.review.Reviews.OpenReview;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -124,6 +125,7 @@ class ReviewsTest {
                 .containsExactly(
                         tuple(new Subject.OfPayment(StoreFixture.SHOP, payment), "exceeds_captured", 200L, id));
         assertThat(reviews.proposals(List.of(id)))
+                .usingRecursiveFieldByFieldElementComparatorIgnoringFields("proposedAt")
                 .containsExactly(new Reviews.ProposalSummary(
                         id,
                         "shop",
@@ -135,7 +137,9 @@ class ReviewsTest {
                         null,
                         "the dashboard",
                         "seen there",
-                        "ann"));
+                        "ann",
+                        Instant.EPOCH,
+                        Resolutions.WAITING));
     }
 
     @Test

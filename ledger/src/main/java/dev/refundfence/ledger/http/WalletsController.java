@@ -2,6 +2,7 @@ package dev.refundfence.ledger.http;
 
 import static dev.refundfence.http.SignedPaths.CLIENT;
 
+import dev.refundfence.http.Created;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.StrictJson;
@@ -13,7 +14,6 @@ import dev.refundfence.ledger.book.Wallets.Opening;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
-import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -43,7 +43,7 @@ class WalletsController {
             @RequestAttribute(CLIENT) String client, @RequestBody(required = true) OpeningBody body) {
         String account = StrictJson.name("account_id", body.accountId());
         return switch (wallets.open(new Opening(client, account, body.currency(), body.balanceMinor()))) {
-            case Opened.Made made -> ResponseEntity.status(HttpStatus.CREATED).body(made.wallet());
+            case Opened.Made made -> Created.at("/ledger/v1/wallets/" + account).body(made.wallet());
             case Opened.AlreadyExists existing -> ResponseEntity.ok(existing.wallet());
             case Opened.Different different -> throw new ProblemException(Reason.WALLET_CONFLICT, different.detail());
             case Opened.Refused refused -> throw refused.refusal().problem();

@@ -3,6 +3,7 @@ package dev.refundfence.http;
 import dev.refundfence.core.OperationKey;
 import io.swagger.v3.oas.models.OpenAPI;
 import io.swagger.v3.oas.models.Operation;
+import io.swagger.v3.oas.models.headers.Header;
 import io.swagger.v3.oas.models.info.Info;
 import io.swagger.v3.oas.models.media.Content;
 import io.swagger.v3.oas.models.media.IntegerSchema;
@@ -62,6 +63,12 @@ public final class SignedApiDocument implements GlobalOperationCustomizer, Globa
                         .pattern("^" + OperationKey.CHARACTERS + "$");
             }
         });
+        ApiResponse created = operation.getResponses().get("201");
+        if (created != null) {
+            created.addHeaderObject(
+                    "Location",
+                    new Header().description("The path of the new resource").schema(new StringSchema()));
+        }
         var problem = new Content()
                 .addMediaType("application/problem+json", new MediaType().schema(new Schema<>().$ref("Problem")));
         operation
