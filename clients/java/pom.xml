@@ -21,6 +21,9 @@
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-core</artifactId></dependency>
     <!-- Reads and writes JSON. It is small, and works beside Jackson 2 and Jackson 3. -->
     <dependency><groupId>com.fasterxml.jackson.jr</groupId><artifactId>jackson-jr-objects</artifactId></dependency>
+    <!-- Used only if the shop has them, to send its trace along. -->
+    <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-api</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-context</artifactId><optional>true</optional></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>

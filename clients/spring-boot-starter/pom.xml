@@ -40,6 +40,8 @@
     <!-- Boot 3 has its health types in this module. -->
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-actuator</artifactId><version>3.5.16</version><optional>true</optional></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-client-testkit</artifactId><scope>test</scope></dependency>
+    <!-- A shop that traces. -->
+    <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-api</artifactId><scope>test</scope></dependency>
     <!-- Starts MySQL. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-services</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><scope>test</scope></dependency>

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A {@link RefundClient} over the signed HTTP API (docs/how-to/http-api.md). A call that gets no answer, or is asked to wait, is repeated with
- * the same key and a new signature until the time-out. Thread-safe; create one and share it.
+ * the same key and a new signature until the time-out. Each request carries the thread's {@link TraceParent}. Thread-safe; create one and share it.
  */
 public final class HttpRefundClient implements RefundClient {
 
@@ -215,6 +215,10 @@ public final class HttpRefundClient implements RefundClient {
         }
         if (key != null) {
             request.header("Idempotency-Key", key);
+        }
+        String traceParent = TraceParent.current();
+        if (traceParent != null) {
+            request.header(TraceParent.HEADER, traceParent);
         }
         signer.sign(Signable.ofHash(method, uri, sha256, key)).forEach(request::header);
         return request.build();

@@ -11,10 +11,13 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,6 +92,36 @@ class HttpRefundClientTest {
         assertThatThrownBy(() -> client.request(ORDER)).isInstanceOf(NoAnswerException.class);
         assertThatThrownBy(() -> client.status("key")).isInstanceOf(NoAnswerException.class);
         assertThatThrownBy(() -> client.cancel("key")).isInstanceOf(NoAnswerException.class);
+    }
+
+    @Test
+    void request_names_the_current_trace_if_there_is_one() throws IOException {
+        String trace = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01";
+        String none = "404 {\"code\":\"not_found\"}";
+        RefundClient client = answeredWith(none, none, none);
+
+        TraceParent.runIn(trace, () -> assertThat(client.status("key")).isEmpty());
+        TraceParent.runIn("malformed", () -> assertThat(client.status("key")).isEmpty());
+        assertThat(client.status("key")).isEmpty();
+
+        assertThat(requests).map(sent -> sent.getFirst("traceparent")).containsExactly(trace, null, null);
+    }
+
+    @Test
+    void shop_needs_no_open_telemetry() throws Exception {
+        URL[] clientAlone = {
+            TraceParent.class.getProtectionDomain().getCodeSource().getLocation()
+        };
+        var ran = new AtomicBoolean();
+        Runnable work = () -> ran.set(true);
+
+        try (var shop = new URLClassLoader(clientAlone, ClassLoader.getPlatformClassLoader())) {
+            Class<?> type = shop.loadClass(TraceParent.class.getName());
+            type.getMethod("runIn", String.class, Runnable.class).invoke(null, "any", work);
+
+            assertThat(type.getMethod("current").invoke(null)).isNull();
+            assertThat(ran).isTrue();
+        }
     }
 
     @Test

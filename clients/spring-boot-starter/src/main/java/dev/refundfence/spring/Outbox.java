@@ -1,5 +1,6 @@
 package dev.refundfence.spring;
 
+import dev.refundfence.client.TraceParent;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -30,7 +31,7 @@ final class Outbox {
     // A refund waits for its payment's registrations, because one may raise the amount or declare this very refund.
     // It waits for a refused one too, because the id may then name another payment.
     private static final String NEXT_DUE = """
-            SELECT kind, name, payment_id, body, delivered, heard, attempt, waiting_since, created_at FROM refund_outbox o
+            SELECT kind, name, payment_id, body, traceparent, delivered, heard, attempt, waiting_since, created_at FROM refund_outbox o
             WHERE due_at <= ? AND (kind = 'payment' OR delivered OR NOT EXISTS (SELECT 1 FROM refund_outbox p
                 WHERE p.kind = 'payment' AND p.payment_id = o.payment_id AND NOT p.delivered))
             ORDER BY due_at LIMIT 1 FOR UPDATE SKIP LOCKED""";
@@ -46,6 +47,7 @@ final class Outbox {
     /**
      * A claimed row.
      *
+     * @param traceParent the trace in which the row was added; null if there was none
      * @param attempt the fencing token
      * @param waited how long it has been undelivered or has had a problem; zero if neither
      */
@@ -54,6 +56,7 @@ final class Outbox {
             String name,
             String paymentId,
             String body,
+            @Nullable String traceParent,
             boolean delivered,
             @Nullable String heard,
             long attempt,
@@ -143,12 +146,13 @@ final class Outbox {
         long now = clock.millis();
         if (stored.isEmpty()) {
             jdbc.update(
-                    "INSERT INTO refund_outbox (kind, name, payment_id, body, waiting_since, created_at, due_at)"
-                            + " VALUES (?, ?, ?, ?, ?, ?, ?) " + dialect.ignoreDuplicate,
+                    "INSERT INTO refund_outbox (kind, name, payment_id, body, traceparent, waiting_since, created_at, due_at)"
+                            + " VALUES (?, ?, ?, ?, ?, ?, ?, ?) " + dialect.ignoreDuplicate,
                     kind,
                     name,
                     paymentId,
                     body,
+                    TraceParent.current(),
                     now,
                     now,
                     now);
@@ -198,6 +202,7 @@ final class Outbox {
                             row.getString("name"),
                             row.getString("payment_id"),
                             row.getString("body"),
+                            row.getString("traceparent"),
                             row.getBoolean("delivered"),
                             row.getString("heard"),
                             row.getLong("attempt") + 1,

@@ -1,5 +1,6 @@
 package dev.refundfence.spring;
 
+import dev.refundfence.client.TraceParent;
 import java.time.Clock;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -61,7 +62,8 @@ public final class OutboxRelay implements SmartLifecycle {
     private boolean advanceOne(long dueBy) {
         Outbox.Claim claim = outbox.claim(dueBy, settings.lease());
         if (claim != null) {
-            delivery.advance(claim);
+            // The reads of a delivered refund go on for days, and are no part of the shop's request.
+            TraceParent.runIn(claim.delivered() ? null : claim.traceParent(), () -> delivery.advance(claim));
         }
         return claim != null;
     }

@@ -7,6 +7,8 @@ CREATE TABLE IF NOT EXISTS refund_outbox (
     payment_id    VARCHAR(128) NOT NULL,
     -- The order, as JSON.
     body          MEDIUMTEXT   NOT NULL,
+    -- The W3C trace in which the row was added, if any.
+    traceparent   VARCHAR(55)  NULL,
     -- Whether the refund service has stored it.
     delivered     BOOLEAN      NOT NULL DEFAULT FALSE,
     -- Whether the service has refused it without storing anything, so that the shop may correct it.

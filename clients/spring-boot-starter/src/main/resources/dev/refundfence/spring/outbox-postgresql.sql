@@ -4,6 +4,7 @@ CREATE TABLE IF NOT EXISTS refund_outbox (
     name          VARCHAR(128) NOT NULL,
     payment_id    VARCHAR(128) NOT NULL,
     body          TEXT         NOT NULL,
+    traceparent   VARCHAR(55)  NULL,
     delivered     BOOLEAN      NOT NULL DEFAULT FALSE,
     refused       BOOLEAN      NOT NULL DEFAULT FALSE,
     heard         VARCHAR(255) NULL,

@@ -8,6 +8,7 @@ import dev.refundfence.client.NewPayment;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.client.Refund;
 import dev.refundfence.client.RefundClient;
+import dev.refundfence.client.TraceParent;
 import dev.refundfence.client.testkit.FakeRefundClient;
 import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
@@ -56,6 +57,7 @@ abstract class OutboxSuite {
     private final BlockingQueue<Refund> calls = new LinkedBlockingQueue<>();
     volatile FakeRefundClient service;
     private volatile Consumer<Refund> inListener;
+    private volatile String traceOfRequest;
     private List<String> database;
     ConfigurableApplicationContext shop;
     private Refunds refunds;
@@ -74,6 +76,9 @@ abstract class OutboxSuite {
     private ConfigurableApplicationContext start(List<String> database, String... settings) {
         RefundClient current = (RefundClient) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {RefundClient.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("request")) {
+                        traceOfRequest = TraceParent.current();
+                    }
                     try {
                         return method.invoke(method.getDeclaringClass() == Object.class ? this : service, arguments);
                     } catch (InvocationTargetException thrown) {
@@ -153,6 +158,16 @@ abstract class OutboxSuite {
         assertThat(heard()).containsExactly("kept SUCCEEDED");
         assertThat(calls.remove().moved()).isEqualTo(euros(30));
         assertThat(health().getStatus().getCode()).isEqualTo("UP");
+    }
+
+    @Test
+    void refund_is_delivered_in_the_trace_that_decided_it() {
+        String trace = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01";
+        TraceParent.runIn(trace, () -> commit(() -> refunds.request("traced", "pay", euros(30))));
+
+        relay.drain();
+
+        assertThat(traceOfRequest).isEqualTo(trace);
     }
 
     @Test
