@@ -82,18 +82,20 @@
     <dependency><groupId>org.springframework.security</groupId><artifactId>spring-security-oauth2-core</artifactId></dependency>
     <dependency><groupId>org.springframework.security</groupId><artifactId>spring-security-oauth2-jose</artifactId></dependency>
     <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId><version>${nimbus.version}</version></dependency>
-    <!-- Traces. Temporal's interceptors speak OpenTracing, which the shim translates. -->
-    <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-api</artifactId></dependency>
-    <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-context</artifactId></dependency>
-    <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-sdk</artifactId></dependency>
-    <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-sdk-extension-autoconfigure</artifactId></dependency>
-    <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-opentracing-shim</artifactId></dependency>
-    <dependency><groupId>io.opentracing</groupId><artifactId>opentracing-api</artifactId><version>0.33.0</version></dependency>
-    <!-- Exports them with the JDK's HTTP client, in place of OkHttp and Kotlin. -->
+    <!-- Traces, which Temporal's starter continues through workflows and activities. -->
     <dependency>
-      <groupId>io.opentelemetry</groupId><artifactId>opentelemetry-exporter-otlp</artifactId><scope>runtime</scope>
-      <exclusions><exclusion><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-exporter-sender-okhttp</artifactId></exclusion></exclusions>
+      <groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-opentelemetry</artifactId>
+      <exclusions>
+        <!-- Spring's AOP module has the same classes. -->
+        <exclusion><groupId>aopalliance</groupId><artifactId>aopalliance</artifactId></exclusion>
+        <!-- It would push metrics to localhost without being asked. -->
+        <exclusion><groupId>io.micrometer</groupId><artifactId>micrometer-registry-otlp</artifactId></exclusion>
+        <exclusion><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-exporter-sender-okhttp</artifactId></exclusion>
+      </exclusions>
     </dependency>
+    <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-observation</artifactId></dependency>
+    <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-context</artifactId></dependency>
+    <!-- Exports them with the JDK's HTTP client, in place of OkHttp and Kotlin. -->
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-exporter-sender-jdk</artifactId><scope>runtime</scope></dependency>
     <!-- Strict parsing of request bodies. -->
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

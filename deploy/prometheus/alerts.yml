@@ -45,8 +45,10 @@ groups:
 
       - alert: RefundProviderFailing
         expr: >
-          sum by (provider) (rate(refund_provider_calls_total{outcome=~"unknown|not_sent"}[5m]))
-          / sum by (provider) (rate(refund_provider_calls_total[5m])) > 0.5
+          max by (provider) (
+            sum by (provider, kind) (rate(refund_provider_calls_seconds_count{outcome=~"unknown|not_sent|not_shown"}[5m]))
+            / sum by (provider, kind) (rate(refund_provider_calls_seconds_count[5m]))
+          ) > 0.5
           unless on (provider) refund_standstill
         for: 10m
         labels: {severity: page}

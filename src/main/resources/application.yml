@@ -53,8 +53,21 @@ springdoc:
   writer-with-default-pretty-printer: true
 
 management:
-  # Else every request is timed again in each security filter.
-  observations.enable.spring.security: false
+  observations.enable:
+    # Else every request is timed again in each security filter.
+    spring.security: false
+    # Else each run of a background task is a trace.
+    tasks.scheduled: false
+  metrics.distribution.slo:
+    refund.provider.calls: 50ms,100ms,250ms,500ms,1s,2s,5s,10s,30s,60s
+  # Spans are exported only if an endpoint is set: see docs/reference/metrics.md.
+  tracing:
+    sampling.probability: 1.0
+    propagation.type: w3c
+    # A caller's baggage may be personal, and would be copied into the workflow's history.
+    baggage.enabled: false
+  # OTEL_EXPORTER_OTLP_ENDPOINT is meant for traces only.
+  logging.export.otlp.enabled: false
   server:
     port: 8081
   endpoints:

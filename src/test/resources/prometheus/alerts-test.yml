@@ -10,8 +10,9 @@ tests:
       - {series: 'refund_database_up{instance="a"}', values: '0x600'}
       - {series: 'refund_standstill{instance="a",provider="stripe",cause="unknown"}', values: '1x600'}
       - {series: 'refund_oldest_open_age_seconds{instance="a",provider="ledger"}', values: '4000x600'}
-      - {series: 'refund_provider_calls_total{instance="a",provider="ledger",kind="send",outcome="unknown"}', values: '0+10x600'}
-      - {series: 'refund_provider_calls_total{instance="a",provider="ledger",kind="send",outcome="succeeded"}', values: '0+5x600'}
+      - {series: 'refund_provider_calls_seconds_count{instance="a",provider="ledger",kind="send",outcome="unknown"}', values: '0+10x600'}
+      - {series: 'refund_provider_calls_seconds_count{instance="a",provider="ledger",kind="send",outcome="succeeded"}', values: '0+5x600'}
+      - {series: 'refund_provider_calls_seconds_count{instance="a",provider="ledger",kind="read_payment",outcome="shown"}', values: '0+15x600'}
       - {series: 'refund_provider_paused{instance="a",provider="ledger"}', values: '1x600'}
       - {series: 'refund_review_open{instance="a",reason="outcome_unknown"}', values: '2x600'}
       - {series: 'refund_review_open{instance="b",reason="outcome_unknown"}', values: '2x600'}
@@ -70,8 +71,8 @@ tests:
       - {series: 'up{job="refunds",instance="a"}', values: '1x600'}
       - {series: 'refund_database_up{instance="a"}', values: '1x600'}
       - {series: 'refund_oldest_open_age_seconds{instance="a",provider="ledger"}', values: '40x600'}
-      - {series: 'refund_provider_calls_total{instance="a",provider="ledger",kind="send",outcome="unknown"}', values: '0+1x600'}
-      - {series: 'refund_provider_calls_total{instance="a",provider="ledger",kind="send",outcome="succeeded"}', values: '0+5x600'}
+      - {series: 'refund_provider_calls_seconds_count{instance="a",provider="ledger",kind="send",outcome="unknown"}', values: '0+1x600'}
+      - {series: 'refund_provider_calls_seconds_count{instance="a",provider="ledger",kind="send",outcome="succeeded"}', values: '0+5x600'}
       - {series: 'refund_provider_paused{instance="a",provider="ledger"}', values: '0x600'}
       - {series: 'refund_review_open{instance="a",reason="outcome_unknown"}', values: '0x600'}
       - {series: 'refund_review_open{instance="a",reason="succeeded_after_failed"}', values: '0x600'}

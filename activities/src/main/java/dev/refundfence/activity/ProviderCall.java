@@ -139,7 +139,6 @@ public final class ProviderCall {
         PausePoint.CALL_LEAVING.reach();
         ProviderResult result = sending == null ? lookUp(gateway, fence, order) : gateway.send(order, sending);
         PausePoint.REPLY_HEARD.reach();
-        calls.made(order, sending == null ? NextAction.RECONCILE : NextAction.SEND, result.outcome());
         return result;
     }
 

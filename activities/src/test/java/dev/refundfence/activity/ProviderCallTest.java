@@ -17,7 +17,6 @@ import dev.refundfence.rules.Decision.Why;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.store.LossyDataSource;
 import dev.refundfence.store.StoreFixture;
-import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.database.PausePoint;
 import dev.refundfence.store.database.Paused;
 import dev.refundfence.store.operations.ProviderControls;
@@ -64,17 +63,6 @@ class ProviderCallTest {
         assertThat(report).isInstanceOf(Succeeded.class);
         assertThat(provider.requests()).hasSize(1);
         assertThat(store.rows.observations(fence.jobId())).containsExactly("send 1 succeeded");
-    }
-
-    @Test
-    void a_call_is_reported_to_metrics_unless_it_never_left() {
-        Fence fence = store.held();
-        provider.losesNextReply();
-        worker.send(fence);
-        worker.send(fence);
-        assertThat(worker.news.stream().filter(MetricEvent.Called.class::isInstance))
-                .containsExactly(new MetricEvent.Called(
-                        StoreFixture.LEDGER, NextAction.SEND, new Unknown("cut_after_succeeded")));
     }
 
     @Test

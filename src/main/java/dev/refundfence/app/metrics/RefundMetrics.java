@@ -1,6 +1,5 @@
 package dev.refundfence.app.metrics;
 
-import dev.refundfence.core.NextAction;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.AcceptAnswer;
@@ -9,13 +8,9 @@ import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.store.database.MetricEvent;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
-import io.micrometer.core.instrument.distribution.TimeWindowSum;
 import java.time.Duration;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.springframework.stereotype.Component;
 
@@ -37,11 +32,9 @@ class RefundMetrics implements Consumer<MetricEvent> {
     };
 
     private final MeterRegistry registry;
-    private final LookupShares lookupShares;
 
     RefundMetrics(MeterRegistry registry) {
         this.registry = registry;
-        this.lookupShares = new LookupShares(registry);
         // Alerts fire on an increase, and Prometheus sees none in a counter that first appears at one.
         startAtZero("refund.requests", "answer", RefusalCode.DAILY_LIMIT_EXCEEDED.word());
         startAtZero("refund.requests", "answer", RefusalCode.SIGNATURE_MISSING.word());
@@ -66,7 +59,6 @@ class RefundMetrics implements Consumer<MetricEvent> {
             case MetricEvent.ClaimRequested claim ->
                 count("refund.claims", "answer", claim.answer().result().word());
             case MetricEvent.CallRequested call -> onBeginCall(call.answer());
-            case MetricEvent.Called call -> onCalled(call);
             case MetricEvent.WriteRequested write -> {
                 if (write.answer().result() == WriteAnswer.Result.SUPERSEDED) {
                     count("refund.stale.attempts.blocked", "cause", "write");
@@ -110,14 +102,6 @@ class RefundMetrics implements Consumer<MetricEvent> {
         }
     }
 
-    private void onCalled(MetricEvent.Called call) {
-        boolean isLookup = call.kind() == NextAction.RECONCILE;
-        String kind = isLookup ? "lookup" : "send";
-        String outcome = call.outcome().word();
-        count("refund.provider.calls", "provider", call.provider(), "kind", kind, "outcome", outcome);
-        lookupShares.count(call.provider(), isLookup);
-    }
-
     private void onMoved(MetricEvent.Moved moved) {
         if (moved.state() == RefundState.RETURNED) {
             count("refund.returned");
@@ -135,42 +119,5 @@ class RefundMetrics implements Consumer<MetricEvent> {
 
     private void count(String name, String... tags) {
         registry.counter(name, tags).increment();
-    }
-
-    /** The share of look-ups among this process's calls to each provider in the last five minutes. Thread-safe. */
-    private static final class LookupShares {
-
-        private final Map<String, Share> shares = new ConcurrentHashMap<>();
-        private final MeterRegistry registry;
-
-        LookupShares(MeterRegistry registry) {
-            this.registry = registry;
-        }
-
-        void count(String provider, boolean isLookup) {
-            Share share = shares.computeIfAbsent(provider, this::register);
-            share.calls().record(1);
-            share.lookups().record(isLookup ? 1 : 0);
-        }
-
-        private Share register(String provider) {
-            Share share = new Share(lastMinutes(), lastMinutes());
-            Gauge.builder("refund.provider.lookup.share", share, Share::value)
-                    .tag("provider", provider)
-                    .register(registry);
-            return share;
-        }
-
-        private static TimeWindowSum lastMinutes() {
-            return new TimeWindowSum(5, Duration.ofMinutes(1));
-        }
-
-        private record Share(TimeWindowSum calls, TimeWindowSum lookups) {
-
-            /** From 0 to 1; NaN if there were no calls. */
-            double value() {
-                return lookups.poll() / calls.poll();
-            }
-        }
     }
 }

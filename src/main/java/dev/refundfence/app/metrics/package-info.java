@@ -1,4 +1,4 @@
-/** Publishes the Prometheus metrics. */
+/** Publishes the Prometheus metrics, and adds to the traces that Spring Boot and Temporal record. */
 @NullMarked
 package dev.refundfence.app.metrics;
 

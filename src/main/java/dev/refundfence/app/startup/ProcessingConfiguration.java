@@ -10,6 +10,7 @@ import dev.refundfence.activity.RefundActivitiesImpl;
 import dev.refundfence.activity.RefundRequests;
 import dev.refundfence.activity.Registrations;
 import dev.refundfence.app.dispatch.Dispatcher;
+import dev.refundfence.app.metrics.ProviderCallObserver;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.store.database.Transactions;
@@ -42,13 +43,13 @@ public class ProcessingConfiguration {
     }
 
     @Bean
-    public Providers providers(RefundsProperties properties, PermitBalances balances) {
+    public Providers providers(RefundsProperties properties, PermitBalances balances, ProviderCallObserver observer) {
         Map<String, ProviderGateway> gateways = new HashMap<>();
-        properties
-                .enabledProviders()
-                .forEach((name, provider) -> gateways.put(
-                        name,
-                        provider.installedType().open(provider.settings().chargedBy(() -> balances.charge(name)))));
+        properties.enabledProviders().forEach((name, provider) -> {
+            ProviderGateway gateway =
+                    provider.installedType().open(provider.settings().chargedBy(() -> balances.charge(name)));
+            gateways.put(name, observer.observe(name, gateway));
+        });
         return new Providers(gateways);
     }
 

@@ -3,10 +3,12 @@ package dev.refundfence.app.dispatch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.activity.Providers;
+import dev.refundfence.app.metrics.ProviderCallObserver;
 import dev.refundfence.app.metrics.RefundScene;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.startup.ProcessingConfiguration;
 import dev.refundfence.app.startup.SharedTables;
+import io.micrometer.observation.ObservationRegistry;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +30,7 @@ class RequestChargingTest {
             .get();
 
     private final RefundScene scene = new RefundScene();
-    private final Providers providers = new ProcessingConfiguration().providers(PROPERTIES, scene.balances);
+    private final Providers providers = new ProcessingConfiguration().providers(PROPERTIES, scene.balances, new ProviderCallObserver(ObservationRegistry.NOOP));
 
     @ParameterizedTest
     @CsvSource({"false, 1", "true, 0"})

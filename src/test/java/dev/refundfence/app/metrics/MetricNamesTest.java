@@ -2,11 +2,10 @@ package dev.refundfence.app.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.core.NextAction;
+import dev.refundfence.app.metrics.ProviderCallObserverTest.SlowGateway;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Scope;
-import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.ClaimAnswer;
@@ -20,6 +19,9 @@ import dev.refundfence.store.operations.BacklogCounts.Alerts;
 import dev.refundfence.store.operations.BacklogCounts.Backlog;
 import dev.refundfence.store.operations.Standstills;
 import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.MockClock;
+import io.micrometer.core.instrument.config.MeterFilter;
+import io.micrometer.core.instrument.distribution.DistributionStatisticConfig;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
@@ -51,7 +53,6 @@ class MetricNamesTest {
             new MetricEvent.RefundRequested(new AcceptAnswer.Conflict("a", "b")),
             new MetricEvent.ClaimRequested(new ClaimAnswer(ClaimAnswer.Result.NOT_FOUND, null, null, null)),
             new MetricEvent.CallRequested(new BeginAnswer.Refused(StopReason.KEY_TOO_OLD)),
-            new MetricEvent.Called("ledger", NextAction.SEND, new ProviderOutcome.Unknown("cut")),
             new MetricEvent.WriteRequested(WriteAnswer.SUPERSEDED),
             new MetricEvent.LateReply(),
             new MetricEvent.TakenOver(),
@@ -65,6 +66,18 @@ class MetricNamesTest {
     static void count() {
         RefundMetrics metrics = new RefundMetrics(REGISTRY);
         EVERYTHING.forEach(metrics);
+        // In production the buckets are set in application.yml, which LostReplyIT checks.
+        REGISTRY.config().meterFilter(new MeterFilter() {
+            @Override
+            public DistributionStatisticConfig configure(Meter.Id id, DistributionStatisticConfig config) {
+                return DistributionStatisticConfig.builder()
+                        .serviceLevelObjectives(1e9)
+                        .build()
+                        .merge(config);
+            }
+        });
+        ProviderCallObserverTest.observed(REGISTRY, new SlowGateway(new MockClock()))
+                .find("tx-1");
         Backlog.Jobs jobs = new Backlog.Jobs("ledger", RefundState.READY, 3);
         new BacklogGauges(
                         () -> new Backlog(

@@ -1,18 +1,15 @@
 package dev.refundfence.app.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.within;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
-import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.rules.Decision;
 import dev.refundfence.rules.Decision.Why;
 import dev.refundfence.store.AnswerWord;
@@ -100,27 +97,6 @@ class RefundMetricsTest {
         assertThat(scene.count("refund.calls.refused", "why", "key_too_old")).isEqualTo(1);
         scene.forced.review(again, ReviewReason.NO_RESEND_GUARANTEE);
         assertThat(scene.count("refund.key.expired")).isEqualTo(2);
-    }
-
-    @Test
-    void exchanges_are_counted_and_the_share_of_look_ups_is_theirs() {
-        Fence fence = scene.claimed(scene.accepted());
-        BeginAnswer.Begun begun = (BeginAnswer.Begun) scene.begin(fence, NextAction.SEND);
-
-        scene.calls.made(begun.order(), NextAction.SEND, new Unknown("cut"));
-        scene.calls.made(begun.order(), NextAction.RECONCILE, new Succeeded("pr-1"));
-        scene.calls.made(begun.order(), NextAction.RECONCILE, new Succeeded("pr-1"));
-
-        assertThat(scene.count("refund.provider.calls", "provider", "ledger", "kind", "send", "outcome", "unknown"))
-                .isEqualTo(1);
-        assertThat(scene.count("refund.provider.calls", "kind", "lookup", "outcome", "succeeded"))
-                .isEqualTo(2);
-        assertThat(scene.registry
-                        .get("refund.provider.lookup.share")
-                        .tag("provider", "ledger")
-                        .gauge()
-                        .value())
-                .isCloseTo(2.0 / 3, within(0.001));
     }
 
     @Test

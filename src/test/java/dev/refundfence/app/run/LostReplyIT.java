@@ -99,10 +99,11 @@ class LostReplyIT {
 
         assertThat(numbers.sum("refund_time_to_close_seconds_count{state=\"succeeded\""))
                 .isGreaterThan(closed);
-        assertThat(numbers.sum("refund_provider_calls_total{kind=\"send\",outcome=\"unknown\""))
+        assertThat(numbers.sum("refund_provider_calls_seconds_count{error=\"none\",kind=\"send\",outcome=\"unknown\""))
                 .isPositive();
-        assertThat(numbers.sum("refund_provider_calls_total{kind=\"lookup\",outcome=\"succeeded\""))
+        assertThat(numbers.sum("refund_provider_calls_seconds_count{error=\"none\",kind=\"lookup\",outcome=\"succeeded\""))
                 .isPositive();
+        assertThat(numbers.sum("refund_provider_calls_seconds_bucket")).isPositive();
         assertThat(numbers.sum("refund_database_up")).isEqualTo(1);
     }
 

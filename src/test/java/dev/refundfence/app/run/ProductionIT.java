@@ -19,11 +19,13 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpRequest;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -134,24 +136,41 @@ class ProductionIT {
     }
 
     @Test
-    void callers_trace_goes_on_through_claim_call_and_write() {
-        String trace = "0af7651916cd43dd8448eb211c80319c";
+    void callers_trace_goes_on_through_claim_call_and_write_and_is_in_the_log() throws IOException {
+        String trace = UUID.randomUUID().toString().replace("-", "");
         SHOP.capture("traced", 100, "TWD");
 
         OrdersCaller.send(caller.signed("POST", "/v1/refunds", "traced", OrdersCaller.refundBody("traced", 100, "TWD"))
                 .header("traceparent", "00-" + trace + "-b7ad6b7169203331-01"));
 
-        List<String> steps =
-                List.of("POST /v1/refunds", "RunActivity:claim", "RunActivity:send", "RunActivity:complete");
+        List<String> steps = List.of(
+                "http post /v1/refunds",
+                "RunActivity:claim",
+                "RunActivity:send",
+                "ledger send",
+                "RunActivity:complete");
         SHOP.await(
                 "the spans " + steps,
                 "traced",
                 () -> spans(trace).stream().map(Span::getName).toList().containsAll(steps));
         assertThat(spans(trace))
-                .filteredOn(span -> span.getName().equals("RunActivity:send"))
+                .filteredOn(span -> span.getName().equals("ledger send"))
                 .singleElement()
                 .asString()
-                .contains("refund.attempt", "refund.result");
+                .contains("succeeded");
+        assertThat(Files.readAllLines(instance.log()))
+                .anySatisfy(line -> assertThat(line).contains("send of attempt", "\"traceId\":\"" + trace));
+    }
+
+    @Test
+    void span_of_a_request_has_its_route_and_not_its_path() {
+        String trace = "1bf7651916cd43dd8448eb211c80319c";
+
+        OrdersCaller.send(caller.signed("GET", "/v1/payments/ann@shop.example", null, "")
+                .header("traceparent", "00-" + trace + "-b7ad6b7169203331-01"));
+
+        SHOP.await("the request's span", "traced", () -> !spans(trace).isEmpty());
+        assertThat(spans(trace)).asString().contains("/v1/payments/{paymentId}").doesNotContain("shop.example");
     }
 
     private static List<Span> spans(String trace) {

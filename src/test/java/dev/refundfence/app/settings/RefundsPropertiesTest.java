@@ -2,6 +2,7 @@ package dev.refundfence.app.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.app.metrics.ProviderCallObserver;
 import dev.refundfence.app.startup.ProcessingConfiguration;
 import dev.refundfence.http.webhook.Webhook;
 import dev.refundfence.provider.ProviderGateway;
@@ -9,6 +10,7 @@ import dev.refundfence.provider.ledger.LedgerContract;
 import dev.refundfence.provider.stripe.StripeContract;
 import dev.refundfence.services.Folders;
 import dev.refundfence.store.job.PermitBalances;
+import io.micrometer.observation.ObservationRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -193,7 +195,7 @@ class RefundsPropertiesTest {
         assertThat(properties.faults()).isEmpty();
         assertThat(properties.toString()).contains("type=stripe").doesNotContain("hidden");
         ProviderGateway stripe = new ProcessingConfiguration()
-                .providers(properties, new PermitBalances())
+                .providers(properties, new PermitBalances(), new ProviderCallObserver(ObservationRegistry.NOOP))
                 .get("stripe");
         assertThat(stripe.account()).isEqualTo("acct_1A2b3C/test");
         assertThat(stripe.contract()).isEqualTo(StripeContract.USUAL);
@@ -407,7 +409,7 @@ class RefundsPropertiesTest {
 
         assertThat(faults(slow)).isEmpty();
         assertThat(new ProcessingConfiguration()
-                        .providers(bind(slow), new PermitBalances())
+                        .providers(bind(slow), new PermitBalances(), new ProviderCallObserver(ObservationRegistry.NOOP))
                         .lease("ledger", bind(slow).lease()))
                 .isEqualTo(lease);
     }

@@ -1,7 +1,5 @@
 package dev.refundfence.store.database;
 
-import dev.refundfence.core.NextAction;
-import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.RefundState;
@@ -24,9 +22,6 @@ public sealed interface MetricEvent {
 
     /** A holder tried to begin its call. */
     record CallRequested(BeginAnswer answer) implements MetricEvent {}
-
-    /** A call to the provider was made. */
-    record Called(String provider, NextAction kind, ProviderOutcome outcome) implements MetricEvent {}
 
     /** A holder tried to write. */
     record WriteRequested(WriteAnswer answer) implements MetricEvent {}

@@ -6,7 +6,6 @@ import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
-import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.Sending;
 import dev.refundfence.provider.StopReason;
@@ -187,11 +186,6 @@ public final class FencedCalls {
         refund.row.setSentRequest(Objects.requireNonNullElse(refund.row.getSentRequest(), text));
         refund.row.setFirstSentAt(Objects.requireNonNullElse(refund.row.getFirstSentAt(), refund.now()));
         return null;
-    }
-
-    /** Reports a call to the metrics. Stores nothing. */
-    public void made(CallOrder order, NextAction kind, ProviderOutcome outcome) {
-        transactions.report(new MetricEvent.Called(order.provider(), kind, outcome));
     }
 
     /** The effect of storing a call result. */

@@ -188,6 +188,11 @@ public final class Instance {
         return "http://127.0.0.1:" + recipe.port();
     }
 
+    /** The file that has the process's output. */
+    public Path log() {
+        return recipe.log();
+    }
+
     /** Where its health and metrics are. */
     public String managementUrl() {
         return "http://127.0.0.1:" + recipe.managementPort();

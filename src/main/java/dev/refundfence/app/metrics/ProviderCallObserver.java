@@ -1,0 +1,82 @@
+package dev.refundfence.app.metrics;
+
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ProviderGateway.PaymentResult;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.StopReason;
+import dev.refundfence.provider.UnreadPaymentException;
+import io.micrometer.observation.Observation;
+import io.micrometer.observation.ObservationRegistry;
+import java.util.Map;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.stereotype.Component;
+
+/**
+ * Gives each call to a provider a span, and records it in the timer {@code refund.provider.calls}. The tags are fixed words and the
+ * provider's name in the settings, never text from a caller or a provider. Thread-safe.
+ */
+@Component
+public final class ProviderCallObserver {
+
+    /** The tag {@code kind} for each method of {@link ProviderGateway} that makes requests. */
+    private static final Map<String, String> KINDS = Map.of(
+            "send", "send",
+            "lookUp", "lookup",
+            "find", "lookup",
+            "readPayment", "read_payment",
+            "findPayment", "find_payment",
+            "balance", "balance");
+
+    private final ObservationRegistry registry;
+
+    public ProviderCallObserver(ObservationRegistry registry) {
+        this.registry = registry;
+    }
+
+    /** A gateway that returns and throws exactly what {@code gateway} does. */
+    public ProviderGateway observe(String provider, ProviderGateway gateway) {
+        var proxy = new ProxyFactory(ProviderGateway.class, (MethodInterceptor) call -> {
+            String kind = KINDS.get(call.getMethod().getName());
+            return kind == null ? call.proceed() : observe(provider, kind, call);
+        });
+        proxy.setTarget(gateway);
+        return (ProviderGateway) proxy.getProxy(ProviderGateway.class.getClassLoader());
+    }
+
+    // Exceptions are not recorded, because their messages may quote a payment's id.
+    @SuppressWarnings("try") // The resource only restores the thread's context.
+    private @Nullable Object observe(String provider, String kind, MethodInvocation call) throws Throwable {
+        Observation observation = Observation.createNotStarted("refund.provider.calls", registry)
+                .contextualName(provider + " " + kind)
+                .lowCardinalityKeyValue("provider", provider)
+                .lowCardinalityKeyValue("kind", kind)
+                .start();
+        String outcome = "error";
+        try (Observation.Scope scope = observation.openScope()) {
+            Object result = call.proceed();
+            outcome = outcome(result);
+            return result;
+        } catch (UnreadPaymentException unread) {
+            outcome = outcome(unread.notSent());
+            throw unread;
+        } finally {
+            observation.lowCardinalityKeyValue("outcome", outcome).stop();
+        }
+    }
+
+    private static String outcome(@Nullable Object result) {
+        return switch (result) {
+            case ProviderResult reply -> reply.outcome().word();
+            case PaymentResult payment -> outcome(payment.read());
+            case PaymentRead.NoAnswer missing -> outcome(missing.notSent());
+            case NotSent unread -> unread.reason() == StopReason.PAYMENT_NOT_FOUND ? "not_found" : "not_shown";
+            case null -> "none";
+            default -> "shown";
+        };
+    }
+}

@@ -1,0 +1,119 @@
+package dev.refundfence.app.metrics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import dev.refundfence.provider.StopReason;
+import dev.refundfence.provider.UnreadPaymentException;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MockClock;
+import io.micrometer.core.instrument.Timer;
+import io.micrometer.core.instrument.observation.DefaultMeterObservationHandler;
+import io.micrometer.core.instrument.simple.SimpleConfig;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.micrometer.observation.ObservationRegistry;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+/** Each call to a provider is timed once, by its kind and its outcome. */
+class ProviderCallObserverTest {
+
+    private final MockClock clock = new MockClock();
+    private final MeterRegistry meters = new SimpleMeterRegistry(SimpleConfig.DEFAULT, clock);
+    private final ProviderGateway gateway = observed(meters, new SlowGateway(clock));
+
+    /** A send takes three seconds, and no payment can be read. */
+    record SlowGateway(MockClock clock) implements ProviderGateway {
+
+        @Override
+        public ProviderContract contract() {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public String account() {
+            return "default";
+        }
+
+        @Override
+        public String render(CallOrder order) {
+            return "request";
+        }
+
+        @Override
+        public ProviderResult send(CallOrder order) {
+            clock.addSeconds(3);
+            return new ProviderResult(new Succeeded("pr-1"), null);
+        }
+
+        @Override
+        public PaymentResult readPayment(PaymentQuery query) {
+            return new PaymentResult(new PaymentRead.NoAnswer(new NotSent("timed out")));
+        }
+
+        @Override
+        public FoundPayment findPayment(String id) throws UnreadPaymentException {
+            if (id.isEmpty()) {
+                throw new IllegalArgumentException("malformed");
+            }
+            throw new UnreadPaymentException(new NotSent(StopReason.PAYMENT_NOT_FOUND));
+        }
+    }
+
+    static ProviderGateway observed(MeterRegistry meters, ProviderGateway gateway) {
+        ObservationRegistry observations = ObservationRegistry.create();
+        observations.observationConfig().observationHandler(new DefaultMeterObservationHandler(meters));
+        return new ProviderCallObserver(observations).observe("ledger", gateway);
+    }
+
+    @Test
+    void call_is_timed_once_although_one_method_calls_another() {
+        assertThat(gateway.send(null, null).outcome()).isEqualTo(new Succeeded("pr-1"));
+        gateway.find("pr-1", "pay-1");
+        gateway.readPayment(null, List::of);
+
+        assertThat(timers())
+                .containsExactlyInAnyOrder(
+                        "ledger send succeeded: 1 in 3.0 s",
+                        "ledger lookup unknown: 1 in 0.0 s",
+                        "ledger read_payment not_shown: 1 in 0.0 s");
+    }
+
+    @Test
+    void method_that_makes_no_request_is_not_timed() {
+        assertThat(gateway.account()).isEqualTo("default");
+        assertThat(gateway.render(null, PaymentRead.NONE)).isEqualTo("request");
+
+        assertThat(timers()).isEmpty();
+    }
+
+    @Test
+    void exception_is_passed_on_unchanged_and_its_call_is_counted() {
+        assertThatThrownBy(() -> gateway.findPayment("pay-1")).isInstanceOf(UnreadPaymentException.class);
+        assertThatThrownBy(() -> gateway.findPayment("")).isInstanceOf(IllegalArgumentException.class);
+
+        assertThat(timers())
+                .containsExactlyInAnyOrder(
+                        "ledger find_payment not_found: 1 in 0.0 s", "ledger find_payment error: 1 in 0.0 s");
+    }
+
+    private List<String> timers() {
+        return meters.find("refund.provider.calls").timers().stream()
+                .map(ProviderCallObserverTest::describe)
+                .toList();
+    }
+
+    private static String describe(Timer timer) {
+        var id = timer.getId();
+        return id.getTag("provider") + " " + id.getTag("kind") + " " + id.getTag("outcome") + ": " + timer.count()
+                + " in " + timer.totalTime(TimeUnit.SECONDS) + " s";
+    }
+}
