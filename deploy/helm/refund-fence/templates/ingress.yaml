@@ -1,27 +1,33 @@
-{{- if .Values.ingress.host }}
+{{- range $key, $suffix := dict "ingress" "" "webhookIngress" "-webhooks" }}
+{{- $ingress := get $.Values $key }}
+{{- if $ingress.enabled }}
+---
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
-  name: {{ .Release.Name }}
-  labels: {{- include "labels" . | nindent 4 }}
-  annotations: {{ toJson .Values.ingress.annotations }}
+  name: {{ include "refund-fence.fullname" $ }}{{ $suffix }}
+  labels: {{- include "refund-fence.labels" $ | nindent 4 }}
+  annotations: {{- toYaml $ingress.annotations | nindent 4 }}
 spec:
-  {{- with .Values.ingress.className }}
+  {{- with $ingress.className }}
   ingressClassName: {{ quote . }}
   {{- end }}
-  {{- with .Values.ingress.tlsSecret }}
+  {{- with $ingress.tlsSecret }}
   tls:
-    - hosts: [{{ quote $.Values.ingress.host }}]
+    - hosts: [{{ quote $ingress.host }}]
       secretName: {{ quote . }}
   {{- end }}
   rules:
-    - host: {{ quote .Values.ingress.host }}
+    - host: {{ required (printf "%s.host must be like refunds.example.com" $key) $ingress.host | quote }}
       http:
         paths:
-          - path: {{ .Values.subPath | default "/" | quote }}
+          {{- range $ingress.paths }}
+          - path: {{ print $.Values.subPath . | clean | quote }}
             pathType: Prefix
             backend:
               service:
-                name: {{ .Release.Name }}
+                name: {{ include "refund-fence.fullname" $ }}
                 port: {name: http}
+          {{- end }}
+{{- end }}
 {{- end }}

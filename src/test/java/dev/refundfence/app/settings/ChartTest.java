@@ -17,19 +17,28 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcessor;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Helm lints and renders the chart with the example's values. No Kubernetes runs it. */
+/** Helm lints and renders the chart with the example's values, and with those that a test adds. No Kubernetes runs it. */
 @Tag("service")
 class ChartTest {
     private static final String POD = "/spec/template/spec";
     private static final String CONTAINER = POD + "/containers/0";
+    private static final String LABELS = "/spec/template/metadata/labels";
+    private static final String DEPLOYMENT = "Deployment/refunds";
+    private static final String JOB = "Job/refunds-migration";
+    private static final String EVERY_VALUE_FILE = "src/test/resources/chart/every-value.yaml";
+    private static final String EVERY_VALUE = "--values=" + EVERY_VALUE_FILE;
 
     @TempDir
     private Path root;
@@ -47,41 +56,236 @@ class ChartTest {
         return new String(process.getInputStream().readAllBytes(), UTF_8) + "\n# exit " + process.waitFor();
     }
 
-    private static Map<String, JsonNode> rendered() throws IOException, InterruptedException {
-        Map<String, JsonNode> byKind = new HashMap<>();
-        for (Object document : new Yaml().loadAll(helm("template"))) {
+    /** The objects by kind and name, such as {@code Job/refunds-migration}. */
+    private static Map<String, JsonNode> rendered(String... arguments) throws IOException, InterruptedException {
+        String output = helm("template", arguments);
+        assertThat(output).endsWith("exit 0");
+        var strict = new LoaderOptions();
+        strict.setAllowDuplicateKeys(false);
+        Map<String, JsonNode> objects = new HashMap<>();
+        for (Object document : new Yaml(strict).loadAll(output)) {
             JsonNode object = JsonMapper.shared().valueToTree(document);
-            byKind.put(object.path("kind").asString(), object);
+            objects.put(object.path("kind").asString() + "/" + text(object, "/metadata/name"), object);
         }
-        return byKind;
+        return objects;
+    }
+
+    private static String text(JsonNode object, String pointer) {
+        return object.requiredAt(pointer).asString();
+    }
+
+    private static JsonNode yaml(String text) {
+        return JsonMapper.shared().valueToTree(new Yaml().load(text));
+    }
+
+    /** Whether the labels have every label that the selector asks for. */
+    private static boolean selects(JsonNode selector, JsonNode labels) {
+        return labels.properties().containsAll(selector.properties()) && !selector.isEmpty();
     }
 
     @Test
-    void chart_passes_the_linter_and_names_a_value_that_is_missing_or_unsafe() throws Exception {
-        assertThat(helm("lint", "--strict")).endsWith("exit 0");
-        assertThat(helm("template", "--set", "database.url="))
-                .contains("database.url must be like")
-                .endsWith("exit 1");
-        assertThat(helm("template", "--set", "migration.secret=refunds")).contains("must differ");
+    void chart_passes_the_linter() throws Exception {
+        assertThat(helm("lint", "--strict", EVERY_VALUE)).endsWith("exit 0");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            --set=nodeSelecter.pool=payments              | nodeSelecter
+            --set=migration.toleration[0].key=a           | toleration
+            --set=resources.limits.memroy=1Gi             | memroy
+            --set=replicaCount=two                        | replicaCount
+            --set-json=image.tag=1.10                     | tag
+            --set=image.pullPolicy=always                 | pullPolicy
+            --set=tolerations[0].effect=Never             | effect
+            --set=migration.nodeSelector.spot=true        | spot
+            --set=env[0].name=A,env[0].value=1            | env
+            --set=subPath=refunds/                        | subPath
+            --set=serviceMonitor.interval=30              | interval
+            --set=networkPolicy.httpFrom[0].namespace=a   | httpFrom
+            --set=podDisruptionBudget.minAvailable=half   | minAvailable
+            """)
+    void schema_refuses_an_unknown_or_wrong_value_by_name(String argument, String name) throws Exception {
+        assertThat(helm("template", argument)).contains("schema", name).endsWith("exit 1");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            --set=database.url=                           | database.url must be like
+            --set=migration.secret=refunds                | secret and migration.secret must differ
+            --set=webhookIngress.host=                    | webhookIngress.host must be like
+            --set-json=networkPolicy.httpFrom=[]          | networkPolicy.httpFrom must list
+            --set-json=networkPolicy.managementFrom=[]    | networkPolicy.managementFrom must list Prometheus
+            """)
+    void missing_or_unsafe_value_is_refused_with_its_fix(String argument, String message) throws Exception {
+        assertThat(helm("template", EVERY_VALUE, argument)).contains(message).endsWith("exit 1");
     }
 
     @Test
     void pods_are_restricted_and_only_the_job_has_the_migration_password() throws Exception {
         Map<String, JsonNode> objects = rendered();
 
-        assertThat(objects)
-                .containsOnlyKeys("Job", "ConfigMap", "Deployment", "Service", "PodDisruptionBudget", "Ingress");
-        assertThat(List.of(objects.get("Job"), objects.get("Deployment"))).allSatisfy(owner -> {
-            assertThat(owner.at(POD + "/securityContext/runAsUser").asInt()).isEqualTo(10_001);
-            assertThat(owner.at(CONTAINER + "/securityContext/readOnlyRootFilesystem")
-                            .asBoolean())
-                    .isTrue();
+        assertThat(List.of(objects.get(JOB), objects.get(DEPLOYMENT))).allSatisfy(owner -> {
+            assertThat(owner.at(POD + "/securityContext")).isEqualTo(yaml("""
+                    {runAsNonRoot: true, runAsUser: 10001, runAsGroup: 10001, fsGroup: 10001,
+                     seccompProfile: {type: RuntimeDefault}}"""));
+            assertThat(owner.at(CONTAINER + "/securityContext")).isEqualTo(yaml("""
+                    {readOnlyRootFilesystem: true, allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}"""));
+            assertThat(text(owner, POD + "/automountServiceAccountToken")).isEqualTo("false");
             assertThat(owner.at(CONTAINER + "/volumeMounts").findValuesAsString("mountPath"))
                     .contains("/tmp");
         });
-        assertThat(objects.get("Job").findValuesAsString("secretName")).containsExactly("refunds-migration");
-        assertThat(objects.get("Deployment").findValuesAsString("secretName")).containsExactly("refunds");
-        assertThat(objects.get("Ingress").findValuesAsString("path")).containsExactly("/refunds");
+        assertThat(objects.get(JOB).findValuesAsString("secretName")).containsExactly("refunds-migration");
+        assertThat(objects.get(DEPLOYMENT).findValuesAsString("secretName")).containsExactly("refunds");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {DEPLOYMENT, JOB})
+    void pod_values_reach_the_application_and_the_job(String name) throws Exception {
+        JsonNode values = yaml(Files.readString(Folders.home().resolve(EVERY_VALUE_FILE)));
+
+        JsonNode owner = rendered(EVERY_VALUE).get(name);
+
+        assertThat(List.of(
+                        "imagePullSecrets",
+                        "nodeSelector",
+                        "tolerations",
+                        "affinity",
+                        "priorityClassName",
+                        "initContainers"))
+                .allSatisfy(field -> assertThat(owner.at(POD + "/" + field)).isEqualTo(values.required(field)));
+        assertThat(List.of("resources", "envFrom"))
+                .allSatisfy(
+                        field -> assertThat(owner.at(CONTAINER + "/" + field)).isEqualTo(values.required(field)));
+        assertThat(owner.at(CONTAINER + "/env").values()).contains(values.at("/env/0"));
+        assertThat(owner.at(CONTAINER + "/volumeMounts").values()).contains(values.at("/volumeMounts/0"));
+        assertThat(owner.at(POD + "/volumes").values()).contains(values.at("/volumes/0"));
+        assertThat(owner.findValuesAsString("sizeLimit")).containsExactly("1Gi");
+        assertThat(text(owner, CONTAINER + "/image")).isEqualTo("registry.example/refund-fence:1234567");
+        assertThat(text(owner, CONTAINER + "/imagePullPolicy")).isEqualTo("Always");
+        assertThat(text(owner, CONTAINER + "/securityContext/privileged")).isEqualTo("false");
+        assertThat(text(owner, POD + "/automountServiceAccountToken")).isEqualTo("true");
+        assertThat(text(owner, POD + "/securityContext/runAsUser")).isEqualTo("1000680000");
+        assertThat(owner.at(POD + "/securityContext").propertyNames()).doesNotContain("runAsGroup");
+        assertThat(text(owner, "/spec/template/metadata/annotations/example.com~1owner"))
+                .isEqualTo("payments");
+        assertThat(text(owner, LABELS + "/team")).isEqualTo("payments");
+        assertThat(text(owner, LABELS + "/app.kubernetes.io~1name")).isEqualTo("payouts");
+        JsonNode spread = owner.at(POD + "/topologySpreadConstraints");
+        assertThat(selects(spread.at("/0/labelSelector/matchLabels"), owner.at(LABELS)))
+                .isTrue();
+        assertThat(spread.get(1)).isEqualTo(values.at("/topologySpreadConstraints/1"));
+    }
+
+    @Test
+    void application_values_reach_its_objects() throws Exception {
+        Map<String, JsonNode> objects = rendered(EVERY_VALUE);
+
+        JsonNode deployment = objects.get(DEPLOYMENT);
+        assertThat(text(deployment, "/spec/replicas")).isEqualTo("3");
+        assertThat(deployment.findValuesAsString("failureThreshold")).containsExactlyInAnyOrder("90", "9", "2");
+        JsonNode service = objects.get("Service/refunds");
+        assertThat(text(service, "/spec/type")).isEqualTo("LoadBalancer");
+        assertThat(service.at("/spec/ports")).isEqualTo(yaml("[{name: http, port: 80, targetPort: http}]"));
+        assertThat(service.at("/metadata/annotations")).isEqualTo(yaml("example.com/scheme: internal"));
+        assertThat(selects(service.at("/spec/selector"), deployment.at(LABELS))).isTrue();
+        assertThat(selects(service.at("/spec/selector"), objects.get(JOB).at(LABELS)))
+                .isFalse();
+        JsonNode budget = objects.get("PodDisruptionBudget/refunds").path("spec");
+        assertThat(budget.propertyNames()).doesNotContain("maxUnavailable");
+        assertThat(text(budget, "/minAvailable")).isEqualTo("50%");
+        assertThat(objects.get("Ingress/refunds").findValuesAsString("path"))
+                .containsExactly("/refunds/desk", "/refunds/operator");
+    }
+
+    @Test
+    void job_takes_its_own_values_in_place_of_the_applications() throws Exception {
+        Map<String, JsonNode> objects = rendered(
+                EVERY_VALUE,
+                "--set=migration.nodeSelector.disk=ssd,migration.serviceAccountName=schema-owner",
+                "--set-json=migration.tolerations=[]");
+
+        assertThat(objects.get(JOB).at(POD + "/nodeSelector")).isEqualTo(yaml("disk: ssd"));
+        assertThat(objects.get(JOB).at(POD).propertyNames()).doesNotContain("tolerations");
+        assertThat(text(objects.get(JOB), POD + "/serviceAccountName")).isEqualTo("schema-owner");
+        assertThat(objects).doesNotContainKey("ServiceAccount/refunds-migration");
+        assertThat(objects.get(DEPLOYMENT).at(POD + "/nodeSelector")).isEqualTo(yaml("pool: payments"));
+    }
+
+    @Test
+    void job_finds_its_service_account_and_network_policy_on_the_first_install() throws Exception {
+        Map<String, JsonNode> objects = rendered(EVERY_VALUE);
+
+        assertThat(text(objects.get(JOB), POD + "/serviceAccountName")).isEqualTo("refunds-migration");
+        assertThat(text(objects.get(DEPLOYMENT), POD + "/serviceAccountName")).isEqualTo("refunder");
+        assertThat(List.of("ServiceAccount/refunder", "ServiceAccount/refunds-migration"))
+                .allSatisfy(name -> assertThat(text(objects.get(name), "/metadata/annotations/example.com~1role"))
+                        .isEqualTo("refunds"));
+        assertThat(List.of("ServiceAccount/refunds-migration", "NetworkPolicy/refunds-migration"))
+                .allSatisfy(name -> {
+                    JsonNode annotations = objects.get(name).at("/metadata/annotations");
+                    assertThat(text(annotations, "/helm.sh~1hook")).isEqualTo("pre-install,pre-upgrade");
+                    assertThat(text(annotations, "/helm.sh~1hook-weight")).isEqualTo("-1");
+                });
+    }
+
+    @Test
+    void webhooks_are_published_without_the_desk_and_what_is_switched_off_is_left_out() throws Exception {
+        Map<String, JsonNode> objects = rendered(
+                "--set=ingress.enabled=false,podDisruptionBudget.enabled=false",
+                "--set=serviceAccount.create=false,serviceAccount.name=existing");
+
+        assertThat(objects)
+                .containsOnlyKeys(JOB, DEPLOYMENT, "ConfigMap/refunds", "Service/refunds", "Ingress/refunds-webhooks");
+        JsonNode ingress = objects.get("Ingress/refunds-webhooks");
+        assertThat(ingress.findValuesAsString("path")).containsExactly("/refunds/webhooks");
+        assertThat(text(ingress, "/spec/ingressClassName")).isEqualTo("public");
+        assertThat(ingress.at("/spec/tls")).isEqualTo(yaml("[{hosts: [hooks.example.com], secretName: hooks-tls}]"));
+        assertThat(List.of(JOB, DEPLOYMENT))
+                .allSatisfy(name -> assertThat(text(objects.get(name), POD + "/serviceAccountName"))
+                        .isEqualTo("existing"));
+    }
+
+    @Test
+    void service_monitor_scrapes_the_management_port_under_the_job_name_of_the_alerts() throws Exception {
+        Map<String, JsonNode> objects = rendered(EVERY_VALUE);
+
+        JsonNode monitor = objects.get("ServiceMonitor/refunds");
+        JsonNode service = objects.get("Service/refunds-metrics");
+        assertThat(selects(monitor.at("/spec/selector/matchLabels"), service.at("/metadata/labels")))
+                .isTrue();
+        assertThat(text(monitor, "/spec/endpoints/0/port")).isEqualTo(text(service, "/spec/ports/0/name"));
+        assertThat(text(service, "/spec/clusterIP")).isEqualTo("None");
+        assertThat(text(monitor, "/spec/endpoints/0/interval")).isEqualTo("30s");
+        assertThat(text(monitor, "/metadata/labels/release")).isEqualTo("prometheus");
+        assertThat(Folders.home().resolve("deploy/prometheus/alerts.yml"))
+                .content()
+                .contains("up{job=\"" + text(monitor, "/spec/endpoints/0/relabelings/0/replacement") + "\"}");
+    }
+
+    @Test
+    void network_policy_opens_each_port_only_to_its_peers() throws Exception {
+        JsonNode values = yaml(Files.readString(Folders.home().resolve(EVERY_VALUE_FILE)))
+                .path("networkPolicy");
+        Map<String, JsonNode> objects = rendered(EVERY_VALUE);
+        Map<String, JsonNode> withoutPrometheus = rendered(
+                EVERY_VALUE, "--set=serviceMonitor.enabled=false", "--set-json=networkPolicy.managementFrom=[]");
+
+        assertThat(objects.get("NetworkPolicy/refunds").at("/spec/ingress"))
+                .isEqualTo(yaml("[{ports: [{port: 8080}], from: %s}, {ports: [{port: 8081}], from: %s}]"
+                        .formatted(values.get("httpFrom"), values.get("managementFrom"))));
+        assertThat(withoutPrometheus
+                        .get("NetworkPolicy/refunds")
+                        .at("/spec/ingress")
+                        .findValuesAsString("port"))
+                .containsExactly("8080");
+        Map.of("NetworkPolicy/refunds", DEPLOYMENT, "NetworkPolicy/refunds-migration", JOB)
+                .forEach((policy, owner) -> {
+                    JsonNode spec = objects.get(policy).path("spec");
+                    JsonNode labels = objects.get(owner).at(LABELS);
+                    assertThat(selects(spec.at("/podSelector/matchLabels"), labels))
+                            .isTrue();
+                    assertThat(spec.at("/egress").findValuesAsString("port")).containsExactly("53", "53", "6446");
+                });
     }
 
     @Test
@@ -90,14 +294,14 @@ class ChartTest {
         String secret = "s".repeat(32);
         write(
                 "etc/refunds/settings.yml",
-                objects.get("ConfigMap").at("/data/settings.yml").asString());
+                objects.get("ConfigMap/refunds").at("/data/settings.yml").asString());
         for (String key :
                 List.of("refunds.db.password", "refunds.clients.shop.secrets", "refunds.providers.ledger.secret")) {
             write("run/secrets/refunds/" + key, secret + "\n");
         }
         write("run/secrets/refunds/password-of-ann", "{noop}" + secret + "\n");
         Map<String, Object> variables = new HashMap<>();
-        objects.get("Deployment")
+        objects.get(DEPLOYMENT)
                 .at(CONTAINER + "/env")
                 .forEach(variable -> variables.put(
                         variable.path("name").asString(),
