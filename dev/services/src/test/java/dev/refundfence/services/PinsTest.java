@@ -17,9 +17,9 @@ class PinsTest {
     void images_have_a_full_version_and_a_digest() {
         for (String file : List.of("docker-compose.yml", "deploy/Dockerfile")) {
             assertThat(lines(file))
-                    .filteredOn(line -> line.matches(" *(image:|FROM) (?!runtime).*"))
+                    .filteredOn(line -> line.matches(" *(image:|FROM) .*"))
                     .isNotEmpty()
-                    .allMatch(line -> line.matches(".*:v?\\d+\\.\\d+\\.\\d\\S*@sha256:" + SUM + "( AS runtime)?"));
+                    .allMatch(line -> line.matches(".*:v?\\d+\\.\\d+\\.\\d\\S*@sha256:" + SUM + "( AS build)?"));
         }
     }
 
