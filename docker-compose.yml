@@ -1,5 +1,6 @@
 # The stack in containers. `./refunds up` uses its database and Temporal if Docker is available. To run all of it:
 #   deploy/make-secrets && docker compose --profile all up --wait
+#   deploy/test-payment order-1001 3000      # a payment of 100.00 EUR, and a refund of 30.00
 # With `--profile all --profile watch` also Prometheus and Grafana, for metrics and alerts (docs/reference/metrics.md).
 # Ports, variables and settings are the ones of `./refunds up` (a test compares them). Everything listens on this machine only.
 name: refund-fence
