@@ -1,4 +1,5 @@
-# The long runs of docs/how-to/test.md, each part on a machine of its own. This file has never run on GitHub (CONTRIBUTING.md).
+# The long runs of docs/how-to/test.md, each part on a machine of its own, and a vulnerability scan of the images.
+# This file has never run on GitHub (CONTRIBUTING.md).
 name: Long runs
 
 on:
@@ -45,3 +46,23 @@ jobs:
           path: |
             **/target/surefire-reports
             **/target/failsafe-reports
+
+  # Grype checks the jar's libraries, the JRE and the base image's packages.
+  vulnerability-scan:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        jar: [src/target/refunds-exec.jar, ledger/target/ledger-exec.jar]
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - run: docker build -f deploy/Dockerfile --build-arg JAR=${{ matrix.jar }} -t refund-fence:scan .
+      - uses: anchore/scan-action@v7
+        with:
+          image: refund-fence:scan
+          severity-cutoff: high
+          only-fixed: true
+          output-format: table
