@@ -4,7 +4,6 @@ import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.RefundRequest;
-import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.store.intake.Cancellations;
 import dev.refundfence.workflow.contract.RefundOrder;
 import dev.refundfence.workflow.contract.RefundOrders;
@@ -35,13 +34,9 @@ public record OrderSteps(OrderVerifier verifier, RefundRequests requests, Cancel
                 order.encryptedText() == null ? order : verifier.decrypt(order).orElse(order);
         return switch (RefundOrders.parse(plain)) {
             case RefundOrders.Parsed(RefundRequest request) -> {
+                // An encryptedText that could not be decrypted is still in the order, so the signature does not match.
                 AcceptAnswer.Refused refusal =
-                        verifier.refusal(request.key().scope(), plain.signature(), signer -> signer.refund(request));
-                if (refusal == null && plain.encryptedText() != null) {
-                    refusal = new AcceptAnswer.Refused(
-                            RefusalCode.SIGNATURE_INVALID,
-                            "encryptedText: it was not made for this order; let RefundClient set it");
-                }
+                        verifier.refusal(request.key().scope(), plain.signature(), signer -> signer.refund(plain));
                 yield refusal == null ? signed.accept(request, null) : unsigned.apply(request, refusal);
             }
             case RefundOrders.Refused refused -> new AcceptAnswer.Refused(refused.code(), refused.message());

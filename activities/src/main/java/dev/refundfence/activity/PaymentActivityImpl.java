@@ -8,7 +8,6 @@ import dev.refundfence.workflow.contract.PaymentOrder;
 import dev.refundfence.workflow.contract.PaymentOrders;
 import dev.refundfence.workflow.contract.PaymentWorkflow.PaymentActivity;
 import dev.refundfence.workflow.contract.PaymentWorkflow.RegisterResult;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,13 +32,14 @@ public final class PaymentActivityImpl implements PaymentActivity {
 
     RegisterResult store(PaymentOrder order) {
         return switch (PaymentOrders.parse(order)) {
-            case PaymentOrders.Parsed parsed -> register(parsed.request(), order.signature());
+            case PaymentOrders.Parsed parsed -> register(order, parsed.request());
             case PaymentOrders.Refused refused -> RegisterResult.refused(refused.code(), refused.message());
         };
     }
 
-    private RegisterResult register(PaymentRequest request, @Nullable String signature) {
-        AcceptAnswer.Refused refusal = verifier.refusal(request.scope(), signature, signer -> signer.payment(request));
+    private RegisterResult register(PaymentOrder order, PaymentRequest request) {
+        AcceptAnswer.Refused refusal =
+                verifier.refusal(request.scope(), order.signature(), signer -> signer.payment(order));
         if (refusal == null) {
             return result(registrations.register(request));
         }

@@ -2,7 +2,6 @@ package dev.refundfence.activity;
 
 import dev.refundfence.workflow.ClientResults;
 import dev.refundfence.workflow.contract.AwaitWorkflow;
-import dev.refundfence.workflow.contract.AwaitWorkflow.AwaitOrder;
 import dev.refundfence.workflow.contract.PaymentOrder;
 import dev.refundfence.workflow.contract.PaymentWorkflow.RegisterResult;
 import dev.refundfence.workflow.contract.RefundOrder;
@@ -10,9 +9,14 @@ import dev.refundfence.workflow.contract.RefundService;
 import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
 import dev.refundfence.workflow.contract.RefundWorkflow.CancelResult;
 import dev.refundfence.workflow.contract.StatusWorkflow.StatusOrder;
+import io.nexusrpc.OperationException;
 import io.nexusrpc.handler.HandlerException;
+import io.nexusrpc.handler.OperationCancelDetails;
+import io.nexusrpc.handler.OperationContext;
 import io.nexusrpc.handler.OperationHandler;
 import io.nexusrpc.handler.OperationImpl;
+import io.nexusrpc.handler.OperationStartDetails;
+import io.nexusrpc.handler.OperationStartResult;
 import io.nexusrpc.handler.ServiceImpl;
 import io.temporal.client.WorkflowOptions;
 import io.temporal.nexus.Nexus;
@@ -20,7 +24,10 @@ import io.temporal.nexus.WorkflowRunOperation;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The Nexus service. Like the HTTP API, it waits only for the database. Temporal repeats an operation that throws. Thread-safe. */
+/**
+ * The Nexus service. Like the HTTP API, it waits only for the database. Its callers are outside our namespace, so every request needs a
+ * signature, even with {@code refunds.allow-unsigned-orders}. Temporal repeats an operation that throws. Thread-safe.
+ */
 @ServiceImpl(service = RefundService.class)
 public final class RefundServiceImpl {
 
@@ -37,49 +44,70 @@ public final class RefundServiceImpl {
     /** See {@link RefundService}. */
     @OperationImpl
     public OperationHandler<PaymentOrder, RegisterResult> register() {
-        return sync(payments::store);
+        return sync(PaymentOrder::signature, payments::store);
     }
 
     /** See {@link RefundService}. */
     @OperationImpl
     public OperationHandler<RefundOrder, AcceptResult> request() {
-        return sync(order -> ClientResults.toClient(orders.acceptIfSigned(order)));
+        return sync(RefundOrder::signature, order -> ClientResults.toClient(orders.acceptIfSigned(order)));
     }
 
     /** See {@link RefundService}. */
     @OperationImpl
     public OperationHandler<StatusOrder, String> status() {
-        return sync(statuses::readSummary);
+        return sync(StatusOrder::signature, statuses::readSummary);
     }
 
     /** See {@link RefundService}. */
     @OperationImpl
     public OperationHandler<RefundOrder, CancelResult> cancel() {
-        return sync(order -> ClientResults.toClient(orders.cancel(order)));
+        return sync(RefundOrder::signature, order -> ClientResults.toClient(orders.cancel(order)));
     }
 
     /** See {@link RefundService}. */
     @OperationImpl
-    public OperationHandler<AwaitOrder, String> await() {
+    public OperationHandler<StatusOrder, String> await() {
         // The request id is the same in each retry, so a retry starts no second run.
-        return WorkflowRunOperation.fromWorkflowMethod((context, details, order) -> Nexus.getOperationContext()
-                .getWorkflowClient()
-                .newWorkflowStub(
-                        AwaitWorkflow.class,
-                        WorkflowOptions.newBuilder()
-                                .setWorkflowId("await/" + details.getRequestId())
-                                .build())::await);
+        OperationHandler<StatusOrder, String> workflow =
+                WorkflowRunOperation.fromWorkflowMethod((context, details, order) -> Nexus.getOperationContext()
+                        .getWorkflowClient()
+                        .newWorkflowStub(
+                                AwaitWorkflow.class,
+                                WorkflowOptions.newBuilder()
+                                        .setWorkflowId("await/" + details.getRequestId())
+                                        .build())::await);
+        return new OperationHandler<>() {
+            @Override
+            public OperationStartResult<String> start(
+                    OperationContext context, OperationStartDetails details, @Nullable StatusOrder order)
+                    throws OperationException {
+                return statuses.isSigned(requireSignature(order, StatusOrder::signature))
+                        ? workflow.start(context, details, order)
+                        : OperationStartResult.sync(null);
+            }
+
+            @Override
+            public void cancel(OperationContext context, OperationCancelDetails details) {
+                // Ignored, and the wait ends by itself within a day. A cancellation has no signature, and Temporal's
+                // handler would cancel whichever workflow its token names: another caller's wait, or a refund's run.
+            }
+        };
     }
 
-    private static <T, R> OperationHandler<T, R> sync(Function<T, @Nullable R> operation) {
-        return OperationHandler.sync((context, details, order) -> {
-            if (order == null) {
-                throw new HandlerException(
-                        HandlerException.ErrorType.BAD_REQUEST,
-                        new IllegalArgumentException(
-                                "the order must be a JSON object with the fields and types of RefundService"));
-            }
-            return operation.apply(order);
-        });
+    private static <T, R> OperationHandler<T, R> sync(
+            Function<T, @Nullable String> signature, Function<T, @Nullable R> operation) {
+        return OperationHandler.sync((context, details, order) -> operation.apply(requireSignature(order, signature)));
+    }
+
+    /** A malformed request arrives as null. The operation itself verifies the signature. */
+    private static <T> T requireSignature(@Nullable T order, Function<T, @Nullable String> signature) {
+        if (order == null || signature.apply(order) == null) {
+            throw new HandlerException(
+                    HandlerException.ErrorType.BAD_REQUEST,
+                    new IllegalArgumentException(
+                            "the request must be a JSON object with the fields and types of RefundService, and a signature"));
+        }
+        return order;
     }
 }

@@ -55,6 +55,10 @@ public final class StatusActivityImpl implements StatusActivity {
                 : asker.signer().summary(documents.of(asker.key(), false), String.valueOf(order.signature()));
     }
 
+    boolean isSigned(StatusOrder order) {
+        return asker(order) != null;
+    }
+
     /** Null if the question is malformed, or its signature is wrong. */
     private @Nullable Asker asker(StatusOrder order) {
         String scope = Objects.toString(order.scope(), "");
@@ -63,8 +67,7 @@ public final class StatusActivityImpl implements StatusActivity {
             return null;
         }
         RefundKey key = new RefundKey(new Scope(scope), new OperationKey(operationKey));
-        OrderSigner signer = verifier.signerOf(
-                key.scope(), String.valueOf(order.signature()), any -> any.status(key, String.valueOf(order.nonce())));
+        OrderSigner signer = verifier.signerOf(key.scope(), String.valueOf(order.signature()), any -> any.status(order));
         return signer == null ? null : new Asker(key, signer);
     }
 }

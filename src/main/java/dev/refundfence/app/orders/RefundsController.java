@@ -123,9 +123,17 @@ class RefundsController {
             throw StrictJson.invalid("payment_id is missing: give your id of the payment, " + OperationKey.RULE);
         }
         var order = new RefundOrder(
-                        client, key, paymentId, body.amountMinor(), body.currency(), body.reason(), body.metadata())
-                .withBulk(Boolean.TRUE.equals(body.bulk()))
-                .withPayment(payment == null ? null : payment.order(client, paymentId));
+                client,
+                key,
+                paymentId,
+                body.amountMinor(),
+                body.currency(),
+                body.reason(),
+                body.metadata(),
+                Boolean.TRUE.equals(body.bulk()),
+                payment == null ? null : payment.order(client, paymentId),
+                null,
+                null);
         RefundAnswer answer = accept(order, nonce);
         return answer.replayed()
                 ? ResponseEntity.ok(answer)

@@ -101,7 +101,7 @@ class TheftIT {
         assertThat(unsigned(
                         "StatusWorkflow",
                         "status/loot-1",
-                        new StatusOrder("victim", "loot-1", null, null),
+                        new StatusOrder("victim", "loot-1", null, 0, null),
                         String.class))
                 .isNull();
         assertThat(victim.refunds().await("loot-1", Duration.ofMinutes(1)).state())

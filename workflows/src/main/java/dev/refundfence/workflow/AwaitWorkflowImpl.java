@@ -4,6 +4,7 @@ import dev.refundfence.client.Refund;
 import dev.refundfence.workflow.contract.AwaitWorkflow;
 import dev.refundfence.workflow.contract.OrderSigner;
 import dev.refundfence.workflow.contract.StatusWorkflow.StatusActivity;
+import dev.refundfence.workflow.contract.StatusWorkflow.StatusOrder;
 import io.temporal.workflow.Workflow;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -17,16 +18,16 @@ public final class AwaitWorkflowImpl implements AwaitWorkflow {
     private static final long LONGEST_PAUSE = Duration.ofMinutes(5).toMillis();
 
     @Override
-    public @Nullable String await(@Nullable AwaitOrder order) {
-        if (order == null || order.refund() == null) {
+    public @Nullable String await(@Nullable StatusOrder order) {
+        if (order == null) {
             return null;
         }
         StatusActivity rows = Workflow.newLocalActivityStub(StatusActivity.class, RefundSteps.stepOptions("status"));
         long start = Workflow.currentTimeMillis();
         while (true) {
-            String summary = rows.summary(order.refund());
+            String summary = rows.summary(order);
             long waited = Workflow.currentTimeMillis() - start;
-            long left = Math.min(Math.max(0, order.atMostMs()), LONGEST_WAIT) - waited;
+            long left = Math.min(Math.max(0, order.waitMs()), LONGEST_WAIT) - waited;
             String document = summary == null ? "" : OrderSigner.documentOf(summary);
             if (document.isEmpty()
                     || left <= 0

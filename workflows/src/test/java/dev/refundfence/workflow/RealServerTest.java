@@ -4,7 +4,6 @@ import static dev.refundfence.workflow.ActivityResults.due;
 import static dev.refundfence.workflow.ActivityResults.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.workflow.contract.AwaitWorkflow.AwaitOrder;
 import dev.refundfence.workflow.contract.PaymentOrder;
 import dev.refundfence.workflow.contract.PaymentWorkflow.RegisterResult;
 import dev.refundfence.workflow.contract.StatusWorkflow.StatusOrder;
@@ -53,7 +52,7 @@ class RealServerTest {
     @Test
     void a_status_is_read() throws IOException {
         script.stored(due());
-        WorkflowStub run = start("StatusWorkflow", question());
+        WorkflowStub run = start("StatusWorkflow", question(0));
 
         assertThat(run.getResult(String.class)).isNotEmpty();
         Histories.recordIfAsked("status.json", history(run));
@@ -62,7 +61,7 @@ class RealServerTest {
     @Test
     void an_open_refund_is_awaited_until_it_is_closed() throws IOException {
         script.stored(due());
-        WorkflowStub run = start("AwaitWorkflow", new AwaitOrder(question(), 30_000));
+        WorkflowStub run = start("AwaitWorkflow", question(30_000));
         script.awaitStep("summary");
         script.stored(succeeded(1));
 
@@ -71,12 +70,9 @@ class RealServerTest {
         Histories.recordIfAsked("await.json", history(run));
     }
 
-    private StatusOrder question() {
-        return new StatusOrder(
-                "shop",
-                fixture.key,
-                "nonce",
-                ScriptedWorkers.SIGNER.status(fixture.parsed().key(), "nonce"));
+    private StatusOrder question(long waitMs) {
+        var unsigned = new StatusOrder("shop", fixture.key, "nonce", waitMs, null);
+        return new StatusOrder("shop", fixture.key, "nonce", waitMs, ScriptedWorkers.SIGNER.status(unsigned));
     }
 
     /** The third part of the id lets the workers find this test's script. */

@@ -116,8 +116,8 @@ final class WorkflowFixture implements AutoCloseable {
 
     /** As the client sends it. */
     RefundOrder order(long amountMinor) {
-        RefundRequest request = parsed(amountMinor);
-        return RefundOrders.of(request).signed(ScriptedWorkers.SIGNER.refund(request));
+        RefundOrder order = RefundOrders.of(parsed(amountMinor));
+        return order.signed(ScriptedWorkers.SIGNER.refund(order));
     }
 
     RefundRequest parsed() {

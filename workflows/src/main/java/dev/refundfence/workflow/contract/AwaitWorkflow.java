@@ -1,6 +1,5 @@
 package dev.refundfence.workflow.contract;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import dev.refundfence.workflow.contract.StatusWorkflow.StatusOrder;
 import io.temporal.workflow.WorkflowInterface;
 import io.temporal.workflow.WorkflowMethod;
@@ -13,13 +12,5 @@ public interface AwaitWorkflow {
     /** Returns {@link StatusWorkflow.StatusActivity#summary} once the refund is closed or unknown, or the time is over. */
     @WorkflowMethod
     @Nullable
-    String await(AwaitOrder order);
-
-    /**
-     * A caller's question, not yet validated.
-     *
-     * @param atMostMs how long to wait, in milliseconds; more than a day counts as a day
-     */
-    @JsonIgnoreProperties(ignoreUnknown = true)
-    record AwaitOrder(@Nullable StatusOrder refund, long atMostMs) {}
+    String await(StatusOrder order);
 }

@@ -9,11 +9,12 @@ import dev.refundfence.client.Refund;
 import dev.refundfence.client.RefundClient;
 import dev.refundfence.client.Registration;
 import dev.refundfence.refund.RefusalCode;
-import dev.refundfence.workflow.contract.AwaitWorkflow.AwaitOrder;
 import dev.refundfence.workflow.contract.PaymentWorkflow.RegisterResult;
 import dev.refundfence.workflow.contract.StatusWorkflow.StatusOrder;
 import io.temporal.failure.CanceledFailure;
 import io.temporal.failure.NexusOperationFailure;
+import io.temporal.workflow.NexusOperationCancellationType;
+import io.temporal.workflow.NexusOperationOptions;
 import io.temporal.workflow.NexusServiceOptions;
 import io.temporal.workflow.Workflow;
 import java.time.Duration;
@@ -30,9 +31,11 @@ import org.jspecify.annotations.Nullable;
 public final class NexusRefundClient implements RefundClient {
 
     private static final int TRIES = 2;
+    private static final long LONGEST_WAIT_MS = Duration.ofDays(1).toMillis();
     private static final long LONGEST_PAUSE_SECONDS = 300;
 
     private final RefundService service;
+    private final RefundService waits;
     private final SignedOrders orders;
 
     /**
@@ -43,9 +46,14 @@ public final class NexusRefundClient implements RefundClient {
      * @param secret one of {@code refunds.clients.<scope>.secrets}; take it from the worker's settings, never from the workflow's input
      */
     public NexusRefundClient(String endpoint, String scope, String secret) {
-        this.service = Workflow.newNexusServiceStub(
-                RefundService.class,
-                NexusServiceOptions.newBuilder().setEndpoint(endpoint).build());
+        var options = NexusServiceOptions.newBuilder().setEndpoint(endpoint);
+        this.service = Workflow.newNexusServiceStub(RefundService.class, options.build());
+        // The service ignores the cancellation of a wait, so a cancelled workflow must not wait for its effect.
+        // A second stub, because Temporal's SDK 1.38 throws a NullPointerException for options of a single operation.
+        options.setOperationOptions(NexusOperationOptions.newBuilder()
+                .setCancellationType(NexusOperationCancellationType.ABANDON)
+                .build());
+        this.waits = Workflow.newNexusServiceStub(RefundService.class, options.build());
         this.orders = new SignedOrders(scope, secret);
     }
 
@@ -74,7 +82,7 @@ public final class NexusRefundClient implements RefundClient {
 
     @Override
     public Optional<Refund> status(String key) {
-        StatusOrder order = question(key);
+        StatusOrder order = question(key, 0);
         return read(order, () -> service.status(order));
     }
 
@@ -91,10 +99,8 @@ public final class NexusRefundClient implements RefundClient {
         long start = Workflow.currentTimeMillis();
         Duration left = atMost;
         do {
-            // The service waits for a day at most, and the limit keeps the milliseconds from overflowing.
-            StatusOrder question = question(key);
-            var order = new AwaitOrder(question, left.toDays() > 0 ? Long.MAX_VALUE : left.toMillis());
-            Refund refund = read(question, () -> service.await(order))
+            StatusOrder question = question(key, left.toDays() > 0 ? LONGEST_WAIT_MS : left.toMillis());
+            Refund refund = read(question, () -> waits.await(question))
                     .orElseThrow(() -> new NoSuchElementException("there is no refund " + key));
             if (refund.state().isClosed()) {
                 return refund;
@@ -104,8 +110,8 @@ public final class NexusRefundClient implements RefundClient {
         throw new TimeoutException("refund " + key + " is still open, and goes on");
     }
 
-    private StatusOrder question(String key) {
-        return orders.question(key, Workflow.randomUUID().toString());
+    private StatusOrder question(String key, long waitMs) {
+        return orders.question(key, Workflow.randomUUID().toString(), waitMs);
     }
 
     /** Asks again if the answer is not genuine. That also happens when the worker's secret is replaced during a wait. */

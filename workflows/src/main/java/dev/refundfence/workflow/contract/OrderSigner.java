@@ -1,23 +1,19 @@
 package dev.refundfence.workflow.contract;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.refundfence.core.EarlierRefund;
-import dev.refundfence.core.Money;
+import com.fasterxml.jackson.databind.SerializationFeature;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.refund.PaymentRequest;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.workflow.contract.StatusWorkflow.StatusOrder;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
-import java.util.ArrayList;
 import java.util.Base64;
-import java.util.Collections;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import javax.crypto.Cipher;
 import javax.crypto.Mac;
@@ -26,8 +22,9 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Signs orders that are sent through Temporal, with the caller's HTTP secret: HMAC-SHA256 in hex over the kind of order, its
- * scope and its fields (docs/reference/signed-requests.md). Immutable and thread-safe.
+ * Signs requests that are sent through Temporal, with the caller's HTTP secret: HMAC-SHA256 in hex (docs/reference/signed-requests.md).
+ * The signed text is the request's whole JSON, so a field that is added to a request is signed too. Make such a field nullable: null
+ * fields are left out, so the signatures of older clients stay valid. Immutable and thread-safe.
  */
 public final class OrderSigner {
 
@@ -36,7 +33,11 @@ public final class OrderSigner {
     private static final int NONCE_BYTES = 12;
     private static final int TAG_BITS = 128;
     private static final SecureRandom RANDOM = new SecureRandom();
-    private static final ObjectMapper JSON = new ObjectMapper();
+    // Writes maps as RFC 8785 does, which callers in other languages can reproduce.
+    private static final ObjectMapper JSON = RefundDataConverter.mapper()
+            .setDefaultPropertyInclusion(JsonInclude.Include.NON_NULL)
+            .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
+            .configure(JsonWriteFeature.WRITE_HEX_UPPER_CASE.mappedFeature(), false);
 
     private record Text(@Nullable String reason, @Nullable Map<String, String> metadata) {}
 
@@ -52,44 +53,14 @@ public final class OrderSigner {
         key = new SecretKeySpec(bytes, ALGORITHM);
     }
 
-    /** The signature that requests this refund, with the payment that it carries. Reason, metadata and {@code bulk} are not covered. */
-    public String refund(RefundRequest request) {
-        List<String> fields = new ArrayList<>(List.of(
-                "refund",
-                request.key().scope().value(),
-                request.key().operationKey().value(),
-                request.paymentId(),
-                "" + request.amount().minor(),
-                request.amount().currency()));
-        if (request.payment() != null) {
-            fields.add(payment(request.payment()));
-        }
-        return sign(fields.toArray(String[]::new));
+    /** The signature that requests this refund. {@code order} has its reason and metadata in plain text. */
+    public String refund(RefundOrder order) {
+        return sign("refund", withoutSignature(order));
     }
 
     /** The signature that registers this payment. */
-    public String payment(PaymentRequest request) {
-        Money captured = request.captured();
-        List<String> fields = new ArrayList<>(List.of(
-                "payment",
-                request.scope().value(),
-                request.paymentId(),
-                request.at().provider(),
-                Objects.toString(request.at().account(), ""),
-                request.at().providerPaymentId(),
-                captured == null ? "" : "" + captured.minor(),
-                captured == null ? "" : captured.currency()));
-        for (EarlierRefund earlier : request.earlierRefunds()) {
-            Collections.addAll(
-                    fields,
-                    "" + earlier.amountMinor(),
-                    earlier.refundedAt() == null
-                            ? ""
-                            : "" + earlier.refundedAt().getEpochSecond(),
-                    Objects.toString(earlier.providerRefundId(), ""),
-                    Objects.toString(earlier.operationKey(), ""));
-        }
-        return sign(fields.toArray(String[]::new));
+    public String payment(PaymentOrder order) {
+        return sign("payment", withoutSignature(order));
     }
 
     /** The signature that cancels this refund. */
@@ -97,9 +68,9 @@ public final class OrderSigner {
         return sign("cancel", refund.scope().value(), refund.operationKey().value());
     }
 
-    /** The signature that asks where this refund stands. {@code nonce} makes it, and so the key of its answer, unique. */
-    public String status(RefundKey refund, String nonce) {
-        return sign("status", refund.scope().value(), refund.operationKey().value(), nonce);
+    /** The signature that asks for a refund's status. The request's nonce makes the signature, and so the key of the answer, unique. */
+    public String status(StatusOrder order) {
+        return sign("status", withoutSignature(order));
     }
 
     /** The answer to the question with that signature: its MAC, a colon, and the refund's document. */
@@ -113,19 +84,12 @@ public final class OrderSigner {
     }
 
     /** The order as it may cross Temporal: signed, with reason and metadata encrypted. */
-    RefundOrder protect(RefundOrder order, RefundRequest request) {
-        String signature = refund(request);
+    RefundOrder protect(RefundOrder order) {
+        String signature = refund(order);
         RefundOrder signed = order.signed(signature);
-        try {
-            return signed.hasText()
-                    ? signed.withText(
-                            null,
-                            null,
-                            encrypt(JSON.writeValueAsString(new Text(order.reason(), order.metadata())), signature))
-                    : signed;
-        } catch (IOException e) {
-            throw new IllegalStateException("reason and metadata could not be written", e);
-        }
+        return signed.hasText()
+                ? signed.withText(null, null, encrypt(json(new Text(order.reason(), order.metadata())), signature))
+                : signed;
     }
 
     /** The order with its reason and metadata; empty unless they were encrypted for this order with this secret. */
@@ -182,7 +146,21 @@ public final class OrderSigner {
         return cipher;
     }
 
-    // No field of a well-formed order contains a line feed, and no signed HTTP request begins with this first line.
+    private static String withoutSignature(Record request) {
+        Map<?, ?> fields = JSON.convertValue(request, Map.class);
+        fields.remove("signature");
+        return json(fields);
+    }
+
+    private static String json(Object value) {
+        try {
+            return JSON.writeValueAsString(value);
+        } catch (IOException e) {
+            throw new IllegalStateException("a request could not be written as JSON", e);
+        }
+    }
+
+    // Neither JSON nor a valid key contains a line feed, and no signed HTTP request begins with this first line.
     private String sign(String... fields) {
         String text = "refund-fence order v1\n" + String.join("\n", fields);
         try {

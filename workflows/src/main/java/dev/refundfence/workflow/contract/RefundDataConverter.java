@@ -62,11 +62,7 @@ public final class RefundDataConverter {
             try {
                 return super.fromData(content, valueClass, valueType);
             } catch (DataConverterException malformed) {
-                if (!List.of(
-                                RefundOrder.class,
-                                PaymentOrder.class,
-                                StatusWorkflow.StatusOrder.class,
-                                AwaitWorkflow.AwaitOrder.class)
+                if (!List.of(RefundOrder.class, PaymentOrder.class, StatusWorkflow.StatusOrder.class)
                         .contains(valueClass)) {
                     throw malformed;
                 }

@@ -47,38 +47,6 @@ public record RefundOrder(
         this(scope, operationKey, paymentId, amountMinor, currency, reason, metadata, false, null, null, null);
     }
 
-    /** A copy with that value of {@link #bulk}. */
-    public RefundOrder withBulk(boolean bulk) {
-        return new RefundOrder(
-                scope,
-                operationKey,
-                paymentId,
-                amountMinor,
-                currency,
-                reason,
-                metadata,
-                bulk,
-                payment,
-                signature,
-                encryptedText);
-    }
-
-    /** A copy that carries that payment; null for none. */
-    public RefundOrder withPayment(@Nullable PaymentOrder payment) {
-        return new RefundOrder(
-                scope,
-                operationKey,
-                paymentId,
-                amountMinor,
-                currency,
-                reason,
-                metadata,
-                bulk,
-                payment,
-                signature,
-                encryptedText);
-    }
-
     /** A copy with that signature; null for none. */
     public RefundOrder signed(@Nullable String signature) {
         return new RefundOrder(

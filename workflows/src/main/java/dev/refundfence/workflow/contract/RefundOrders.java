@@ -58,15 +58,17 @@ public final class RefundOrders {
     public static RefundOrder of(RefundRequest request) {
         Extras extras = request.extras();
         return new RefundOrder(
-                        request.key().scope().value(),
-                        request.key().operationKey().value(),
-                        request.paymentId(),
-                        request.amount().minor(),
-                        request.amount().currency(),
-                        extras.reason(),
-                        extras.metadata())
-                .withBulk(extras.bulk())
-                .withPayment(request.payment() == null ? null : PaymentOrders.of(request.payment()));
+                request.key().scope().value(),
+                request.key().operationKey().value(),
+                request.paymentId(),
+                request.amount().minor(),
+                request.amount().currency(),
+                extras.reason(),
+                extras.metadata(),
+                extras.bulk(),
+                request.payment() == null ? null : PaymentOrders.of(request.payment()),
+                null,
+                null);
     }
 
     /** The key of an order made by {@link RefundOrder#stored}; null for any other order, and for a malformed key. */

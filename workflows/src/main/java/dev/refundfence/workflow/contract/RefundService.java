@@ -32,8 +32,8 @@ public interface RefundService {
     @Operation
     CancelResult cancel(RefundOrder stored);
 
-    /** See {@link AwaitWorkflow}. */
+    /** See {@link AwaitWorkflow}. A request to cancel this operation is ignored, so cancel it with the type {@code ABANDON}. */
     @Operation
     @Nullable
-    String await(AwaitWorkflow.AwaitOrder order);
+    String await(StatusOrder order);
 }

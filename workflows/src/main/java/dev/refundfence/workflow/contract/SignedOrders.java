@@ -42,7 +42,7 @@ final class SignedOrders {
             return new Registration.Refused(malformed.code().word(), malformed.message());
         }
         PaymentRequest request = ((PaymentOrders.Parsed) parsed).request();
-        RegisterResult result = send.apply(order.signed(signer.payment(request)), request);
+        RegisterResult result = send.apply(order.signed(signer.payment(order)), request);
         return switch (result.answer()) {
             case RegisterResult.REGISTERED -> new Registration.Registered();
             case RegisterResult.SAME -> new Registration.Same();
@@ -59,7 +59,7 @@ final class SignedOrders {
                 refund.amount(),
                 new RefundRequest.Extras(refund.reason(), refund.metadata(), refund.bulk()),
                 refund.payment() == null ? null : request(refund.payment()));
-        AcceptResult result = send.apply(signer.protect(RefundOrders.of(request), request), request);
+        AcceptResult result = send.apply(signer.protect(RefundOrders.of(request)), request);
         return switch (result.answer()) {
             case AcceptResult.ACCEPTED -> new Acceptance.Accepted();
             case AcceptResult.ALREADY_ACCEPTED -> new Acceptance.AlreadyAccepted();
@@ -94,8 +94,10 @@ final class SignedOrders {
         };
     }
 
-    StatusOrder question(String key, String nonce) {
-        return new StatusOrder(scope.value(), key, nonce, signer.status(key(key), nonce));
+    /** {@code waitMs}: see {@link StatusOrder#waitMs}. Throws an {@link IllegalArgumentException} if the key is malformed. */
+    StatusOrder question(String key, String nonce, long waitMs) {
+        var unsigned = new StatusOrder(scope.value(), new OperationKey(key).value(), nonce, waitMs, null);
+        return new StatusOrder(scope.value(), key, nonce, waitMs, signer.status(unsigned));
     }
 
     String decrypt(String answer, StatusOrder question) {

@@ -41,6 +41,7 @@ public interface StatusWorkflow {
      * A caller's question, not yet validated.
      *
      * @param nonce random, and new for each question
+     * @param waitMs how long {@link AwaitWorkflow} waits, in milliseconds; more than a day counts as a day. Other readers ignore it
      * @param signature see {@link OrderSigner#status}
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
@@ -48,5 +49,6 @@ public interface StatusWorkflow {
             @Nullable String scope,
             @Nullable String operationKey,
             @Nullable String nonce,
+            long waitMs,
             @Nullable String signature) {}
 }

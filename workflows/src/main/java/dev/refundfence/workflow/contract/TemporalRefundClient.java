@@ -73,7 +73,7 @@ public final class TemporalRefundClient implements RefundClient {
 
     @Override
     public Optional<Refund> status(String key) {
-        StatusOrder question = orders.question(key, UUID.randomUUID().toString());
+        StatusOrder question = orders.question(key, UUID.randomUUID().toString(), 0);
         return orders.refund(runs.status(question, orders.key(key)), answer -> orders.decrypt(answer, question));
     }
 
@@ -90,7 +90,7 @@ public final class TemporalRefundClient implements RefundClient {
 
     // Temporal admits ten updates at a time for one run, so identical requests that overlap share one.
     private AcceptResult acceptOnce(RefundOrder order, RefundRequest request) {
-        // The signature covers the key, the amount and the carried payment.
+        // The signature covers every field, so only identical requests have the same one.
         String same = Objects.requireNonNull(order.signature());
         var own = new CompletableFuture<AcceptResult>();
         CompletableFuture<AcceptResult> first = requesting.putIfAbsent(same, own);

@@ -9,14 +9,16 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Scope;
-import dev.refundfence.refund.PaymentRequest;
-import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
+import dev.refundfence.workflow.contract.StatusWorkflow.StatusOrder;
 import io.temporal.common.converter.DefaultDataConverter;
+import java.lang.reflect.RecordComponent;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -25,34 +27,104 @@ class OrderSignerTest {
     private static final Instant THEN = Instant.ofEpochSecond(1_780_000_000);
     private static final EarlierRefund FULL = new EarlierRefund(3_000, THEN, "re_1", "old-1");
     private static final EarlierRefund BARE = new EarlierRefund(500, null, null, null);
+    private static final OrderSigner SIGNER = new OrderSigner("s".repeat(32));
+    private static final PaymentOrder PAYMENT =
+            new PaymentOrder("shop", "p-1", "stripe", "acct", "pi_1", 9_000L, "EUR", List.of(FULL), null);
+    private static final RefundOrder REFUND = new RefundOrder(
+            "shop", "r-1", "p-1", 1500, "EUR", "退款\n\"\037", Map.of("b", "", "a", "1"), true, PAYMENT, null, null);
+    private static final StatusOrder STATUS = new StatusOrder("shop", "r-1", "n", 1_000, null);
 
     @Test
     void a_summary_is_genuine_only_for_its_question_and_its_document() {
         var orders = new SignedOrders("shop", "s".repeat(32));
-        var question = orders.question("key", "one");
+        var question = orders.question("key", "one", 0);
         String summary = new OrderSigner("s".repeat(32)).summary("{\"state\":\"ready\"}", question.signature());
 
         assertThat(orders.isGenuine(summary, question)).isTrue();
         assertThat(orders.isGenuine(summary.replace("ready", "failed"), question))
                 .isFalse();
-        assertThat(orders.isGenuine(summary, orders.question("key", "two"))).isFalse();
+        assertThat(orders.isGenuine(summary, orders.question("key", "two", 0))).isFalse();
     }
 
-    /** The expected values were made with Python's hmac, from the lines that docs/reference/signed-requests.md names. */
+    /** The expected values were made with Python's hmac and json, as docs/reference/signed-requests.md describes. */
     @Test
-    void signatures_cover_the_documented_fields() {
-        OrderSigner signer = new OrderSigner("s".repeat(32));
-        RefundKey key = new RefundKey(new Scope("shop"), new OperationKey("r-1"));
-        Money amount = new Money(1500, "EUR");
+    void signatures_are_as_documented() {
+        assertThat(SIGNER.refund(RefundOrder.of("shop", "r-1", "p-1", 1500, "EUR")))
+                .isEqualTo("dac5439bb5db3d972f56ec67132686ff2bef2f02f1a53b759d90ccde3cd0571c");
+        assertThat(SIGNER.refund(REFUND)).isEqualTo("bfce16f318f433e2d5034ffde2aca823d2adcd7622ebbc241616abfea112f14d");
+        assertThat(SIGNER.payment(PAYMENT))
+                .isEqualTo("be22980ba4c06fc46295aa6fda77efa87a65815af2e1085d8f3f1d4200c2b2e1");
+        assertThat(SIGNER.status(STATUS)).isEqualTo("0b094900687b0b7b6b65c263d20faa33a5c5a09ab3b63e25af911fbbd1422696");
+        assertThat(SIGNER.cancel(new RefundKey(new Scope("shop"), new OperationKey("r-1"))))
+                .isEqualTo("2f4a86ee37a6fad9ea9bbff60564af66886e29be49060aadc7cefce8e441a4ab");
+    }
 
-        assertThat(signer.refund(new RefundRequest(key, "p-1", amount, RefundRequest.Extras.NONE)))
-                .isEqualTo("ae647e0b63c59e74551d5e7f5f072e82e16c504055363c6d7e8f8499623cbda5");
-        assertThat(signer.payment(new PaymentRequest(
-                        key.scope(), "p-1", new PaymentRequest.At("stripe", "acct", "pi_1"), amount)))
-                .isEqualTo("77a0e7026008f82ba0354ac802849fa985fc705edf4edaeb4ca0578146263902");
-        assertThat(signer.cancel(key)).isEqualTo("2f4a86ee37a6fad9ea9bbff60564af66886e29be49060aadc7cefce8e441a4ab");
-        assertThat(signatureWith(payment("pi_1", null, FULL, BARE)))
-                .isEqualTo("371b5f188fd8f321408ac20962092b526dabf841d8ed4c0697b17a4ac78e6aa3");
+    /** The fields are found by reflection, so this fails for a new field that the signature leaves out. */
+    @Test
+    void a_change_of_any_field_changes_the_signature() throws ReflectiveOperationException {
+        assertEveryFieldIsSigned(REFUND, SIGNER::refund);
+        assertEveryFieldIsSigned(PAYMENT, SIGNER::payment);
+        assertEveryFieldIsSigned(STATUS, SIGNER::status);
+    }
+
+    private static <T extends Record> void assertEveryFieldIsSigned(T request, Function<T, String> sign)
+            throws ReflectiveOperationException {
+        Map<String, Object> changes = changesOf(request);
+        assertThat(changes.remove(".signature")).isNotNull();
+        assertThat(changes).isNotEmpty().allSatisfy((field, changed) -> {
+            @SuppressWarnings("unchecked") // A changed copy has the class of its original.
+            T tampered = (T) changed;
+            assertThat(sign.apply(tampered)).as(field).isNotEqualTo(sign.apply(request));
+        });
+    }
+
+    /** Copies of the value that each differ from it in one field, by that field's path. */
+    private static Map<String, Object> changesOf(Object value) throws ReflectiveOperationException {
+        Map<String, Object> changes = new HashMap<>();
+        if (value instanceof Record) {
+            RecordComponent[] fields = value.getClass().getRecordComponents();
+            Class<?>[] types = Stream.of(fields).map(RecordComponent::getType).toArray(Class<?>[]::new);
+            Object[] values = new Object[fields.length];
+            for (int i = 0; i < fields.length; i++) {
+                values[i] = fields[i].getAccessor().invoke(value);
+            }
+            for (int i = 0; i < fields.length; i++) {
+                for (var change : changesOf(values[i]).entrySet()) {
+                    Object[] changed = values.clone();
+                    changed[i] = change.getValue();
+                    changes.put(
+                            "." + fields[i].getName() + change.getKey(),
+                            value.getClass().getConstructor(types).newInstance(changed));
+                }
+            }
+        } else if (value instanceof List<?> list) {
+            changesOf(list.get(0)).forEach((path, changed) -> changes.put(path, List.of(changed)));
+        } else if (value instanceof Map) {
+            changes.put("", Map.of("a", "1"));
+        } else if (value instanceof Long number) {
+            changes.put("", number + 1);
+        } else if (value instanceof Boolean flag) {
+            changes.put("", !flag);
+        } else if (value instanceof Instant time) {
+            changes.put("", time.plusMillis(1));
+        } else {
+            // A field of a type that is not handled above fails in the record's constructor.
+            changes.put("", value + "x");
+        }
+        return changes;
+    }
+
+    @Test
+    void the_encrypted_text_can_be_neither_stripped_nor_replaced_by_a_plain_one() {
+        RefundOrder sent = SIGNER.protect(REFUND);
+
+        assertThat(SIGNER.refund(SIGNER.decrypt(sent).orElseThrow())).isEqualTo(sent.signature());
+        assertThat(Stream.of(
+                                sent.withText(null, null, null),
+                                sent.withText("forged", REFUND.metadata(), null),
+                                sent.withText(null, null, "damaged"))
+                        .map(SIGNER::refund))
+                .doesNotContain(sent.signature());
     }
 
     @Test
@@ -100,9 +172,7 @@ class OrderSignerTest {
                                 .orElseThrow(),
                         RefundOrder.class,
                         RefundOrder.class);
-        assertThat(new OrderSigner("s".repeat(32))
-                        .refund(((RefundOrders.Parsed) RefundOrders.parse(arrived)).request()))
-                .isEqualTo(arrived.signature());
+        assertThat(SIGNER.refund(arrived)).isEqualTo(arrived.signature());
         return arrived.signature();
     }
 
@@ -110,7 +180,7 @@ class OrderSignerTest {
     void text_is_read_only_with_its_secret_on_its_own_order_and_undamaged() {
         OrderSigner own = new OrderSigner("a".repeat(32));
         RefundOrder order = new RefundOrder("shop", "r-1", "pay-1", 100, "EUR", "for Miller", Map.of("name", "Miller"));
-        RefundOrder sent = own.protect(order, ((RefundOrders.Parsed) RefundOrders.parse(order)).request());
+        RefundOrder sent = own.protect(order);
 
         assertThat(sent.toString()).doesNotContain("Miller");
         assertThat(own.decrypt(sent)).contains(order.signed(sent.signature()));

@@ -137,10 +137,10 @@ class RefundDataConverterTest {
         DataConverter to = fromClient ? OURS : TEMPORALS;
         Stream.of(
                         RefundOrder.of("shop", "order-1", "pay-1", 1250, "EUR"),
-                        new RefundOrder("shop", "order-1", "pay-1", 1250, "EUR", "broken", Map.of("a", "b"))
-                                .withBulk(true),
+                        new RefundOrder(
+                                "shop", "order-1", "pay-1", 1250, "EUR", "broken", Map.of("a", "b"), true, null, null, null),
                         new AcceptResult(AcceptResult.ACCEPTED, "ready", null, null),
-                        new StatusWorkflow.StatusOrder("shop", "order-1", "nonce", "signature"),
+                        new StatusWorkflow.StatusOrder("shop", "order-1", "nonce", 0, "signature"),
                         new RefundResult("succeeded", "re_1", null),
                         new RefundView("ready", null, 3, null, "re_1"),
                         new CancelResult(CancelResult.IN_PROGRESS, null, 1500),
