@@ -32,9 +32,9 @@ final class Migrate implements Callable<Integer> {
     }
 
     private static String migrationPassword() {
-        String file = System.getenv("REFUNDS_DB_MIGRATION_PASSWORD_FILE");
+        String file = System.getenv().getOrDefault("REFUNDS_DB_MIGRATION_PASSWORD_FILE", "");
         try {
-            return file == null
+            return file.isBlank()
                     ? System.getenv().getOrDefault("REFUNDS_DB_MIGRATION_PASSWORD", "")
                     : Files.readString(Path.of(file)).replaceFirst("\\R\\z", "");
         } catch (IOException e) {

@@ -16,6 +16,7 @@ import java.util.ServiceLoader;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.system.ApplicationHome;
 
 /**
@@ -66,12 +67,21 @@ public final class InstalledProviders {
         return Collections.unmodifiableMap(byName);
     }
 
+    /**
+     * The folder of the plugins; null if there is none. Their code runs with all our rights, so the working folder is never the default.
+     *
+     * @param configured the variable's value. An empty one, as a deployment template may leave it, counts as unset
+     * @param jar the application's jar; null if it runs without one
+     */
+    static @Nullable File folder(@Nullable String configured, @Nullable File jar) {
+        if (configured != null && !configured.isBlank()) {
+            return new File(configured);
+        }
+        return jar == null ? null : new File(jar.getParent(), "plugins");
+    }
+
     private static ClassLoader loader() {
-        String configured = System.getenv("REFUNDS_PLUGINS");
-        // Without a jar, the application's home would be whatever folder it was started in.
-        File jar = new ApplicationHome(InstalledProviders.class).getSource();
-        File folder =
-                configured != null ? new File(configured) : jar == null ? null : new File(jar.getParent(), "plugins");
+        File folder = folder(System.getenv("REFUNDS_PLUGINS"), new ApplicationHome(InstalledProviders.class).getSource());
         File[] jars = folder == null ? null : folder.listFiles((parent, name) -> name.endsWith(".jar"));
         URL[] addresses = Stream.ofNullable(jars)
                 .flatMap(Stream::of)

@@ -1,0 +1,21 @@
+package dev.refundfence.app.settings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.NullAndEmptySource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Plugins are never loaded from the working folder, unless it is named. Since Java 25, an empty path lists that folder. */
+class PluginFolderTest {
+
+    @ParameterizedTest
+    @NullAndEmptySource
+    @ValueSource(strings = " ")
+    void an_empty_variable_counts_as_unset(String configured) {
+        assertThat(InstalledProviders.folder(configured, new File("/app/refunds.jar")))
+                .isEqualTo(new File("/app/plugins"));
+        assertThat(InstalledProviders.folder(configured, null)).isNull();
+    }
+}
