@@ -22,7 +22,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpHeaders;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
 
@@ -108,20 +107,7 @@ public final class BatchApi {
             throw new ProblemException(
                     BatchProblem.WRONG_STATE, "the batch has no result, because its lines are not all checked");
         }
-        response.setContentType("text/csv;charset=UTF-8");
-        response.setHeader(
-                HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"batch-" + batch.id() + ".result.csv\"");
-        try {
-            files.writeResult(batch, response.getOutputStream());
-        } catch (RuntimeException failure) {
-            if (response.isCommitted()) {
-                // An IOException cuts the connection. The handler of the original exception would append its error
-                // to the CSV and end the response normally, so half a result would look complete.
-                throw new IOException("the result of batch " + batch.id() + " broke off", failure);
-            }
-            response.reset();
-            throw failure;
-        }
+        CsvDownload.send(response, "batch-" + batch.id() + ".result.csv", bytes -> files.writeResult(batch, bytes));
     }
 
     private Batch find(Actor actor, String id) {

@@ -6,6 +6,7 @@ import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.query.AuditLog;
 import dev.refundfence.store.query.AuditLog.Entry;
 import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
@@ -76,7 +77,8 @@ class AuditLogController {
     }
 
     @GetMapping(PATH + ".csv")
-    void export(@RequestParam Map<String, String> parameters, Reader reader, HttpServletResponse response) {
+    void export(@RequestParam Map<String, String> parameters, Reader reader, HttpServletResponse response)
+            throws IOException {
         Query query = Query.of(parameters, FILTERS);
         Days days = Days.of(query, reader.zone());
         AuditLog.Filter filter = filter(query, days);

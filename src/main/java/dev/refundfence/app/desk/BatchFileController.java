@@ -75,7 +75,7 @@ class BatchFileController {
     }
 
     @GetMapping("/desk/batch.csv")
-    void result(@RequestParam long id, Reader reader, HttpServletResponse response) {
+    void result(@RequestParam long id, Reader reader, HttpServletResponse response) throws IOException {
         Batch batch = batches.find(id)
                 .filter(BatchFiles::hasResult)
                 .orElseThrow(() -> DeskProblem.DESK_NOT_FOUND.because("batch.no_result"));

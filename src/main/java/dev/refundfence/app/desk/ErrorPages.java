@@ -91,7 +91,12 @@ class ErrorPages {
     }
 
     @ExceptionHandler
-    ModelAndView unexpected(Exception failure, HttpServletRequest request) {
+    ModelAndView unexpected(Exception failure, HttpServletRequest request, HttpServletResponse response)
+            throws Exception {
+        if (response.isCommitted()) {
+            // The server then cuts the connection, so that half a download does not look complete.
+            throw failure;
+        }
         LOG.error("Unexpected exception at {} {}", request.getMethod(), request.getRequestURI(), failure);
         return page(OUR_FAULT);
     }

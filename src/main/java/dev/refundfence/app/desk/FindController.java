@@ -11,6 +11,7 @@ import dev.refundfence.store.query.RefundQueries.Ordered;
 import dev.refundfence.store.query.RefundSearch;
 import dev.refundfence.store.query.RefundSearch.Sum;
 import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
 import java.math.BigInteger;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -133,7 +134,8 @@ class FindController {
     }
 
     @GetMapping(PATH + ".csv")
-    void export(@RequestParam Map<String, String> parameters, Reader reader, HttpServletResponse response) {
+    void export(@RequestParam Map<String, String> parameters, Reader reader, HttpServletResponse response)
+            throws IOException {
         Query query = Query.of(parameters, FILTERS);
         Days days = Days.of(query, reader.zone());
         RefundFilter filter = filter(query, days);

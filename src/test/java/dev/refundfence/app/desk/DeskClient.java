@@ -116,6 +116,10 @@ public final class DeskClient {
         return call(HttpRequest.newBuilder(URI.create(address + path)));
     }
 
+    HttpResponse<String> download(String path) throws IOException, InterruptedException {
+        return http.send(HttpRequest.newBuilder(URI.create(address + path)).build(), HttpResponse.BodyHandlers.ofString());
+    }
+
     private Page call(HttpRequest.Builder request) {
         try {
             HttpResponse<String> response = http.send(

@@ -17,6 +17,7 @@ import dev.refundfence.store.batch.BatchReports;
 import dev.refundfence.store.batch.Batches;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
+import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.job.LowBalances;
 import dev.refundfence.store.operations.DatabaseWatch;
 import dev.refundfence.store.operations.DeskSessions;
@@ -53,10 +54,14 @@ final class DeskFixture {
 
     static final String SECRET = "a-machine-made-secret-of-32-letters-or-more";
 
+    /** In cents. Only a batch's preview knows it, so no test's refunds count against it. */
+    static final long DAILY_LIMIT = 2_000;
+
     private static DeskFixture shared;
 
     final StoreFixture store = StoreFixture.shared();
     final String address;
+    final ConfigurableApplicationContext context;
 
     private final Map<String, DeskClient> clients = new HashMap<>();
 
@@ -87,7 +92,7 @@ final class DeskFixture {
             settings.add(operator + "password={noop}" + SECRET);
             settings.add(operator + "roles=" + (name.equals("vera") ? "viewer" : "reviewer,approver"));
         }
-        ConfigurableApplicationContext context = new SpringApplicationBuilder(TestApplication.class)
+        context = new SpringApplicationBuilder(TestApplication.class)
                 .initializers(empty -> register((GenericApplicationContext) empty))
                 .run(settings.toArray(String[]::new));
         address = "http://127.0.0.1:"
@@ -108,6 +113,7 @@ final class DeskFixture {
                 RefundRequests.class, () -> new RefundRequests(store.acceptances, store.payments, registrations));
         beans.registerBean(Batches.class, () -> new Batches(transactions, StoreFixture.STAFF));
         beans.registerBean(Registrations.class, () -> registrations);
+        beans.registerBean(DailyLimits.class, () -> new DailyLimits(Map.of("shop", Map.of("EUR", DAILY_LIMIT))));
         beans.registerBean(Payments.class, () -> store.payments);
         beans.registerBean(QueuePlaces.class, () -> new QueuePlaces(transactions, StoreFixture::contract));
         beans.registerBean(

@@ -12,6 +12,7 @@ import java.net.http.HttpResponse.BodySubscribers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.DigestInputStream;
 import java.time.Duration;
@@ -88,24 +89,32 @@ public final class BatchClient {
     }
 
     /**
-     * Replaces {@code file} with the uploaded lines and their present outcomes, at any time after the check. The file is complete only if
-     * this returns {@link Done}, whose batch was read just before the lines.
+     * Replaces {@code file} with the uploaded lines and their present outcomes, at any time after the check. The file changes only if the
+     * download is complete and this returns {@link Done}, whose batch was read just before the lines.
+     *
+     * @throws IOException if the file's folder cannot be written
      */
-    public Answer saveResult(long id, Path file, Duration timeout) {
+    public Answer saveResult(long id, Path file, Duration timeout) throws IOException {
         Answer before = status(id);
-        Reply reply = http.call(
-                () -> http.signed("GET", BATCHES + "/" + id + "/result", null, null, "", BodyPublishers.noBody()),
-                head -> head.statusCode() == 200
-                        ? BodySubscribers.mapping(
-                                BodySubscribers.ofFile(
-                                        file,
-                                        StandardOpenOption.CREATE,
-                                        StandardOpenOption.WRITE,
-                                        StandardOpenOption.TRUNCATE_EXISTING),
-                                saved -> "")
-                        : BodySubscribers.ofString(StandardCharsets.UTF_8),
-                timeout);
-        return reply.status() == 200 ? before : answer(reply);
+        Path part = Files.write(file.resolveSibling(file.getFileName() + ".part"), NO_BODY);
+        try {
+            Reply reply = http.call(
+                    () -> http.signed("GET", BATCHES + "/" + id + "/result", null, null, "", BodyPublishers.noBody()),
+                    head -> head.statusCode() == 200
+                            ? BodySubscribers.mapping(
+                                    BodySubscribers.ofFile(
+                                            part, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING),
+                                    saved -> "")
+                            : BodySubscribers.ofString(StandardCharsets.UTF_8),
+                    timeout);
+            if (reply.status() != 200) {
+                return answer(reply);
+            }
+            Files.move(part, file, StandardCopyOption.REPLACE_EXISTING);
+            return before;
+        } finally {
+            Files.deleteIfExists(part);
+        }
     }
 
     private Answer command(long id, String name, byte[] body) {

@@ -1,0 +1,45 @@
+package dev.refundfence.app.batch;
+
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.http.HttpHeaders;
+
+/** Streams a CSV file as a response, so that a truncated file never looks complete. The APIs and the desk both use it. Thread-safe. */
+public final class CsvDownload {
+    private static final Logger LOG = LoggerFactory.getLogger(CsvDownload.class);
+
+    private CsvDownload() {}
+
+    /** Writes a whole CSV file, and leaves the stream open. */
+    public interface Body {
+        void write(OutputStream bytes) throws IOException;
+    }
+
+    /**
+     * If {@code body} fails before its first bytes are sent, its exception is rethrown, and becomes the usual error response.
+     *
+     * @throws IOException if the download breaks off later. The exception handlers pass it on, and the server then cuts the connection
+     */
+    public static void send(HttpServletResponse response, String fileName, Body body) throws IOException {
+        response.setContentType("text/csv;charset=UTF-8");
+        response.setHeader(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"" + fileName + "\"");
+        try {
+            body.write(response.getOutputStream());
+        } catch (UncheckedIOException clientGone) {
+            throw clientGone.getCause();
+        } catch (RuntimeException failure) {
+            if (!response.isCommitted()) {
+                response.reset();
+                throw failure;
+            }
+            LOG.error("The download of {} broke off", fileName, failure);
+            // Without the cause. A lost database connection has an EOFException among its causes, which Spring takes
+            // for a client that has gone away. Spring then ends the response normally.
+            throw new IOException("the download of " + fileName + " broke off");
+        }
+    }
+}
