@@ -20,13 +20,14 @@ groups:
           runbook: docs/how-to/runbook.md#refunddatabaseaway
 
       # The metric appears after two minutes without a send. The cause is no label, so a change of cause does not restart the wait.
+      # A stuck batch has no provider.
       - alert: RefundsStandingStill
         expr: max by (provider) (refund_standstill) > 0
         for: 1m
         labels: {severity: page}
         annotations:
           summary: >-
-            Refunds at {{ $labels.provider }} are due, and none is being sent:
+            {{ if $labels.provider }}Refunds at {{ $labels.provider }} are due, and none is being sent{{ else }}A batch makes no progress{{ end }}:
             {{ with printf "refund_standstill{provider='%s'}" $labels.provider | query }}{{ . | first | label "cause" }}{{ end }}
           runbook: docs/how-to/runbook.md#refundsstandingstill
 

@@ -55,6 +55,19 @@ tests:
     promql_expr_test:
       - {expr: 'count(ALERTS)', eval_time: 75m, exp_samples: [{labels: '{}', value: 1}]}
 
+  # A stuck batch has no provider.
+  - interval: 15s
+    input_series:
+      - {series: 'refund_standstill{instance="a",cause="batch_stuck"}', values: '1x20'}
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: RefundsStandingStill
+        exp_alerts:
+          - exp_labels: {severity: page}
+            exp_annotations:
+              summary: "A batch makes no progress: batch_stuck"
+              runbook: docs/how-to/runbook.md#refundsstandingstill
+
   # A backlog moves at the provider's limit for two hours, and its last refunds stay pending for a quarter of an hour.
   # One of them is then left behind.
   - interval: 15s

@@ -395,7 +395,8 @@ CREATE TABLE batches (
     checked_lines   INT          NOT NULL DEFAULT 0,
     accepted_lines  INT          NOT NULL DEFAULT 0,
     cancelled_lines INT          NOT NULL DEFAULT 0,
-    -- The instance that works on the lines. This only avoids duplicate work: the three cursors are the fence.
+    -- The instance that has last moved the batch, and the end of its lease. This only avoids duplicate work: the three
+    -- cursors are the fence. A lease that ended long ago, while work is left, shows that the batch is stuck.
     runner          CHAR(36)     NULL,
     runner_until    DATETIME(6)  NULL,
 

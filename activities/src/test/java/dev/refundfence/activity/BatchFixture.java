@@ -59,7 +59,7 @@ final class BatchFixture implements AutoCloseable {
     final StoreFixture store = StoreFixture.shared();
     final FakeProvider provider = new FakeProvider();
     final Batches batches = new Batches(store.transactions, StoreFixture.STAFF);
-    final BatchReports reports = new BatchReports(store.transactions);
+    final BatchReports reports = new BatchReports(store.transactions, new DailyLimits(Map.of()));
     final ProviderControls controls = new ProviderControls(store.transactions);
     final Admissions admissions = StoreFixture.admissions(store.transactions, new PermitBalances());
     /** What the check asks. It takes any id of a payment. */
@@ -67,6 +67,7 @@ final class BatchFixture implements AutoCloseable {
 
     Map<String, Long> dailyLimits = Map.of();
     Map<String, Long> approvalAbove = Map.of();
+    Duration lease = Duration.ZERO;
 
     private FencedWrites writes;
     private ProviderCall call;
@@ -101,7 +102,7 @@ final class BatchFixture implements AutoCloseable {
                 store.transactions,
                 StoreFixture.intake(store.transactions, StoreFixture::contract, limits, approvalAbove),
                 new BatchProviders(new Registrations(store.transactions, providers), providers, controls),
-                Duration.ZERO);
+                lease);
     }
 
     /** A line for a registered payment. {@code minor}: null for all that is left. */

@@ -36,6 +36,7 @@ import dev.refundfence.store.batch.LineResult;
 import dev.refundfence.store.batch.Verdict;
 import dev.refundfence.store.database.PausePoint;
 import dev.refundfence.store.database.Paused;
+import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.job.LowBalances;
 import dev.refundfence.store.operations.DatabaseWatch;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
@@ -44,6 +45,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -60,13 +62,12 @@ class BatchRunTest {
     @Test
     void two_runners_that_begin_the_same_chunk_store_it_once() {
         long id = shop.upload(ANN, tickets(12));
-        // A step's first commit is that of its lease, after the runner has read the batch's cursor.
-        try (var late = Paused.at(PausePoint.COMMITTED, () -> shop.runner().check())) {
+        try (var late = afterReadingTheCursor(shop.runner()::check)) {
             assertThat(shop.runner().check()).isTrue();
             assertThat(late.goOn()).isFalse();
         }
         shop.start(id, BOB);
-        try (var late = Paused.at(PausePoint.COMMITTED, () -> shop.runner().run())) {
+        try (var late = afterReadingTheCursor(shop.runner()::run)) {
             shop.runWithoutSends();
             late.goOn();
         }
@@ -77,6 +78,11 @@ class BatchRunTest {
         assertThat(shop.batch(id).state()).isEqualTo(Batch.State.FINISHED);
         assertThat(shop.store.rows.events(0)).containsExactly("batch.finished");
         assertThat(shop.reports.series(id, 5).getLast().paid()).isEqualTo(12);
+    }
+
+    /** A runner's first transaction lists the batches with their cursors. */
+    private static Paused<Boolean> afterReadingTheCursor(Callable<Boolean> step) {
+        return Paused.at(PausePoint.TRANSACTION_OPEN, 1, step);
     }
 
     @Test
@@ -167,7 +173,7 @@ class BatchRunTest {
     @Test
     void a_cancel_that_overtakes_a_chunk_keeps_it_from_being_accepted() {
         long id = shop.approved(tickets(2));
-        try (var late = Paused.at(PausePoint.COMMITTED, () -> shop.runner().run())) {
+        try (var late = afterReadingTheCursor(shop.runner()::run)) {
             shop.batches.cancel(id, ANN, null);
             late.goOn();
         }
@@ -208,6 +214,23 @@ class BatchRunTest {
 
         assertThat(shop.reports.progress(id).lines()).containsEntry(PAID, 11);
         assertThat(shop.sends()).isEqualTo(12);
+    }
+
+    @Test
+    void the_preview_compares_the_batch_with_what_is_left_of_the_daily_limit() {
+        var reports = new BatchReports(
+                shop.store.transactions, new DailyLimits(Map.of("shop", Map.of("EUR", 5_000L, "TWD", 1L))));
+        long id = shop.checked(ANN, tickets(3));
+        assertThat(reports.preview(id).dailyLimitLeft()).containsOnly(entry("EUR", 500L));
+        assertThat(shop.reports.preview(id).dailyLimitLeft()).as("without a limit").isEmpty();
+
+        // Tomorrow too, in case midnight passes.
+        shop.store.asOwner("INSERT INTO daily_totals (scope, currency, utc_day, accepted_minor) VALUES"
+                + " ('shop', 'EUR', UTC_DATE(), 2000), ('shop', 'EUR', UTC_DATE() + INTERVAL 1 DAY, 2000)");
+        assertThat(reports.preview(id).dailyLimitLeft()).containsOnly(entry("EUR", -1_500L));
+
+        shop.start(id, BatchFixture.BOB);
+        assertThat(reports.preview(id).dailyLimitLeft()).isEmpty();
     }
 
     @Test

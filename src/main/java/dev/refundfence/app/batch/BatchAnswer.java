@@ -56,13 +56,16 @@ public record BatchAnswer(
      * @param totals The payable lines, by provider and currency.
      * @param verdicts How many lines are {@code ready}, {@code looks_repeated}, {@code known}, {@code duplicate} and {@code refused}. The first two are paid.
      * @param seconds The least time that sending takes at the providers' rate limits.
+     * @param dailyLimitLeftMinor By currency, what the caller could still refund today if the batch started now. A negative amount means that the batch exceeds the daily limit, and single refunds would be refused. Empty without a limit, and after the start.
      */
-    public record BatchPreview(List<BatchTotal> totals, Map<String, Integer> verdicts, long seconds) {
+    public record BatchPreview(
+            List<BatchTotal> totals, Map<String, Integer> verdicts, long seconds, Map<String, Long> dailyLimitLeftMinor) {
         static BatchPreview of(BatchReports.Preview preview) {
             return new BatchPreview(
                     preview.totals().stream().map(BatchTotal::of).toList(),
                     words(preview.lines()),
-                    preview.duration().toSeconds());
+                    preview.duration().toSeconds(),
+                    preview.dailyLimitLeft());
         }
     }
 

@@ -212,6 +212,14 @@ final class Submit implements Callable<Integer> {
                     + " in " + total.path("lines") + " refunds"
                     + (total.path("balance_covers").asBoolean(true) ? "" : "; the balance there does not cover this"));
         }
+        preview.path("daily_limit_left_minor").forEachEntry((currency, left) -> {
+            var amount = new Money(Math.abs(left.asLong()), currency);
+            print(
+                    left.asLong() < 0
+                            ? "THIS EXCEEDS THE DAILY LIMIT by " + amount
+                                    + ": the rest and all single refunds would wait until 00:00 UTC, or longer"
+                            : "this leaves " + amount + " of today's limit for single refunds");
+        });
         long seconds = preview.path("seconds").asLong();
         print("sending takes at least " + (seconds < 120 ? seconds + " s" : seconds / 60 + " min"));
         printLines(api, batch, "refused", "are refused, and will not be paid");

@@ -137,6 +137,7 @@ class BatchPagesController {
         return new ModelAndView("batch-preview", "batch", preview.batch())
                 .addObject("totals", preview.totals())
                 .addObject("duration", preview.duration())
+                .addObject("limitLeft", preview.dailyLimitLeft())
                 .addObject(
                         "payable",
                         preview.totals().stream().mapToInt(Total::lines).sum())

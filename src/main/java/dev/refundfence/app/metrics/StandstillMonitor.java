@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -53,12 +54,9 @@ public final class StandstillMonitor {
             LOG.debug("cannot look for a standstill: {}", unavailable.getMessage());
             last = Report.EMPTY;
         }
-        standstillGauge.register(last.standstills().stream()
-                .map(standstill -> Tags.of(
-                        "provider",
-                        standstill.provider(),
-                        "cause",
-                        standstill.cause().word()))
+        Stream<Tags> accounts = last.standstills().stream().map(found -> tags(found.provider(), found.cause()));
+        Stream<Tags> batches = last.stuckBatches().stream().map(id -> tags("", Cause.BATCH_STUCK));
+        standstillGauge.register(Stream.concat(accounts, batches)
                 .distinct()
                 .<Row<?>>map(tags -> Row.of(tags, 1))
                 .toList());
@@ -69,6 +67,15 @@ public final class StandstillMonitor {
                                 .getOrDefault(provider, Duration.ZERO)
                                 .toSeconds()))
                 .toList());
+    }
+
+    private static Tags tags(String provider, Cause cause) {
+        return Tags.of("provider", provider, "cause", cause.word());
+    }
+
+    /** The ids of the batches that were stuck at the last check. Reads only memory. */
+    public List<Long> stuckBatches() {
+        return last.stuckBatches();
     }
 
     /** The standstills of the last check. Reads only memory. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.activity.BatchProviders;
 import dev.refundfence.activity.Providers;
 import dev.refundfence.activity.Registrations;
+import dev.refundfence.app.metrics.StandstillMonitor;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.batch.Batch;
@@ -50,6 +51,29 @@ class BatchPagesTest {
         assertThat(ann.open(page).text()).contains("€10.00 €5.00 short", "does not cover this batch");
         set("totals = JSON_SET(totals, '$[0].balanceMinor', 1500)");
         assertThat(ann.open(page).text()).contains("Enough").doesNotContain("does not cover");
+    }
+
+    @Test
+    void the_preview_says_what_the_batch_leaves_of_the_daily_limit() {
+        check();
+        assertThat(ann.open(page).text()).contains("shop can still refund €5.00 today");
+
+        set("totals = JSON_SET(totals, '$[0].amount.minor', " + (DeskFixture.DAILY_LIMIT + 100) + ")");
+        assertThat(ann.open(page).text()).contains("exceeds what is left of the daily limit of shop by €1.00");
+    }
+
+    @Test
+    void a_stuck_batch_is_named_on_every_page_until_it_moves() {
+        var monitor = desk.context.getBean(StandstillMonitor.class);
+        set("changed_at = changed_at - INTERVAL 3 MINUTE");
+        try {
+            monitor.check();
+            assertThat(ann.open("/desk/batches").text()).contains("Batch " + id + " has made no progress");
+        } finally {
+            check();
+            monitor.check();
+        }
+        assertThat(ann.open("/desk/batches").text()).doesNotContain("Batch " + id + " has made no progress");
     }
 
     @Test

@@ -96,7 +96,8 @@ class MetricNamesTest {
         var example = new RefundKey(new Scope("shop"), new OperationKey("r-1"));
         var report = new Standstills.Report(
                 List.of(new Standstills.Standstill("ledger", Standstills.Cause.PAUSED, example)),
-                Map.of("ledger", Duration.ofMinutes(2)));
+                Map.of("ledger", Duration.ofMinutes(2)),
+                List.of(7L));
         new StandstillMonitor(() -> report, REGISTRY).check();
     }
 

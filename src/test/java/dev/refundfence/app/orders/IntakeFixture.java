@@ -28,6 +28,7 @@ import dev.refundfence.store.database.Schema;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.DisputeInbox;
 import dev.refundfence.store.intake.Cancellations;
+import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.query.QueuePlaces;
@@ -126,7 +127,7 @@ final class IntakeFixture implements AutoCloseable {
         put(beans, Bulkhead.class, () -> new Bulkhead(Duration.ofSeconds(2)));
         put(beans, DisputeInbox.class, () -> new DisputeInbox(transactions));
         put(beans, BatchUploads.class, () -> new BatchUploads(transactions));
-        put(beans, BatchReports.class, () -> new BatchReports(transactions));
+        put(beans, BatchReports.class, () -> new BatchReports(transactions, new DailyLimits(Map.of())));
         put(beans, Batches.class, () -> new Batches(transactions, StoreFixture.staff(Map.of(), Map.of())));
         put(beans, SeenNonces.class, () -> new SeenNonces(transactions));
     }

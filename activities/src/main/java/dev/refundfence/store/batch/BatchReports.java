@@ -14,6 +14,7 @@ import dev.refundfence.schema.tables.records.BatchesRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.WaitingRefunds;
 import java.time.Duration;
@@ -25,6 +26,7 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * Reads what a batch will do and has done, without a lock. Counts come from indexes alone, and lines come a page at a time. Each method
  * takes the id of a batch that {@link Batches#find} has found. Times are the database's, in UTC. Thread-safe.
  */
-public record BatchReports(Transactions transactions) {
+public record BatchReports(Transactions transactions, DailyLimits limits) {
     private static final int PAGE = 1_000;
     private static final Duration RATE_WINDOW = Duration.ofMinutes(1);
     static final List<String> CLOSED = Stream.of(RefundState.values())
@@ -65,8 +67,15 @@ public record BatchReports(Transactions transactions) {
      *
      * @param lines how many lines have each verdict; has every verdict
      * @param duration the least time that sending takes at the providers' rate limits
+     * @param dailyLimitLeft by currency, the minor units that the caller could still refund today if the batch started now; negative if
+     *     the batch exceeds the limit. Empty if the caller has no limit, and unless the batch waits for its start
      */
-    public record Preview(Batch batch, List<Total> totals, Map<Verdict, Integer> lines, Duration duration) {}
+    public record Preview(
+            Batch batch,
+            List<Total> totals,
+            Map<Verdict, Integer> lines,
+            Duration duration,
+            Map<String, Long> dailyLimitLeft) {}
 
     /**
      * How far a batch has come.
@@ -93,8 +102,22 @@ public record BatchReports(Transactions transactions) {
         return transactions.read(sql -> {
             BatchesRecord row = row(sql, id);
             Map<Verdict, Integer> lines = verdicts(sql, id);
-            return new Preview(Batch.of(row), BatchRows.totals(row), lines, duration(row));
+            return new Preview(Batch.of(row), BatchRows.totals(row), lines, duration(row), dailyLimitLeft(sql, row));
         });
+    }
+
+    private Map<String, Long> dailyLimitLeft(DSLContext sql, BatchesRecord row) {
+        Map<String, Long> before =
+                BatchRows.state(row) == Batch.State.CHECKED ? limits.leftToday(sql, row.getScope()) : Map.of();
+        Map<String, Long> after = new TreeMap<>();
+        for (Total total : BatchRows.totals(row)) {
+            String currency = total.amount().currency();
+            Long left = after.getOrDefault(currency, before.get(currency));
+            if (left != null) {
+                after.put(currency, left - total.amount().minor());
+            }
+        }
+        return after;
     }
 
     /** The batch's lines by outcome. */
@@ -174,6 +197,33 @@ public record BatchReports(Transactions transactions) {
             }
             return points;
         });
+    }
+
+    /**
+     * The ids of the batches that wait for the {@link BatchRunner}, and that no runner has moved since that time. The cause may be a step
+     * that keeps failing, a dead thread, or a provider that the check must ask. A batch that waits for a person or for its refunds is not
+     * stuck.
+     */
+    public static List<Long> stuck(DSLContext sql, Instant since) {
+        return sql
+                .selectFrom(BATCHES.forceIndex("ix_batches_open"))
+                .where(BATCHES.ENDED_AT.isNull(), BATCHES.CHANGED_AT.lt(since))
+                .and(BATCHES.STATE.in(
+                        Batch.State.CHECKING.word(), Batch.State.RUNNING.word(), Batch.State.CANCELLED.word()))
+                .and(BATCHES.RUNNER_UNTIL.isNull().or(BATCHES.RUNNER_UNTIL.lt(since)))
+                .fetch()
+                .stream()
+                .filter(row -> BatchRows.hasLinesLeft(row) || !hadOpenRefund(sql, row.getId(), since))
+                .map(BatchesRecord::getId)
+                .toList();
+    }
+
+    private static boolean hadOpenRefund(DSLContext sql, long id, Instant since) {
+        return sql.fetchExists(
+                REFUND_JOBS.forceIndex("ix_refund_jobs_batch"),
+                DSL.or(
+                        REFUND_JOBS.BATCH_ID.eq(id).and(REFUND_JOBS.BATCH_STATUS.notIn(CLOSED)),
+                        closed(id).and(REFUND_JOBS.CLOSED_AT.gt(since))));
     }
 
     /** The keys of at most {@code limit} refunds of a {@link Group}, the oldest first, so that they can be decided together. */

@@ -41,6 +41,12 @@ final class BatchRows {
         return state(row) == Batch.State.RUNNING || pause(row) == Batch.Pause.DAILY_LIMIT;
     }
 
+    /** Whether the runner has yet to accept lines, or after a cancel to cancel lines. */
+    static boolean hasLinesLeft(BatchesRecord row) {
+        int passed = state(row) == Batch.State.CANCELLED ? row.getCancelledLines() : row.getAcceptedLines();
+        return passed < row.getLineCount();
+    }
+
     /** Changes the state of a locked row, and writes all its changed columns. */
     static void enter(DSLContext sql, BatchesRecord row, Batch.State state, String actor, @Nullable String note) {
         row.setState(state.word());

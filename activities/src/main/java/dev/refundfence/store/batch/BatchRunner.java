@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Does the background work of all open batches, one bounded step of each in turn (docs/explanation/batches.md). It remembers nothing
  * between steps, and each step is fenced by a cursor in the batch's row. So a process may die at any point, and any number may run at
- * once. Thread-safe.
+ * once. A step that fails is repeated by every runner, and {@link BatchReports#stuck} reports the batch meanwhile. Thread-safe.
  */
 public final class BatchRunner {
     private static final Logger LOG = LoggerFactory.getLogger(BatchRunner.class);
@@ -37,7 +37,7 @@ public final class BatchRunner {
     private final Duration lease;
     private final String name = UUID.randomUUID().toString();
 
-    /** {@code lease}: how long other runners leave a batch's lines to this one, which spares them work that the fence would reject. */
+    /** {@code lease}: how long other runners leave a batch to the runner that has last moved it, which spares them duplicate work. */
     public BatchRunner(Transactions transactions, RefundIntake intake, ProviderAccess providers, Duration lease) {
         this.transactions = transactions;
         this.intake = intake;
@@ -53,7 +53,7 @@ public final class BatchRunner {
         return forEach(
                 List.of(Batch.State.UPLOADING, Batch.State.CHECKING),
                 batch -> BatchRows.state(batch) == Batch.State.CHECKING
-                        ? takeTurn(batch) && new BatchCheck(transactions, intake, providers, batch).checkChunk()
+                        ? new BatchCheck(transactions, intake, providers, batch).checkChunk()
                         : new BatchUploads(transactions).discard(batch.getId()));
     }
 
@@ -67,14 +67,18 @@ public final class BatchRunner {
                 .where(
                         BATCHES.ENDED_AT.isNull(),
                         BATCHES.STATE.in(states.stream().map(Batch.State::word).toList()))
+                .and(DSL.or(
+                        BATCHES.RUNNER.isNull(), BATCHES.RUNNER.eq(name), BATCHES.RUNNER_UNTIL.le(DatabaseClock.NOW)))
                 .fetch());
         boolean moved = false;
         for (BatchesRecord batch : open) {
             try {
-                moved |= step.test(batch);
+                if (step.test(batch)) {
+                    moved = true;
+                    takeLease(batch);
+                }
             } catch (RuntimeException e) {
                 // One batch must not stop the others.
-
                 LOG.warn("a step of batch {} failed, and will be repeated", batch.getId(), e);
             }
         }
@@ -100,12 +104,9 @@ public final class BatchRunner {
         boolean hasLinesToAccept = batch.getAcceptedLines() < batch.getLineCount();
         boolean mayHaveLostLines = hasLinesToAccept && BatchRows.mayHaveRunUnrecorded(batch, database);
         if (BatchRows.state(batch) != Batch.State.CANCELLED) {
-            return BatchRows.sends(batch)
-                    && hasLinesToAccept
-                    && takeTurn(batch)
-                    && acceptance.acceptChunk(batch, mayHaveLostLines);
+            return BatchRows.sends(batch) && hasLinesToAccept && acceptance.acceptChunk(batch, mayHaveLostLines);
         }
-        if (batch.getCancelledLines().equals(batch.getLineCount()) || !takeTurn(batch)) {
+        if (batch.getCancelledLines().equals(batch.getLineCount())) {
             return false;
         }
         // A failover may have lost the acceptance and the send of the remaining lines. So they are accepted despite
@@ -136,16 +137,12 @@ public final class BatchRunner {
                 == 1;
     }
 
-    private boolean takeTurn(BatchesRecord batch) {
-        return transactions.writeBookkeeping(sql -> sql.update(BATCHES)
-                        .set(BATCHES.RUNNER, name)
-                        .set(BATCHES.RUNNER_UNTIL, DatabaseClock.in(lease))
-                        .where(BATCHES.ID.eq(batch.getId()))
-                        .and(DSL.or(
-                                BATCHES.RUNNER.isNull(),
-                                BATCHES.RUNNER.eq(name),
-                                BATCHES.RUNNER_UNTIL.le(DatabaseClock.NOW)))
-                        .execute())
-                == 1;
+    // Only after progress, so that a runner whose steps fail keeps no other runner from trying.
+    private void takeLease(BatchesRecord batch) {
+        transactions.writeBookkeeping(sql -> sql.update(BATCHES)
+                .set(BATCHES.RUNNER, name)
+                .set(BATCHES.RUNNER_UNTIL, DatabaseClock.in(lease))
+                .where(BATCHES.ID.eq(batch.getId()))
+                .execute());
     }
 }

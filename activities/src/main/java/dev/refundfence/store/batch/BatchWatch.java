@@ -120,8 +120,7 @@ final class BatchWatch {
     }
 
     private boolean hasEnded() {
-        int passed = BatchRows.state(row) == Batch.State.CANCELLED ? row.getCancelledLines() : row.getAcceptedLines();
-        return passed == row.getLineCount()
+        return !BatchRows.hasLinesLeft(row)
                 && !sql.fetchExists(
                         REFUND_JOBS.forceIndex("ix_refund_jobs_batch"),
                         REFUND_JOBS.BATCH_ID.eq(row.getId()),

@@ -66,6 +66,13 @@ public record DailyLimits(Map<String, Map<String, Long>> byScope) {
         }
     }
 
+    /** The minor units that the caller may still refund today, by currency; empty if it has no limit. Locks nothing. */
+    public Map<String, Long> leftToday(DSLContext sql, String scope) {
+        Map<String, Long> left = new HashMap<>(byScope.getOrDefault(scope, Map.of()));
+        left.replaceAll((currency, limit) -> limit - total(sql, scope, currency, DatabaseClock.read(sql)));
+        return left;
+    }
+
     /** Null unless the refund alone is more than a whole day allows. Counts nothing. */
     AcceptAnswer.@Nullable Refused check(RefundRequest request) {
         return refusal(request, () -> request.amount().minor());

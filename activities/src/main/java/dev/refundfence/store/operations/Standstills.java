@@ -16,6 +16,7 @@ import dev.refundfence.schema.tables.records.ProviderControlsRecord;
 import dev.refundfence.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.sql.DatabaseFailedException;
+import dev.refundfence.store.batch.BatchReports;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.Jobs;
@@ -43,7 +44,7 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the provider accounts whose refunds stand still. The desk's banner, the metric and the alert all rest on this definition.
+ * Finds the provider accounts whose refunds stand still, and the stuck batches. The desk's banner, the metric and the alert all rest on this definition.
  *
  * <p>An account stands still if one of its refunds has waited for {@link #PATIENCE}, and the provider has answered no send in that time.
  * For example, 10,000 refunds that leave at 25 a second are no standstill, however long the last one waits. One refund behind a pause is. The
@@ -118,6 +119,8 @@ public final class Standstills {
         PROVIDER_UNREACHABLE,
         /** The dispatcher admits refunds, and no workflow claims them. */
         WORKFLOWS_NOT_RUNNING,
+        /** A batch makes no progress, see {@link Report#stuckBatches}. This cause has no provider. */
+        BATCH_STUCK,
         /** None of the above. */
         UNKNOWN
     }
@@ -130,11 +133,12 @@ public final class Standstills {
      *
      * @param standstills empty if all is well
      * @param queueWaits by provider, for how long the refund at the front of its queues has been due for a send; missing if none is due
+     * @param stuckBatches the ids of the batches whose background work has not moved for {@link #PATIENCE}
      */
-    public record Report(List<Standstill> standstills, Map<String, Duration> queueWaits) {
+    public record Report(List<Standstill> standstills, Map<String, Duration> queueWaits, List<Long> stuckBatches) {
 
         /** Nothing waits. */
-        public static final Report EMPTY = new Report(List.of(), Map.of());
+        public static final Report EMPTY = new Report(List.of(), Map.of(), List.of());
     }
 
     /**
@@ -169,7 +173,7 @@ public final class Standstills {
                 }
             });
             standstills.addAll(heldForWebhookGaps(sql));
-            return new Report(standstills, queueWaits);
+            return new Report(standstills, queueWaits, BatchReports.stuck(sql, now.minus(PATIENCE)));
         });
     }
 

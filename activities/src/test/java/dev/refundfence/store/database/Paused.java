@@ -31,9 +31,15 @@ public final class Paused<T> implements AutoCloseable {
 
     /** Starts the call and returns once it stands at {@code point} for the first time. */
     public static <T> Paused<T> at(PausePoint point, Callable<T> call) {
+        return at(point, 0, call);
+    }
+
+    /** The same, after the call has passed {@code point} that many times. */
+    public static <T> Paused<T> at(PausePoint point, int passes, Callable<T> call) {
         Paused<T> paused = new Paused<>(call);
+        var arrivals = new AtomicInteger();
         PausePoint.arm(here -> {
-            if (Thread.currentThread() == paused.thread && here == point && !paused.reached.isDone()) {
+            if (Thread.currentThread() == paused.thread && here == point && arrivals.getAndIncrement() == passes) {
                 paused.reached.complete(null);
                 await(paused.letGo);
             }
