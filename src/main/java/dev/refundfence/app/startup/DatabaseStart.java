@@ -181,8 +181,8 @@ public final class DatabaseStart {
                 return "Name a schema of our own in REFUNDS_DB_URL: this one holds other tables.";
             }
             if (message.startsWith("Validate failed")) {
-                return "Use the version that made these tables, or a newer one. After a migration that broke off, restore"
-                        + " the backup (a first installation: create the schema anew) and migrate again.";
+                return "Use the version that made these tables, or a newer one. After a migration that broke off, see"
+                        + " docs/how-to/upgrade.md (a first installation: create the schema anew).";
             }
             return switch (cause) {
                 case UnknownHostException unknown -> "Correct the host name in REFUNDS_DB_URL.";

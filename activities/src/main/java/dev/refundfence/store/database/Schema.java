@@ -9,7 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.MigrationInfo;
+import org.flywaydb.core.api.MigrationInfoService;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +43,7 @@ public final class Schema {
                     .collect(Collectors.joining(", "));
             flyway.placeholders(Map.of("accounts", accounts, "schema", name(migrating.url())));
         }
-        flyway.locations(locations.toArray(String[]::new)).load().migrate();
+        load(flyway.locations(locations.toArray(String[]::new))).migrate();
     }
 
     private static String quoted(String name) {
@@ -61,14 +64,27 @@ public final class Schema {
 
     /** For comparing this program's migrations with those in the database. */
     static Flyway known(DatabaseLogin login) {
-        return flyway(login).locations(MIGRATIONS).load();
+        return load(flyway(login).locations(MIGRATIONS));
+    }
+
+    // A build that knows V1 accepts V1.1, which only adds, so that two builds can run at once (docs/how-to/upgrade.md).
+    // It rejects V2, which may have rules that it does not know.
+    private static Flyway load(FluentConfiguration flyway) {
+        MigrationInfoService migrations = flyway.load().info();
+        MigrationInfo current = migrations.current();
+        boolean knowsMajorVersion = current == null
+                || Stream.of(migrations.all())
+                        .filter(known -> known.isVersioned() && known.getState().isResolved())
+                        .anyMatch(known -> known.getVersion()
+                                .getMajor()
+                                .equals(current.getVersion().getMajor()));
+        return flyway.ignoreMigrationPatterns(knowsMajorVersion ? new String[] {"*:future"} : new String[0])
+                .load();
     }
 
     private static FluentConfiguration flyway(DatabaseLogin login) {
         return Flyway.configure()
                 .dataSource(login.url(), login.user(), login.password())
-                // Reject a newer schema: it may have rules that this version does not know.
-                .ignoreMigrationPatterns(new String[0])
                 // A configuration mistake must not drop the tables.
                 .cleanDisabled(true);
     }

@@ -29,7 +29,8 @@ public record ReadQuota(Transactions transactions) {
         return transactions.writeBookkeeping(sql -> {
             // The update changes nothing, but takes the exclusive lock.
             sql.execute(
-                    "INSERT INTO provider_rate_limits VALUES (?, '1970-01-01') ON DUPLICATE KEY UPDATE provider = provider",
+                    "INSERT INTO provider_rate_limits (provider, paid_until) VALUES (?, '1970-01-01')"
+                            + " ON DUPLICATE KEY UPDATE provider = provider",
                     name);
             var row = sql.fetchSingle(PROVIDER_RATE_LIMITS, PROVIDER_RATE_LIMITS.PROVIDER.eq(name));
             Instant now = DatabaseClock.read(sql);

@@ -57,7 +57,8 @@ public final class SsoAccounts {
         if (newest == null || update(newest, claims)) {
             newest = writes.write(sql -> {
                 sql.execute(
-                        "INSERT INTO sso_accounts VALUES (?, ?, ?, '', '1970-01-01') ON DUPLICATE KEY UPDATE roles = roles",
+                        "INSERT INTO sso_accounts (issuer, subject, person, roles, issued_at)"
+                                + " VALUES (?, ?, ?, '', '1970-01-01') ON DUPLICATE KEY UPDATE roles = roles",
                         issuer,
                         Sha256.hex(claims.subject()),
                         claims.person());

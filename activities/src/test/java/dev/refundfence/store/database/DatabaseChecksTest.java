@@ -1,14 +1,16 @@
 package dev.refundfence.store.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.SchemaAccess;
-import dev.refundfence.store.Rows;
 import dev.refundfence.store.StoreFixture;
+import java.util.List;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -83,20 +85,25 @@ class DatabaseChecksTest {
     }
 
     @Test
-    void schema_of_a_newer_version_is_refused() {
-        StoreFixture newer = StoreFixture.on(DatabaseServer.shared());
-        DatabaseLogin migrating =
-                new DatabaseLogin(newer.access.url(), newer.access.migrationUser(), newer.access.migrationPassword());
-        try (newer;
-                HikariDataSource pool = Databases.pool(migrating, "newer", 1)) {
-            new Rows(new Transactions(pool))
-                    .execute("INSERT INTO flyway_schema_history (installed_rank, version, description, type, script,"
-                            + " installed_by, execution_time, success)"
-                            + " VALUES (99, '99', 'later', 'SQL', 'V99__later.sql', 'x', 1, 1)");
-            assertThatThrownBy(() -> new DatabaseChecks(newer.transactions, newer.login()).run())
-                    .isInstanceOf(IllegalStateException.class)
-                    .hasMessageStartingWith("it needs these changes")
-                    .hasMessageContaining("99");
+    void newer_schema_is_accepted_until_its_major_version_changes() {
+        try (StoreFixture newer = StoreFixture.on(DatabaseServer.shared())) {
+            SchemaAccess access = newer.access;
+            var migrating = new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword());
+            List<ThrowingCallable> startAndMigration = List.of(
+                    new DatabaseChecks(newer.transactions, newer.login())::run,
+                    () -> Schema.migrate(migrating, access.user(), List.of("%")));
+            String applied = "INSERT INTO flyway_schema_history (installed_rank, version, description, type, script,"
+                    + " installed_by, execution_time, success) VALUES (%d, '%s', 'later', 'SQL', 'later.sql', 'x', 1, %d)";
+
+            // A newer build's migration has broken off, and is then repeated.
+            newer.asOwner(applied.formatted(98, "1.99", 0));
+            assertThatCode(startAndMigration.getFirst()).doesNotThrowAnyException();
+            newer.asOwner("DELETE FROM flyway_schema_history WHERE success = 0");
+            newer.asOwner(applied.formatted(98, "1.99", 1));
+            startAndMigration.forEach(step -> assertThatCode(step).doesNotThrowAnyException());
+
+            newer.asOwner(applied.formatted(99, "77", 1));
+            startAndMigration.forEach(step -> assertThatThrownBy(step).hasMessageContaining("locally: 77"));
         }
     }
 
