@@ -44,8 +44,9 @@
       <groupId>com.github.ben-manes.caffeine</groupId>
       <artifactId>caffeine</artifactId>
     </dependency>
-    <!-- The OpenAPI document. -->
-    <dependency><groupId>org.springdoc</groupId><artifactId>springdoc-openapi-starter-webmvc-api</artifactId><scope>runtime</scope></dependency>
+    <!-- The OpenAPI documents. Therapi gives springdoc the Javadoc for their descriptions. -->
+    <dependency><groupId>com.github.therapi</groupId><artifactId>therapi-runtime-javadoc</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>org.springdoc</groupId><artifactId>springdoc-openapi-starter-webmvc-api</artifactId></dependency>
     <dependency><groupId>org.springdoc</groupId><artifactId>springdoc-openapi-starter-common</artifactId></dependency>
     <dependency><groupId>io.swagger.core.v3</groupId><artifactId>swagger-annotations-jakarta</artifactId></dependency>
     <dependency><groupId>io.swagger.core.v3</groupId><artifactId>swagger-models-jakarta</artifactId></dependency>
@@ -100,6 +101,7 @@
     <!-- Strict parsing of request bodies. -->
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId></dependency>
     <!-- The connection pool. -->
     <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
@@ -170,7 +172,16 @@
               <artifactId>spring-boot-configuration-processor</artifactId>
               <version>4.1.2</version>
             </path>
+            <!-- Keeps the Javadoc of the packages below, for the OpenAPI documents. -->
+            <path>
+              <groupId>com.github.therapi</groupId>
+              <artifactId>therapi-runtime-javadoc-scribe</artifactId>
+              <version>${therapi.version}</version>
+            </path>
           </annotationProcessorPaths>
+          <compilerArgs combine.children="append">
+            <arg>-Ajavadoc.packages=dev.refundfence.app.orders,dev.refundfence.app.batch,dev.refundfence.app.reviews,dev.refundfence.app.operator</arg>
+          </compilerArgs>
         </configuration>
       </plugin>
       <plugin>

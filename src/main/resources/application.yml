@@ -41,14 +41,15 @@ server:
   error.include-message: never
 
 springdoc:
-  # The operator API is documented in docs/reference/api.md.
-  paths-to-match: /v1/**
+  # The operator API's document, behind the operators' login. CallersDocument serves the callers' at /v3/api-docs.
+  api-docs.path: /operator/v1/api-docs
+  auto-tag-classes: false
   default-produces-media-type: application/json
-  # SignedApiDocument describes the errors.
+  # ApiDocument describes the errors.
   override-with-generic-response: false
   # Else each new Accept-Language builds the document again and keeps it, until the heap is full.
   allowed-locales: en
-  # So that the document can be compared with docs/reference/openapi.json.
+  # So that the documents can be compared with those in docs/reference.
   writer-with-order-by-keys: true
   writer-with-default-pretty-printer: true
 

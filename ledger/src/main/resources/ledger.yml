@@ -63,7 +63,7 @@ springdoc:
   # Leaves out fault injection, which does not exist in production.
   paths-to-match: /ledger/v1/**
   default-produces-media-type: application/json
-  # SignedApiDocument describes the errors.
+  # ApiDocument describes the errors.
   override-with-generic-response: false
   # Else each new Accept-Language builds the document again and keeps it, until the heap is full.
   allowed-locales: en

@@ -1,11 +1,11 @@
 package dev.refundfence.ledger;
 
+import dev.refundfence.http.ApiDocument;
 import dev.refundfence.http.ClientLimits;
 import dev.refundfence.http.ErrorPage;
 import dev.refundfence.http.HeaderLimit;
 import dev.refundfence.http.NoncePruning;
 import dev.refundfence.http.RequestAuthenticator;
-import dev.refundfence.http.SignedApiDocument;
 import dev.refundfence.http.SignedPaths;
 import dev.refundfence.http.webhook.HttpWebhookSender;
 import dev.refundfence.http.webhook.Relay;
@@ -125,8 +125,8 @@ class LedgerConfiguration implements WebMvcConfigurer {
     }
 
     @Bean
-    SignedApiDocument ledgerDocument() {
-        return new SignedApiDocument("Ledger", List.of(Reason.values()));
+    ApiDocument ledgerDocument() {
+        return new ApiDocument("Ledger", List.of(Reason.values()), ApiDocument::requireSignature);
     }
 
     /**

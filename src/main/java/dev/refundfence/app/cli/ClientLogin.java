@@ -37,17 +37,13 @@ record ClientLogin(String url, String scope, String secret) {
                         + ", or start a stack with ./refunds up, which has a caller"));
     }
 
-    static Connection connect() {
-        return find(System.getenv(), LocalStack.folder()).connection();
-    }
-
     Connection connection() {
         return new Connection(url, new SignedRequests(signer()));
     }
 
     /** Signs a call whose body is not in memory. {@code sha256}: of that body; null for none. */
     void sign(Call call, byte @Nullable [] sha256, HttpHeaders headers) {
-        signer().sign(Signable.ofHash(call.method(), URI.create(url + call.path()), sha256, call.key()))
+        signer().sign(Signable.ofHash(call.method(), URI.create(url + call.path()), sha256, null))
                 .forEach(headers::set);
     }
 

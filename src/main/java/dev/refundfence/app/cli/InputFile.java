@@ -1,13 +1,11 @@
 package dev.refundfence.app.cli;
 
 import dev.refundfence.core.Sha256;
-import dev.refundfence.csv.TextFiles;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
-import org.springframework.util.FileCopyUtils;
 
 /**
  * A file that a command reads, and can read again.
@@ -52,14 +50,5 @@ record InputFile(String name, Path path) {
             bytes.transferTo(OutputStream.nullOutputStream());
             return bytes.getMessageDigest().digest();
         }
-    }
-
-    /** Returns the whole text. Throws {@link IllegalArgumentException} if it cannot be decoded. */
-    String text() throws IOException {
-        String text = FileCopyUtils.copyToString(TextFiles.open(path));
-        if (TextFiles.isUndecodable(text)) {
-            throw new IllegalArgumentException(name + ": " + TextFiles.WRONG_ENCODING);
-        }
-        return text;
     }
 }

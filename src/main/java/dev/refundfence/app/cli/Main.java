@@ -29,19 +29,11 @@ import picocli.CommandLine.Spec;
             Migrate.class,
             Serve.class,
             Submit.class,
-            KeyCommand.Get.class,
-            ListCommand.class,
-            KeyCommand.History.class,
-            KeyCommand.Cancel.class,
-            CallCommand.class,
-            Review.class,
-            Orphans.class,
-            Events.class,
+            Cancel.class,
             Reconcile.class,
             ProviderCommand.Pause.class,
             ProviderCommand.Resume.class,
             ProviderCommand.RateLimit.class,
-            LowBalanceCommand.class,
             WebhookGapCommand.class,
             CheckCommand.Parent.class,
             Unwedge.class,
@@ -86,7 +78,7 @@ public final class Main implements Runnable {
     public static CommandLine commandLine() {
         CommandLine line = new CommandLine(new Main());
         line.setExecutionExceptionHandler(Main::explain);
-        // @FILE is a request body for the call command, not a file of arguments.
+        // A reason or a key may begin with @.
         line.setExpandAtFiles(false);
         // Its --key=value settings look like options.
         Objects.requireNonNull(line.getSubcommands().get("serve")).setUnmatchedOptionsArePositionalParams(true);

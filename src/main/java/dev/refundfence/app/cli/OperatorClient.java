@@ -39,7 +39,7 @@ final class OperatorClient {
 
     /** Posts a CSV file of any size. */
     Reply upload(String path, Path csv) {
-        return connection.upload(new Call("POST", BASE_PATH + path, null, ""), csv, login::addTo, sent -> {});
+        return connection.upload(new Call("POST", BASE_PATH + path, ""), csv, login::addTo, sent -> {});
     }
 
     /** For a response that takes minutes to make. */
@@ -54,7 +54,7 @@ final class OperatorClient {
     private JsonNode send(String method, String path, Map<String, Object> body) {
         return connection
                 .sendExpectingSuccess(new Call(
-                        method, BASE_PATH + path, null, JsonMapper.shared().writeValueAsString(body)))
+                        method, BASE_PATH + path, JsonMapper.shared().writeValueAsString(body)))
                 .json();
     }
 }

@@ -141,7 +141,7 @@ final class Submit implements Callable<Integer> {
         api.get("?limit=1");
         byte[] sha256 = input.sha256();
         Call call = new Call(
-                "POST", api.path() + "?name=" + Call.part(input.name()) + Call.parameter("scope", scope), null, "");
+                "POST", api.path() + "?name=" + Call.part(input.name()) + Call.parameter("scope", scope), "");
         Reply reply;
         try (Bar bar = new Bar("uploading bytes", input.size())) {
             reply = api.connection()
@@ -265,7 +265,7 @@ final class Submit implements Callable<Integer> {
         String body = JsonMapper.shared()
                 .writeValueAsString(Map.of("digest", batch.path("digest").asString()));
         Reply reply = answered(
-                api.connection().send(new Call("POST", api.path() + "/" + batch.path("id") + "/start", null, body)));
+                api.connection().send(new Call("POST", api.path() + "/" + batch.path("id") + "/start", body)));
         if (NEEDS_ANOTHER_APPROVER.contains(reply.code())) {
             print(awaitsApproval(batch));
             return batch;

@@ -77,9 +77,9 @@ final class WebhookGapCommand extends PrintingCommand {
 
     private int post(String path, Map<String, Object> body) {
         JsonNode outcome = OperatorClient.ofEnvironment().post(path, body);
-        return printLine(
+        return print(
                 outcome,
-                "resolution " + outcome.path("id").asLong() + ": "
-                        + Cells.clean(outcome.path("status").asString()));
+                () -> out().println("  resolution " + outcome.path("id").asLong() + ": "
+                        + Cells.clean(outcome.path("status").asString())));
     }
 }

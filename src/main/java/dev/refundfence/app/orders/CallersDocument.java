@@ -1,5 +1,6 @@
 package dev.refundfence.app.orders;
 
+import dev.refundfence.http.ApiDocument;
 import dev.refundfence.refund.RefundState;
 import io.swagger.v3.oas.models.OpenAPI;
 import io.swagger.v3.oas.models.Operation;
@@ -18,12 +19,23 @@ import io.swagger.v3.oas.models.responses.ApiResponses;
 import io.swagger.v3.oas.models.security.SecurityRequirement;
 import io.swagger.v3.oas.models.security.SecurityScheme;
 import io.swagger.v3.oas.models.servers.Server;
+import jakarta.servlet.http.HttpServletRequest;
+import java.io.IOException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.springdoc.webmvc.api.MultipleOpenApiWebMvcResource;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
 
-/** Adds to the OpenAPI document what only the refund API has: the states, the bearer key and the events. */
-final class CallersDocument {
+/** Serves the callers' OpenAPI document, and adds what only their API has: the states, the bearer key and the events. */
+@RestController
+@ConditionalOnProperty(name = "springdoc.api-docs.enabled", matchIfMissing = true)
+class CallersDocument {
+
+    static final String GROUP = "callers";
 
     // What an event's data lacks.
     private static final List<String> NOT_IN_EVENTS = List.of(
@@ -36,13 +48,24 @@ final class CallersDocument {
             "replayed",
             "workflow_id");
 
-    private CallersDocument() {}
+    private final MultipleOpenApiWebMvcResource documents;
+
+    CallersDocument(MultipleOpenApiWebMvcResource documents) {
+        this.documents = documents;
+    }
+
+    /** Needs no login, unlike springdoc's own paths, which are under {@code /operator/v1}. */
+    @GetMapping(path = "/v3/api-docs", produces = "application/json")
+    byte[] serve(HttpServletRequest request) throws IOException {
+        return documents.openapiJson(request, "", GROUP, Locale.ENGLISH);
+    }
 
     static void complete(OpenAPI document, String subPath) {
         document.servers(List.of(new Server().url(subPath.isEmpty() ? "/" : subPath)));
         document.getPaths().values().stream()
                 .flatMap(path -> path.readOperations().stream())
                 .forEach(operation -> operation.tags(List.of("refunds")));
+        ApiDocument.requireSignature(document);
         document.schemaRequirement(
                         "bearerKey",
                         new SecurityScheme()

@@ -3,13 +3,13 @@ package dev.refundfence.app.orders;
 import dev.refundfence.app.batch.BatchProblem;
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.settings.RefundsProperties;
+import dev.refundfence.http.ApiDocument;
 import dev.refundfence.http.ErrorPage;
 import dev.refundfence.http.HeaderLimit;
 import dev.refundfence.http.NoncePruning;
 import dev.refundfence.http.Nonces;
 import dev.refundfence.http.ProblemCode;
 import dev.refundfence.http.RequestAuthenticator;
-import dev.refundfence.http.SignedApiDocument;
 import dev.refundfence.http.SignedPaths;
 import dev.refundfence.signature.ClientSecrets;
 import dev.refundfence.signature.SignatureVerifier;
@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.springdoc.core.models.GroupedOpenApi;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -76,12 +77,18 @@ class OrdersConfiguration implements WebMvcConfigurer {
     }
 
     @Bean
-    SignedApiDocument ordersDocument(@Value("${server.servlet.context-path:}") String subPath) {
-        return new SignedApiDocument(
+    GroupedOpenApi callersGroup(@Value("${server.servlet.context-path:}") String subPath) {
+        var additions = new ApiDocument(
                 "Refunds",
                 Stream.<ProblemCode[]>of(OrderProblem.values(), BatchProblem.values(), Bulkhead.Refusal.values())
                         .flatMap(Stream::of)
                         .toList(),
                 document -> CallersDocument.complete(document, subPath));
+        return GroupedOpenApi.builder()
+                .group(CallersDocument.GROUP)
+                .pathsToMatch("/v1/**")
+                .addOperationCustomizer(additions)
+                .addOpenApiCustomizer(additions)
+                .build();
     }
 }

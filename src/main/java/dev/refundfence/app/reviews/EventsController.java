@@ -1,12 +1,11 @@
 package dev.refundfence.app.reviews;
 
 import dev.refundfence.app.operator.ResolutionBody;
-import dev.refundfence.http.RequestReader;
 import dev.refundfence.http.StrictJson;
 import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.outbox.UndeliveredEvents;
 import dev.refundfence.store.outbox.UndeliveredEvents.UndeliveredEvent;
-import jakarta.servlet.http.HttpServletRequest;
+import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import java.security.Principal;
 import java.time.Instant;
 import java.util.List;
@@ -43,10 +42,9 @@ class EventsController {
      * @param state Either {@code dead}, the longest dead first, or {@code waiting}, the next one due first.
      * @param limit The size of the page, from 1 to 500.
      * @param cursor The {@code next_cursor} of the page before.
-     * @return 200 with {@code {items, next_cursor}}. Each item is {@link UndeliveredEvent}.
      */
     @GetMapping
-    String list(
+    OperatorPage<UndeliveredEvent> listEvents(
             @RequestParam(defaultValue = "dead") String state,
             @RequestParam(defaultValue = "50") String limit,
             @RequestParam @Nullable String cursor) {
@@ -56,22 +54,16 @@ class EventsController {
             case "waiting" -> events.waiting(OperatorPage.mark(cursor), pageSize);
             default -> throw OperatorPage.invalid("state must be dead or waiting");
         };
-        return OperatorJson.write(
-                OperatorPage.of(items, pageSize, last -> place(last).text()));
+        return OperatorPage.of(items, pageSize, last -> place(last).text());
     }
 
-    /**
-     * Sends dead events again.
-     *
-     * @return 200 with {@link Redriven}. Ids that are unknown or not dead are passed over.
-     */
+    /** Sends dead events again. Ids that are unknown or not dead are passed over. */
     @PostMapping("/redrive")
-    String redrive(HttpServletRequest request, Principal operator) {
-        RedriveBody body = RequestReader.readBody(request, RedriveBody.class);
+    Redriven redriveEvents(@RequestBody(required = true) RedriveBody body, Principal operator) {
         List<String> wanted = body.events();
         int redriven = events.redrive(wanted, operator.getName(), body.why());
         LOG.info("{} of {} events were redriven", redriven, wanted.size());
-        return OperatorJson.write(new Redriven(redriven, wanted.size() - redriven));
+        return new Redriven(redriven, wanted.size() - redriven);
     }
 
     private static PageCursor place(UndeliveredEvent event) {

@@ -1,13 +1,11 @@
 package dev.refundfence.app.reviews;
 
 import dev.refundfence.app.operator.ProviderService;
-import dev.refundfence.http.RequestReader;
 import dev.refundfence.store.job.LowBalances;
 import dev.refundfence.store.job.LowBalances.LowBalance;
-import jakarta.servlet.http.HttpServletRequest;
+import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import java.security.Principal;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -36,28 +34,19 @@ class LowBalancesController {
      */
     record TopUpBody(@Nullable String reason) {}
 
-    /**
-     * Lists what waits for a top-up of the balance, by provider and currency (see docs/how-to/operate.md).
-     *
-     * @return 200 with {@code {items}}, each {@link LowBalance}.
-     */
+    /** Lists what waits for a top-up of the balance, by provider and currency (see docs/how-to/operate.md). */
     @GetMapping
-    String list() {
-        return OperatorJson.write(Map.of("items", balances.list()));
+    OperatorPage<LowBalance> listLowBalances() {
+        return new OperatorPage<>(balances.list(), null);
     }
 
-    /**
-     * Says that the balance at a provider is topped up. All its waiting refunds are then sent in the background.
-     *
-     * @return 200 with {@code {items}}, each {@link LowBalance}: what waited at this provider.
-     */
+    /** Reports a top-up of the balance at a provider. Returns what waited there, which is now sent in the background. */
     @PostMapping("/{provider}/topped-up")
-    String toppedUp(@PathVariable String provider, HttpServletRequest request, Principal operator) {
-        TopUpBody body = RequestReader.readBody(request, TopUpBody.class);
+    OperatorPage<LowBalance> reportTopUp(@PathVariable String provider, @RequestBody(required = true) TopUpBody body, Principal operator) {
         List<LowBalance> waiting = balances.list().stream()
                 .filter(low -> low.provider().equals(provider))
                 .toList();
         service.reportTopUp(provider, body.reason(), operator.getName());
-        return OperatorJson.write(Map.of("items", waiting));
+        return new OperatorPage<>(waiting, null);
     }
 }

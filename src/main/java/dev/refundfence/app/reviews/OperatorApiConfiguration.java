@@ -48,6 +48,7 @@ import org.springframework.security.web.authentication.www.BasicAuthenticationFi
 import org.springframework.util.StringUtils;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Authentication and roles for {@code /operator/v1}. Other paths are not affected. */
 @Configuration(proxyBeanMethods = false)
@@ -111,8 +112,7 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
                                 HttpMethod.POST,
                                 "/operator/v1/batches/*/start",
                                 "/operator/v1/low-balances/*/topped-up",
-                                "/operator/v1/resolutions/*/approve",
-                                "/operator/v1/resolutions/approve")
+                                "/operator/v1/resolutions/*/approve")
                         .hasAuthority("approver")
                         .requestMatchers(
                                 HttpMethod.POST,
@@ -211,6 +211,6 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
         response.setStatus(problem.status());
         response.setContentType(MediaType.APPLICATION_PROBLEM_JSON_VALUE);
         response.setCharacterEncoding(StandardCharsets.UTF_8);
-        response.getWriter().write(OperatorJson.write(problem));
+        response.getWriter().write(JsonMapper.shared().writeValueAsString(problem));
     }
 }

@@ -4,6 +4,10 @@ import dev.refundfence.app.batch.BatchAnswer;
 import dev.refundfence.app.batch.BatchApi;
 import dev.refundfence.http.RequestReader;
 import dev.refundfence.store.batch.Batches.Actor;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.parameters.RequestBody;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -32,7 +36,7 @@ class OperatorBatchesController {
      *
      * @param digest The batch's {@code digest}, which came with its preview.
      */
-    record ApprovalBody(String digest) {}
+    record StartBody(String digest) {}
 
     /**
      * A pause or a cancel.
@@ -46,10 +50,12 @@ class OperatorBatchesController {
      *
      * @param scope The caller that owns the payments.
      * @param name The file's name, for display.
-     * @return 201 with the batch, or 200 if this caller has a batch of the same bytes.
      */
     @PostMapping
-    ResponseEntity<BatchAnswer> upload(
+    @RequestBody(required = true, content = @Content(mediaType = "text/csv", schema = @Schema(type = "string")))
+    @ApiResponse(responseCode = "200", description = "Already uploaded")
+    @ApiResponse(responseCode = "201", description = "Uploaded")
+    ResponseEntity<BatchAnswer> uploadBatch(
             @RequestParam(defaultValue = "") String scope,
             @RequestParam(required = false) @Nullable String name,
             HttpServletRequest request,
@@ -64,23 +70,18 @@ class OperatorBatchesController {
      *
      * @param limit The size of the page, from 1 to 500. The default is 100.
      * @param cursor The {@code next_cursor} of the page before.
-     * @return 200 with a page of batches.
      */
     @GetMapping
-    BatchAnswer.BatchPage list(
+    BatchAnswer.BatchPage listBatches(
             @RequestParam(required = false) @Nullable String limit,
             @RequestParam(required = false) @Nullable String cursor,
             Principal operator) {
         return api.list(actor(operator), limit, cursor);
     }
 
-    /**
-     * Shows a batch with its preview and its progress.
-     *
-     * @return 200 with the batch.
-     */
+    /** Shows a batch with its preview and its progress. */
     @GetMapping("/{id}")
-    BatchAnswer show(@PathVariable String id, Principal operator) {
+    BatchAnswer getBatch(@PathVariable String id, Principal operator) {
         return api.show(actor(operator), id);
     }
 
@@ -90,10 +91,9 @@ class OperatorBatchesController {
      * @param verdict Only lines with this verdict, such as {@code refused} or {@code looks_repeated}.
      * @param limit The size of the page, from 1 to 500. The default is 100.
      * @param cursor The {@code next_cursor} of the page before.
-     * @return 200 with a page of lines.
      */
     @GetMapping("/{id}/lines")
-    BatchAnswer.LinePage lines(
+    BatchAnswer.LinePage listBatchLines(
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String verdict,
             @RequestParam(required = false) @Nullable String limit,
@@ -102,63 +102,34 @@ class OperatorBatchesController {
         return api.lines(actor(operator), id, verdict, limit, cursor);
     }
 
-    /**
-     * Approves a checked batch, which starts it. Its uploader cannot do so.
-     *
-     * @return 200 with the batch.
-     */
+    /** Approves a checked batch, which starts it. Its uploader cannot do so. */
     @PostMapping("/{id}/start")
-    BatchAnswer start(@PathVariable String id, HttpServletRequest request, Principal operator) {
-        return api.start(
-                actor(operator),
-                id,
-                RequestReader.readBody(request, ApprovalBody.class).digest());
+    BatchAnswer startBatch(@PathVariable String id, @RequestBody(required = true) StartBody body, Principal operator) {
+        return api.start(actor(operator), id, body.digest());
     }
 
-    /**
-     * Stops every send that has not begun. The batch's caller cannot end this pause.
-     *
-     * @return 200 with the batch.
-     */
+    /** Stops every send that has not begun. The batch's caller cannot end this pause. */
     @PostMapping("/{id}/pause")
-    BatchAnswer pause(@PathVariable String id, HttpServletRequest request, Principal operator) {
-        return api.pause(
-                actor(operator),
-                id,
-                RequestReader.readBody(request, StopBody.class).reason());
+    BatchAnswer pauseBatch(@PathVariable String id, @RequestBody(required = true) StopBody body, Principal operator) {
+        return api.pause(actor(operator), id, body.reason());
     }
 
-    /**
-     * Ends a pause.
-     *
-     * @return 200 with the batch.
-     */
+    /** Ends a pause. */
     @PostMapping("/{id}/resume")
-    BatchAnswer resume(@PathVariable String id, Principal operator) {
+    BatchAnswer resumeBatch(@PathVariable String id, Principal operator) {
         return api.resume(actor(operator), id);
     }
 
-    /**
-     * Cancels every line whose send has not begun. Before the approval, this rejects the batch.
-     *
-     * @return 200 with the batch.
-     */
+    /** Cancels every line whose send has not begun. Before the approval, this rejects the batch. */
     @PostMapping("/{id}/cancel")
-    BatchAnswer cancel(@PathVariable String id, HttpServletRequest request, Principal operator) {
-        return api.cancel(
-                actor(operator),
-                id,
-                RequestReader.readBody(request, StopBody.class).reason());
+    BatchAnswer cancelBatch(@PathVariable String id, @RequestBody(required = true) StopBody body, Principal operator) {
+        return api.cancel(actor(operator), id, body.reason());
     }
 
-    /**
-     * Downloads the uploaded file with the present outcome on each line, at any time after the check.
-     *
-     * @return 200 with {@code text/csv}.
-     */
-    @SuppressWarnings("ReturnFromVoid") // The API's page takes the reply from that tag.
+    /** Downloads the uploaded file with the present outcome on each line, at any time after the check. */
+    @ApiResponse(responseCode = "200", content = @Content(mediaType = "text/csv", schema = @Schema(type = "string")))
     @GetMapping("/{id}/result")
-    void result(@PathVariable String id, HttpServletResponse response, Principal operator) throws IOException {
+    void getBatchResult(@PathVariable String id, HttpServletResponse response, Principal operator) throws IOException {
         api.sendResult(actor(operator), id, response);
     }
 

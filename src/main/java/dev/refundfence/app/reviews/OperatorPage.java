@@ -8,7 +8,11 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** One page of a list, and the parsing of paging parameters. {@code nextCursor} is null on the last page. */
+/**
+ * One page of a list.
+ *
+ * @param nextCursor Pass it as {@code cursor} to get the next page. The last page has none.
+ */
 record OperatorPage<T>(List<T> items, @Nullable String nextCursor) {
 
     /** {@code limit} is the requested page size; {@code cursor} returns an item's position. */

@@ -1,5 +1,6 @@
 package dev.refundfence.app.reviews;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.core.OperationKey;
@@ -7,22 +8,23 @@ import dev.refundfence.core.Scope;
 import dev.refundfence.http.Created;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
-import dev.refundfence.http.RequestReader;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments.StoredPayment;
 import dev.refundfence.store.query.PaymentQueries;
 import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.review.Subject;
-import jakarta.servlet.http.HttpServletRequest;
+import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import java.security.Principal;
 import java.util.List;
 import java.util.Objects;
+import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Shows a payment's outflows and cases, and takes decisions about them. {@link OperatorApiConfiguration} has checked the role. */
@@ -39,7 +41,7 @@ class PaymentReviewController {
     }
 
     /** {@code resolutions}: those about the payment itself, the oldest first. */
-    record PaymentAnswer(Balance payment, List<RefundDetails.Resolved> resolutions) {}
+    record PaymentAnswer(Balance payment, List<RefundDetails.Resolved> resolutions, @JsonUnwrapped StandingAnswer standing) {}
 
     /** Amounts are in minor units. */
     record Balance(
@@ -74,35 +76,26 @@ class PaymentReviewController {
         }
     }
 
-    /**
-     * Shows a payment with its balance, and the resolutions about the payment itself.
-     *
-     * @return 200 with {@link PaymentAnswer} and the fields to decide on. The payment is {@link Balance}.
-     */
+    /** Shows a payment with its balance, and the resolutions about the payment itself. */
     @GetMapping
-    String show(@PathVariable String scope, @PathVariable String paymentId) {
+    PaymentAnswer getPayment(@PathVariable String scope, @PathVariable String paymentId) {
         // First, so that the version is never newer than what is shown with it.
         StandingAnswer standing = StandingAnswer.of(service.standing(subject(scope, paymentId)));
         PaymentQueries.Details details =
                 Objects.requireNonNull(payments.details(scope, paymentId), "payments are never deleted");
-        return OperatorJson.write(
-                OperatorJson.merge(new PaymentAnswer(Balance.of(details.stored()), details.resolutions()), standing));
+        return new PaymentAnswer(Balance.of(details.stored()), details.resolutions(), standing);
     }
 
-    /**
-     * Proposes a resolution about a payment's money.
-     *
-     * @return 201 with {@link ReviewService.Outcome}. The status is {@code applied} or {@code awaiting_approval}.
-     */
+    /** Proposes a resolution about a payment's money. */
     @PostMapping("/resolutions")
-    ResponseEntity<String> resolve(
+    @ResponseStatus(HttpStatus.CREATED)
+    ResponseEntity<ReviewService.Outcome> resolvePayment(
             @PathVariable String scope,
             @PathVariable String paymentId,
-            HttpServletRequest request,
+            @RequestBody(required = true) ResolutionBody body,
             Principal operator) {
-        ResolutionBody body = RequestReader.readBody(request, ResolutionBody.class);
         ReviewService.Outcome outcome = service.resolve(subject(scope, paymentId), body, operator.getName());
-        return Created.at("/operator/v1/resolutions?ids=" + outcome.id()).body(OperatorJson.write(outcome));
+        return Created.at("/operator/v1/payments/" + scope + "/" + paymentId).body(outcome);
     }
 
     // The database ignores trailing blanks, so an unvalidated id could match another payment.

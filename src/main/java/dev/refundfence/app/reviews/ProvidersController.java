@@ -5,11 +5,10 @@ import dev.refundfence.app.operator.ControlsBody;
 import dev.refundfence.app.operator.OperatorProblem;
 import dev.refundfence.app.operator.ProviderService;
 import dev.refundfence.http.ProblemException;
-import dev.refundfence.http.RequestReader;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.store.operations.DatabaseWatch.RestoreQuestion;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl;
-import jakarta.servlet.http.HttpServletRequest;
+import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
@@ -36,6 +35,7 @@ class ProvidersController {
     /**
      * {@code account} comes from this instance's configuration; null if the provider is no longer configured.
      * {@code silentSince} is null unless sends wait for an approver to say whether the database was restored since then.
+     * {@code changedBy} and {@code changedAt} say who paused or resumed sends last, or else who set the first rate limit, and when.
      */
     record ControlsResponse(
             String provider,
@@ -47,28 +47,20 @@ class ProvidersController {
             @Nullable String changedBy,
             @Nullable Instant changedAt) {}
 
-    /**
-     * Shows whether sends to a provider are paused, and its rate limit.
-     *
-     * @return 200 with {@link ControlsResponse}. The last two say who paused or resumed sends last, or else who set the
-     *     first rate limit, and when.
-     */
+    /** Shows whether sends to a provider are paused, and its rate limit. */
     @GetMapping
-    String show(@PathVariable String provider) {
-        return toJson(service.known(provider));
+    ControlsResponse getProviderControls(@PathVariable String provider) {
+        return response(service.known(provider));
     }
 
     /**
      * Pauses or resumes sends to a provider, or sets its rate limit (see docs/how-to/operate.md). A reviewer may only
      * pause.
-     *
-     * @return 200 with {@link ControlsResponse}, after the change.
      */
     @PutMapping
-    String change(@PathVariable String provider, HttpServletRequest request, Authentication operator) {
-        ControlsBody body = RequestReader.readBody(request, ControlsBody.class);
+    ControlsResponse changeProviderControls(@PathVariable String provider, @RequestBody(required = true) ControlsBody body, Authentication operator) {
         requireRole(operator, body);
-        return toJson(service.change(provider, body, operator.getName()));
+        return response(service.change(provider, body, operator.getName()));
     }
 
     // A reviewer may pause. Anything that could allow more calls needs an approver.
@@ -80,10 +72,10 @@ class ProvidersController {
         }
     }
 
-    private String toJson(ProviderControl now) {
+    private ControlsResponse response(ProviderControl now) {
         ProviderGateway gateway = providers.find(now.provider());
         RestoreQuestion question = service.restoreQuestion();
-        return OperatorJson.write(new ControlsResponse(
+        return new ControlsResponse(
                 now.provider(),
                 now.sendsPaused(),
                 now.pauseReason(),
@@ -91,6 +83,6 @@ class ProvidersController {
                 gateway == null ? null : gateway.account(),
                 question == null ? null : question.since(),
                 now.changedBy(),
-                now.changedAt()));
+                now.changedAt());
     }
 }

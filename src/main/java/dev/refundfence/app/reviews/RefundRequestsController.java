@@ -1,8 +1,7 @@
 package dev.refundfence.app.reviews;
 
 import dev.refundfence.app.operator.RefundRequestService;
-import dev.refundfence.http.RequestReader;
-import jakarta.servlet.http.HttpServletRequest;
+import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import java.security.Principal;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
@@ -44,13 +43,9 @@ class RefundRequestsController {
 
     /**
      * Asks for a refund in a caller's name, as a proposal of {@code send} that another operator must approve. For many refunds, upload a batch.
-     *
-     * @return 200 with {@link RefundRequestService.LineResult}. Its status is {@code accepted}, {@code already_accepted}, or
-     *     {@code refused} with a code of the callers' API.
      */
     @PostMapping("/refunds")
-    String request(HttpServletRequest request, Principal operator) {
-        AskBody body = RequestReader.readBody(request, AskBody.class);
+    RefundRequestService.LineResult requestRefund(@RequestBody(required = true) AskBody body, Principal operator) {
         var line = new RefundRequestService.Line(
                 body.scope(),
                 body.operationKey(),
@@ -58,6 +53,6 @@ class RefundRequestsController {
                 body.amountMinor(),
                 body.currency(),
                 body.reason());
-        return OperatorJson.write(service.request(line, body.dryRun(), operator.getName()));
+        return service.request(line, body.dryRun(), operator.getName());
     }
 }

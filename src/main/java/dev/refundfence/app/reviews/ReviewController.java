@@ -1,5 +1,6 @@
 package dev.refundfence.app.reviews;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.core.OperationKey;
@@ -8,7 +9,6 @@ import dev.refundfence.core.Scope;
 import dev.refundfence.http.Created;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
-import dev.refundfence.http.RequestReader;
 import dev.refundfence.http.StrictJson;
 import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.query.RefundDetails;
@@ -19,9 +19,8 @@ import dev.refundfence.store.review.Orphans.Orphan;
 import dev.refundfence.store.review.Reviews;
 import dev.refundfence.store.review.Reviews.OpenReview;
 import dev.refundfence.store.review.Subject;
-import jakarta.servlet.http.HttpServletRequest;
+import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import java.security.Principal;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +28,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -36,8 +36,8 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
-import tools.jackson.databind.node.ObjectNode;
 
 /** The review API. {@link OperatorApiConfiguration} has already authenticated the operator and checked the role. */
 @RestController
@@ -58,6 +58,12 @@ class ReviewController {
         this.service = service;
     }
 
+    record ListedReview(@JsonUnwrapped OpenReview review, String version) {}
+
+    record RefundAnswer(@JsonUnwrapped RefundDetails details, @JsonUnwrapped StandingAnswer standing) {}
+
+    record Dismissed(int dismissed) {}
+
     /**
      * Lists what waits for a person, the longest waiting first.
      *
@@ -65,10 +71,9 @@ class ReviewController {
      * @param provider Only reviews at this provider.
      * @param limit The size of the page, from 1 to 500.
      * @param cursor The {@code next_cursor} of the page before.
-     * @return 200 with {@code {items, next_cursor}}. Each item is {@link OpenReview} and its {@code version}.
      */
     @GetMapping("/reviews")
-    String list(
+    OperatorPage<ListedReview> listReviews(
             @RequestParam @Nullable String reason,
             @RequestParam @Nullable String provider,
             @RequestParam(defaultValue = "50") String limit,
@@ -83,46 +88,39 @@ class ReviewController {
                 work.decidable(reason, provider, after, pageSize),
                 pageSize,
                 last -> new PageCursor(last.since(), last.id()).text());
-        List<ObjectNode> items = new ArrayList<>();
-        for (OpenReview review : page.items()) {
-            String version = versions.computeIfAbsent(review.subject(), this::version);
-            items.add(OperatorJson.merge(review, Map.of("version", version)));
-        }
-        return OperatorJson.write(new OperatorPage<>(items, page.nextCursor()));
+        List<ListedReview> items = page.items().stream()
+                .map(review -> new ListedReview(review, versions.computeIfAbsent(review.subject(), this::version)))
+                .toList();
+        return new OperatorPage<>(items, page.nextCursor());
     }
 
     private String version(Subject subject) {
         return service.standing(subject).version();
     }
 
-    /**
-     * Shows everything about a refund. A provider's payload is cut after 4,000 characters.
-     *
-     * @return 200 with {@link RefundDetails} and the fields to decide on.
-     */
+    /** Shows everything about a refund. A provider's payload is cut after 4,000 characters. */
     @GetMapping("/refunds/{scope}/{operationKey}")
-    String show(@PathVariable String scope, @PathVariable String operationKey) {
+    RefundAnswer getRefund(@PathVariable String scope, @PathVariable String operationKey) {
         RefundKey key = key(scope, operationKey);
         // First, so that the version is never newer than what is shown with it.
         StandingAnswer standing = StandingAnswer.of(service.standing(new Subject.OfRefund(key)));
         RefundDetails details = Objects.requireNonNull(refunds.details(key), "refunds are never deleted");
-        return OperatorJson.write(OperatorJson.merge(details, standing));
+        return new RefundAnswer(details, standing);
     }
 
     /**
-     * Lists the orphans: what providers have reported that belongs to no payment of ours.
+     * Lists the orphans: what providers have reported that belongs to no payment of ours. A page may be short
+     * and still have a {@code next_cursor}.
      *
      * @param limit The size of the page, from 1 to 500.
      * @param cursor The {@code next_cursor} of the page before.
-     * @return 200 with {@code {items, next_cursor}}. Each item is {@link Orphan}. A page may be short
-     *     and still have a {@code next_cursor}.
      */
     @GetMapping("/orphans")
-    String orphans(@RequestParam(defaultValue = "50") String limit, @RequestParam(defaultValue = "0") String cursor) {
+    OperatorPage<Orphan> listOrphans(@RequestParam(defaultValue = "50") String limit, @RequestParam(defaultValue = "0") String cursor) {
         int pageSize = OperatorPage.limit(limit);
         Orphans.Page page = reviews.orphans(OperatorPage.number("cursor", cursor), pageSize);
-        return OperatorJson.write(new OperatorPage<>(
-                page.items(), page.next() == null ? null : page.next().toString()));
+        return new OperatorPage<>(
+                page.items(), page.next() == null ? null : page.next().toString());
     }
 
     /**
@@ -133,38 +131,29 @@ class ReviewController {
      */
     record DismissBody(List<@Nullable Long> ids, @Nullable String reason) {}
 
-    /**
-     * Takes orphans off the list.
-     *
-     * @return 200 with their number as {@code dismissed}.
-     */
+    /** Takes orphans off the list. */
     @PostMapping("/orphans/dismiss")
-    String dismiss(HttpServletRequest request, Principal operator) {
-        DismissBody body = RequestReader.readBody(request, DismissBody.class);
+    Dismissed dismissOrphans(@RequestBody(required = true) DismissBody body, Principal operator) {
         List<Long> ids = body.ids().stream().filter(Objects::nonNull).toList();
         if (ids.isEmpty() || ids.size() > Reviews.LONGEST_PAGE) {
             throw StrictJson.invalid("ids must be 1 to " + Reviews.LONGEST_PAGE + " ids of orphans");
         }
         int dismissed = reviews.dismissOrphans(ids, operator.getName(), ResolutionBody.text("reason", body.reason()));
         LOG.info("{} orphans were dismissed", dismissed);
-        return OperatorJson.write(Map.of("dismissed", dismissed));
+        return new Dismissed(dismissed);
     }
 
-    /**
-     * Proposes a resolution for a refund. One that needs no second operator is applied at once.
-     *
-     * @return 201 with {@link ReviewService.Outcome}. The status is {@code applied} or {@code awaiting_approval}.
-     */
+    /** Proposes a resolution for a refund. One that needs no second operator is applied at once. */
     @PostMapping("/reviews/{scope}/{operationKey}/resolutions")
-    ResponseEntity<String> resolve(
+    @ResponseStatus(HttpStatus.CREATED)
+    ResponseEntity<ReviewService.Outcome> resolveRefund(
             @PathVariable String scope,
             @PathVariable String operationKey,
-            HttpServletRequest request,
+            @RequestBody(required = true) ResolutionBody body,
             Principal operator) {
-        ResolutionBody body = RequestReader.readBody(request, ResolutionBody.class);
         ReviewService.Outcome outcome =
                 service.resolve(new Subject.OfRefund(key(scope, operationKey)), body, operator.getName());
-        return Created.at("/operator/v1/resolutions?ids=" + outcome.id()).body(OperatorJson.write(outcome));
+        return Created.at("/operator/v1/refunds/" + scope + "/" + operationKey).body(outcome);
     }
 
     /**
@@ -174,16 +163,10 @@ class ReviewController {
      */
     record ApprovalBody(String effect) {}
 
-    /**
-     * Approves another person's proposal, which applies it. A refund that is held for approval is then sent.
-     *
-     * @return 200 with {@link ReviewService.Outcome}.
-     */
+    /** Approves another person's proposal, which applies it. A refund that is held for approval is then sent. */
     @PostMapping("/resolutions/{id}/approve")
-    String approve(@PathVariable String id, HttpServletRequest request, Principal operator) {
-        String effect = RequestReader.readBody(request, ApprovalBody.class).effect();
-        ReviewService.Outcome outcome = service.approve(OperatorPage.number("id", id), effect, operator.getName());
-        return OperatorJson.write(outcome);
+    ReviewService.Outcome approveProposal(@PathVariable String id, @RequestBody(required = true) ApprovalBody body, Principal operator) {
+        return service.approve(OperatorPage.number("id", id), body.effect(), operator.getName());
     }
 
     /**
@@ -193,15 +176,10 @@ class ReviewController {
      */
     record RejectionBody(@Nullable String reason) {}
 
-    /**
-     * Turns a proposal down, or withdraws your own. A refund that is held for approval is cancelled.
-     *
-     * @return 200 with {@link ReviewService.Outcome}.
-     */
+    /** Turns a proposal down, or withdraws your own. A refund that is held for approval is cancelled. */
     @PostMapping("/resolutions/{id}/reject")
-    String reject(@PathVariable String id, HttpServletRequest request, Principal operator) {
-        String reason = RequestReader.readBody(request, RejectionBody.class).reason();
-        return OperatorJson.write(service.reject(OperatorPage.number("id", id), reason, operator.getName()));
+    ReviewService.Outcome rejectProposal(@PathVariable String id, @RequestBody(required = true) RejectionBody body, Principal operator) {
+        return service.reject(OperatorPage.number("id", id), body.reason(), operator.getName());
     }
 
     /** Parses the key from a path; a malformed one is a 404. Does not check that the refund exists. */

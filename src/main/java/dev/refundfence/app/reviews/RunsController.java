@@ -6,17 +6,16 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
-import dev.refundfence.http.RequestReader;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.database.OperatorActions.Action;
 import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.workflow.contract.RefundStarts;
 import dev.refundfence.workflow.contract.WorkflowIds;
+import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowNotFoundException;
 import io.temporal.client.WorkflowServiceException;
-import jakarta.servlet.http.HttpServletRequest;
 import java.security.Principal;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -57,19 +56,17 @@ class RunsController {
     /**
      * Terminates a refund's workflow run, if it has one, and starts a new one. That is safe at any time. A queued refund
      * needs no run, and this does not move it up its queue.
-     *
-     * @return 200 with {@link Unwedged}. The latter says whether there was a run.
      */
     @PostMapping(
             path = "/operator/v1/refunds/{scope}/{operationKey}/unwedge",
             produces = MediaType.APPLICATION_JSON_VALUE)
-    String unwedge(
+    Unwedged unwedgeRefund(
             @PathVariable String scope,
             @PathVariable String operationKey,
-            HttpServletRequest request,
+            @RequestBody(required = true) UnwedgeBody body,
             Principal operator) {
         String why = ResolutionBody.text(
-                "reason", RequestReader.readBody(request, UnwedgeBody.class).reason());
+                "reason", body.reason());
         RefundKey key = ReviewController.key(scope, operationKey);
         RefundQueries.Ordered found = refunds.find(key);
         if (found == null) {
@@ -84,7 +81,7 @@ class RunsController {
             boolean ended = terminate(key, operator.getName() + ": " + why);
             RefundStarts.wake(client, refund);
             LOG.info("The run of {} was replaced", key);
-            return OperatorJson.write(new Unwedged(operationKey, ended));
+            return new Unwedged(operationKey, ended);
         } catch (WorkflowServiceException unavailable) {
             throw new ProblemException(
                     OperatorProblem.TEMPORAL_UNAVAILABLE, "Temporal is unavailable; it is safe to try again", SOON);

@@ -3,10 +3,14 @@ package dev.refundfence.app.reviews;
 import dev.refundfence.app.settlement.Settlements;
 import dev.refundfence.http.RequestReader;
 import dev.refundfence.store.settlement.SettlementFile;
+import dev.refundfence.store.settlement.Statement;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.parameters.RequestBody;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.security.Principal;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
@@ -38,6 +42,8 @@ class SettlementController {
      */
     record ExplanationBody(String providerRefundId, String digest, String reason) {}
 
+    record Explained(String status) {}
+
     /**
      * Takes a provider's settlement file and compares it with our records. The body is the file as it was downloaded,
      * with {@code Content-Type: text/csv}.
@@ -45,10 +51,12 @@ class SettlementController {
      * @param name The file's name, for display.
      * @param force Whether to take a file that is doubted. Its statement records that.
      * @param refunds The number of refunds in the provider's summary. A file with another number is refused.
-     * @return 200 if the file's state is {@code done}, else 202, with {@link SettlementFile}.
      */
     @PostMapping("/{provider}")
-    ResponseEntity<String> bring(
+    @RequestBody(required = true, content = @Content(mediaType = "text/csv", schema = @Schema(type = "string")))
+    @ApiResponse(responseCode = "200", description = "Compared")
+    @ApiResponse(responseCode = "202", description = "Still being stored or compared")
+    ResponseEntity<SettlementFile> uploadSettlementFile(
             @PathVariable String provider,
             @RequestParam(defaultValue = "") String name,
             @RequestParam(defaultValue = "false") boolean force,
@@ -61,28 +69,16 @@ class SettlementController {
                 new Settlements.Label(name, force, refunds == null ? null : OperatorPage.number("refunds", refunds));
         SettlementFile file = settlements.bring(provider, request.getInputStream(), label, operator.getName());
         return ResponseEntity.status(file.state().equals(SettlementFile.DONE) ? HttpStatus.OK : HttpStatus.ACCEPTED)
-                .body(OperatorJson.write(file));
+                .body(file);
     }
 
     /**
-     * Lists the last hundred settlement files.
-     *
-     * @return 200 with {@code {items}}, each as in the next request.
-     */
-    @GetMapping
-    String list() {
-        return OperatorJson.write(Map.of("items", settlements.newest()));
-    }
-
-    /**
-     * Shows a settlement file.
-     *
-     * @return 200 with {@link SettlementFile}. The state is {@code storing}, {@code comparing}, {@code done} or
-     *     {@code interrupted}. Bring an interrupted file again.
+     * Shows a settlement file. Its state is {@code storing}, {@code comparing}, {@code done} or {@code interrupted}. Upload an
+     * interrupted file again.
      */
     @GetMapping("/{id}")
-    String file(@PathVariable String id) {
-        return OperatorJson.write(settlements.file(OperatorPage.number("id", id)));
+    SettlementFile getSettlementFile(@PathVariable String id) {
+        return settlements.file(OperatorPage.number("id", id));
     }
 
     /**
@@ -90,27 +86,21 @@ class SettlementController {
      * 2,000 open differences of each name and as many others; {@code counts} has the full numbers.
      *
      * @param since The day from which to compare, such as {@code 2026-12-24} (UTC).
-     * @return 200 with {@link Statement}.
      */
     @GetMapping("/{id}/statement")
-    String statement(@PathVariable String id, @RequestParam(required = false) @Nullable String since) {
-        return OperatorJson.write(settlements.statement(OperatorPage.number("id", id), since));
+    Statement getStatement(@PathVariable String id, @RequestParam(required = false) @Nullable String since) {
+        return settlements.statement(OperatorPage.number("id", id), since);
     }
 
-    /**
-     * Records why an open difference needs nothing more.
-     *
-     * @return 200 with {@code {"status": "explained"}}.
-     */
+    /** Records why an open difference needs nothing more. */
     @PostMapping("/{id}/explanations")
-    String explain(@PathVariable String id, HttpServletRequest request, Principal operator) {
-        ExplanationBody body = RequestReader.readBody(request, ExplanationBody.class);
+    Explained explainDifference(@PathVariable String id, @RequestBody(required = true) ExplanationBody body, Principal operator) {
         settlements.explain(
                 OperatorPage.number("id", id),
                 body.providerRefundId(),
                 body.digest(),
                 body.reason(),
                 operator.getName());
-        return OperatorJson.write(Map.of("status", "explained"));
+        return new Explained("explained");
     }
 }

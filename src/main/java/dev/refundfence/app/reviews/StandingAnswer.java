@@ -12,18 +12,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link Standing} as the operator API shows it. Amounts are in minor units.
+ * The facts that an operator decides on. Amounts are in minor units.
  *
  * @param version A digest of these facts, and of the refund's state, attempt and evidence. A proposal repeats it.
- * @param choices The resolutions that apply, the safest first, each as {@link Choice}. Only one that would be refused
+ * @param choices The resolutions that apply, the safest first. Only one that would be refused
  *     now has a code and a detail.
- * @param outflows The outflows that pay the refund, or all of the payment (see docs/explanation/outflows.md), each as
- *     {@link Entry}.
+ * @param outflows The outflows that pay the refund, or all of the payment (see docs/explanation/outflows.md).
  * @param suspects Other outflows that may be for the same debt.
  * @param laterRefunds The keys of other refunds that may be for the same debt.
  * @param disputed Whether the caller has marked the payment as disputed, or it has an open dispute.
- * @param openDisputes The disputes that the provider reports as open, each as {@link OpenDispute}.
- * @param cases The cases of the refund, or all of the payment, each as {@link Case}.
+ * @param openDisputes The disputes that the provider reports as open.
+ * @param cases The cases of the refund, or all of the payment.
  * @param proposal The id of the proposal that can be approved now.
  * @param effect What its approval must repeat. For {@code send} it also names the payment's other money, and changes with that.
  */
@@ -72,7 +71,7 @@ record StandingAnswer(
         }
     }
 
-    /** The fields are those of {@link PaymentBooks.Entry} and its {@link Outflow}. {@code amountMinor} and {@code currency} are null while unknown. */
+    /** An outflow. {@code amountMinor} and {@code currency} are null while unknown. */
     record Entry(
             long id,
             String kind,
@@ -117,7 +116,7 @@ record StandingAnswer(
         }
     }
 
-    /** The fields are those of {@link Standing.StoredCase}. */
+    /** A case: money that has left the payment, or may have, and needs a decision. */
     record Case(
             long id,
             String reason,

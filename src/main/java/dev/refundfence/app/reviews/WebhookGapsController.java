@@ -3,21 +3,20 @@ package dev.refundfence.app.reviews;
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.http.Created;
-import dev.refundfence.http.RequestReader;
 import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.WebhookGaps;
 import dev.refundfence.store.review.WebhookGaps.Gap;
-import dev.refundfence.store.review.WebhookGaps.Proposed;
-import jakarta.servlet.http.HttpServletRequest;
+import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import java.security.Principal;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Shows the providers whose webhooks a failover may have lost, and takes proposals to accept that. */
@@ -43,28 +42,22 @@ class WebhookGapsController {
             @Nullable String evidence,
             @Nullable String reason) {}
 
-    /**
-     * Lists the times from which a provider's webhooks may be missing (see docs/explanation/failover.md).
-     *
-     * @return 200 with {@code {items}}, each {@link Gap}. A proposal that waits is {@link Proposed}.
-     */
+    /** Lists the times from which a provider's webhooks may be missing (see docs/explanation/failover.md). */
     @GetMapping
-    String list() {
-        return OperatorJson.write(Map.of("items", gaps.open()));
+    OperatorPage<Gap> listWebhookGaps() {
+        return new OperatorPage<>(gaps.open(), null);
     }
 
     /**
      * Proposes to accept a provider's gap for all its payments. A second operator approves or rejects that like any other resolution.
-     *
-     * @return 201 with {@link ReviewService.Outcome}. The status is {@code awaiting_approval}.
      */
     @PostMapping("/{provider}/accept")
-    ResponseEntity<String> accept(@PathVariable String provider, HttpServletRequest request, Principal operator) {
-        AcceptBody body = RequestReader.readBody(request, AcceptBody.class);
+    @ResponseStatus(HttpStatus.CREATED)
+    ResponseEntity<ReviewService.Outcome> acceptWebhookGap(@PathVariable String provider, @RequestBody(required = true) AcceptBody body, Principal operator) {
         var grounds = new Proposal.Grounds(
                 ResolutionBody.text("evidence", body.evidence()), ResolutionBody.text("reason", body.reason()));
         ReviewService.Outcome outcome =
                 ReviewService.outcome(gaps.propose(provider, body.version(), grounds, operator.getName()));
-        return Created.at("/operator/v1/webhook-gaps").body(OperatorJson.write(outcome));
+        return Created.at("/operator/v1/webhook-gaps").body(outcome);
     }
 }

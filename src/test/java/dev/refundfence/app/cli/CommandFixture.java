@@ -1,9 +1,6 @@
 package dev.refundfence.app.cli;
 
-import dev.refundfence.services.LoginFile;
 import dev.refundfence.services.StackState;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
@@ -16,13 +13,6 @@ public final class CommandFixture implements AutoCloseable {
     public CommandFixture(Path home, Map<String, String> addresses) {
         StackState.ofThisProcess(addresses).save(home.resolve(".cache/stack"));
         System.setProperty("refunds.home", home.toString());
-    }
-
-    /** One whose application is the {@link FakeIntake}. */
-    static CommandFixture at(Path home, FakeIntake intake) throws IOException {
-        Path stack = Files.createDirectories(home.resolve(".cache/stack"));
-        Files.writeString(LoginFile.of(stack), "client." + FakeIntake.CLIENT + "=" + FakeIntake.SECRET);
-        return new CommandFixture(home, Map.of("application", intake.url()));
     }
 
     @Override

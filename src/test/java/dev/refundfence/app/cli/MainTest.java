@@ -3,7 +3,6 @@ package dev.refundfence.app.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.store.operations.BookAudit.BookDifference;
-import dev.refundfence.store.review.Resolution;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -33,18 +32,10 @@ class MainTest {
             strings = {
                 "serve",
                 "submit",
-                "get",
-                "list",
-                "history",
                 "cancel",
-                "call",
-                "review",
-                "orphans",
-                "events",
                 "pause",
                 "resume",
                 "rate-limit",
-                "low-balance",
                 "webhook-gap",
                 "unwedge",
                 "verify",
@@ -75,33 +66,6 @@ class MainTest {
                         "payment shop/p: reserved_minor is 1, recomputed 15",
                         "open cases: 3; see",
                         "Only a settlement file");
-    }
-
-    @Test
-    void help_of_resolve_explains_every_resolution() {
-        assertThat(run("review", "resolve", "--help")).isEqualTo(ExitStatus.DONE);
-        assertThat(Resolution.values())
-                .allSatisfy(resolution -> assertThat(out.toString()).contains("  " + resolution.word() + "  "));
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "list",
-                "show r-1",
-                "approve r-1",
-                "reject r-1 --proposal 1 --reason r",
-                "resolve r-1 --version v --resolution send_again --evidence e --reason r",
-                "resolve-all --resolution send_again --evidence e --reason r",
-                "approve-all"
-            })
-    void every_review_command_takes_json(String command) {
-        CommandLine line = Main.commandLine();
-
-        line.parseArgs(("review " + command + " --json").split(" "));
-
-        assertThat(line.getSubcommands().get("review").<Review>getCommand().json)
-                .isTrue();
     }
 
     @Test

@@ -39,8 +39,6 @@ class OperatorCommandsTest {
 
         Supplier<String> decision(String operator, long refund, String resolution);
 
-        Supplier<String> decisionInBulk(String operator, long refund, String resolution);
-
         Supplier<String> approvalOfProposal(String operator, long refund);
 
         Supplier<String> approvalOfRefund(String operator, long refund);
@@ -79,10 +77,6 @@ class OperatorCommandsTest {
                     return approval.get();
                 }),
                 new Command(
-                        "not in bulk",
-                        "not_in_bulk",
-                        by -> by.decisionInBulk("ann", inReview(), TRANSFER).get()),
-                new Command(
                         "transfer under an open dispute", "payment_disputed", by -> transfer(by, Dispute.Status.OPEN)),
                 new Command("transfer after a lost dispute", "may_be_paid", by -> transfer(by, Dispute.Status.LOST)),
                 new Command("nothing moved while an outflow counts", "outflow_counts", by -> {
@@ -117,6 +111,11 @@ class OperatorCommandsTest {
             }
         }
         assertThat(wrong).isEmpty();
+    }
+
+    @Test
+    void the_form_for_many_refuses_a_resolution_that_rests_on_facts_of_its_own() {
+        assertThat(new Forms().decisionInBulk("ann", inReview(), TRANSFER).get()).isEqualTo("not_in_bulk");
     }
 
     private long inReview() {
@@ -199,13 +198,6 @@ class OperatorCommandsTest {
         }
 
         @Override
-        public Supplier<String> decisionInBulk(String operator, long refund, String resolution) {
-            var target = Map.of("scope", "shop", "operation_key", key(refund), "version", version(refund));
-            var body = Map.of("resolution", resolution, "refunds", List.of(target), "evidence", "e", "reason", "r");
-            return () -> answer(call(operator, "/reviews/resolutions", body));
-        }
-
-        @Override
         public Supplier<String> approvalOfProposal(String operator, long refund) {
             JsonNode proposal = call(operator, "/refunds/shop/" + key(refund), null)
                     .path("resolutions")
@@ -255,8 +247,7 @@ class OperatorCommandsTest {
             return () -> answer(form.decide("/desk/decide", resolution, forged));
         }
 
-        @Override
-        public Supplier<String> decisionInBulk(String operator, long refund, String resolution) {
+        Supplier<String> decisionInBulk(String operator, long refund, String resolution) {
             Page list = desk.as(operator).open("/desk/many?cause=outcome_unknown");
             String row = list.all("value=\"(shop/" + key(refund) + "/[^\"]+)").getFirst();
             return () -> answer(list.decide("/desk/many/decide", resolution, "selected", row));

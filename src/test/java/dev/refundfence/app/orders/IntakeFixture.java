@@ -87,6 +87,7 @@ final class IntakeFixture implements AutoCloseable {
     @EnableConfigurationProperties(RefundsProperties.class)
     @Import({
         OrdersConfiguration.class,
+        CallersDocument.class,
         PaymentsController.class,
         RefundsController.class,
         BatchesController.class,

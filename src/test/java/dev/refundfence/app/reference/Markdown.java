@@ -1,7 +1,6 @@
 package dev.refundfence.app.reference;
 
 import com.github.javaparser.ast.Node;
-import com.github.javaparser.ast.body.RecordDeclaration;
 import com.github.javaparser.ast.nodeTypes.NodeWithJavadoc;
 import com.github.javaparser.javadoc.JavadocBlockTag;
 import java.util.List;
@@ -10,18 +9,16 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
- * Turns Javadoc into the text of a page. A path under {@code docs} becomes a link, and a link to a record becomes the
- * list of its JSON fields. Javadoc that is missing throws, so that nothing is listed without its meaning.
+ * Turns Javadoc into the text of a page. A path under {@code docs} becomes a link. Javadoc that is missing throws,
+ * so that nothing is listed without its meaning.
  */
 final class Markdown {
 
     static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{(.+?)}}");
 
     private static final Pattern CODE = Pattern.compile("\\{@code ((?:[^{}]|\\{[^{}]*})*)}");
-    private static final Pattern LINK = Pattern.compile("\\{@link ([\\w.]+)}");
     private static final Pattern PAGE = Pattern.compile("docs/([a-z-]+)/([a-z-]+)\\.md");
 
     private Markdown() {}
@@ -39,16 +36,12 @@ final class Markdown {
         return node.getJavadoc()
                 .map(javadoc -> javadoc.getDescription().toText())
                 .filter(text -> !text.isBlank())
-                .map(text -> sentences(text, node))
+                .map(Markdown::sentences)
                 .orElseThrow(() -> missing("Javadoc", node));
     }
 
     static <N extends Node & NodeWithJavadoc<?>> String param(N node, String name) {
         return tag(node, JavadocBlockTag.Type.PARAM, name).orElseThrow(() -> missing("@param " + name, node));
-    }
-
-    static <N extends Node & NodeWithJavadoc<?>> String returns(N node) {
-        return tag(node, JavadocBlockTag.Type.RETURN, "").orElseThrow(() -> missing("@return", node));
     }
 
     static String table(List<String> rows, String... heads) {
@@ -74,13 +67,12 @@ final class Markdown {
                 .filter(tag -> tag.getType() == type && tag.getName().orElse("").equals(name))
                 .map(tag -> tag.getContent().toText())
                 .filter(text -> !text.isBlank())
-                .map(text -> sentences(text, (Node) node))
+                .map(Markdown::sentences)
                 .findFirst();
     }
 
-    private static String sentences(String javadoc, Node node) {
+    private static String sentences(String javadoc) {
         String text = replace(javadoc.strip().replaceAll("\\s+", " "), CODE, Markdown::code);
-        text = replace(text, LINK, name -> fields(name, node));
         text = PAGE.matcher(text)
                 .replaceAll(page -> "[%s](%s%s.md)"
                         .formatted(
@@ -88,15 +80,6 @@ final class Markdown {
                                 page.group(1).equals("reference") ? "" : "../" + page.group(1) + "/",
                                 page.group(2)));
         return Character.toUpperCase(text.charAt(0)) + text.substring(1) + (text.endsWith(".") ? "" : ".");
-    }
-
-    private static String fields(String name, Node user) {
-        if (!(Sources.type(name, user).orElse(null) instanceof RecordDeclaration linked)) {
-            throw missing("record " + name + ", or other words for a reader who has no sources", user);
-        }
-        return linked.getParameters().stream()
-                .map(field -> words(field.getNameAsString(), "_"))
-                .collect(Collectors.joining(", ", "`{", "}`"));
     }
 
     private static String replace(String text, Pattern pattern, UnaryOperator<String> firstGroup) {

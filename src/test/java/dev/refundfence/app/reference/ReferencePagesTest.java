@@ -19,7 +19,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
-/** The pages of settings, errors and endpoints say what the code says. Their fixed text is in the test resources. */
+/** The pages of settings and errors say what the code says. Their fixed text is in the test resources. */
 class ReferencePagesTest {
 
     private static final String REWRITE =
@@ -36,24 +36,11 @@ class ReferencePagesTest {
     }
 
     @Test
-    void the_page_of_endpoints_is_what_the_code_says() throws IOException {
-        compare("api", ApiPage.text());
-    }
-
-    @Test
     void no_problem_code_is_left_out_but_those_of_the_desks_pages() {
         assertThat(names(Sources.containing("implements ProblemCode")))
                 .filteredOn(name -> !name.equals("DeskProblem"))
                 .isNotEmpty()
                 .allSatisfy(name -> assertThat(Markdown.template("errors")).containsPattern("[{ ]" + name + "\\b"));
-    }
-
-    @Test
-    void no_rest_controller_of_the_application_is_left_out() {
-        assertThat(names(Sources.containing("@RestController\n")
-                        .filter(unit -> unit.toString().contains("package dev.refundfence.app."))))
-                .isNotEmpty()
-                .allSatisfy(name -> assertThat(Markdown.template("api")).contains(" " + name));
     }
 
     @Test

@@ -13,13 +13,10 @@ import dev.refundfence.store.review.ResolutionAnswer;
 import dev.refundfence.store.review.Resolutions;
 import dev.refundfence.store.review.Staff;
 import dev.refundfence.store.review.Subject;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -105,41 +102,23 @@ class ApprovalsApiTest {
     }
 
     @Test
-    void commands_ask_list_approve_and_reject(@TempDir Path home) throws IOException {
+    void requested_refunds_are_listed_and_then_approved_or_rejected() {
+        Caller bob = fixture.as("Bob");
         for (String key : new String[] {name, name + "-b"}) {
-            assertThat(fixture.command(
-                            home,
-                            "ann",
-                            "review",
-                            "request",
-                            key,
-                            "--scope=desk-shop",
-                            "--payment=pay-" + name,
-                            "--amount-minor=500",
-                            "--currency=TWD",
-                            "--reason=broken vase"))
-                    .contains("accepted", "exit 0");
+            assertThat(ask("ann", false, line(key, 500) + ",\"reason\":\"broken vase\"").brief())
+                    .isEqualTo("200 accepted");
         }
-        assertThat(fixture.command(home, "Bob", "review", "list", "--reason=held_approval"))
+
+        assertThat(bob.get("/operator/v1/reviews?reason=held_approval&limit=500").body().findValuesAsString("operation_key"))
                 .contains(name + "-b");
-        String shown = fixture.command(home, "Bob", "review", "approve", name, "--scope=desk-shop");
-        assertThat(shown).contains("broken vase", "nothing was approved");
+        assertThat(bob.get(path).body().toString()).contains("broken vase");
+        assertThat(bob.approveAsShown(path).brief()).isEqualTo("200 applied");
+        bob.post(
+                "/operator/v1/resolutions/" + bob.get(path + "-b").body().path("proposal") + "/reject",
+                "{\"reason\":\"twice\"}");
 
-        fixture.command(
-                home,
-                "Bob",
-                "review",
-                "approve",
-                name,
-                "--scope=desk-shop",
-                shown.replaceFirst("(?s).*--proposal (\\d+).*", "--proposal=$1"),
-                shown.replaceFirst("(?s).*--effect '(.*?)'.*", "--effect=$1"));
-        String twice =
-                fixture.as("bob").get(path + "-b").body().path("proposal").toString();
-        fixture.command(home, "Bob", "review", "reject", name + "-b", "--proposal=" + twice, "--reason=twice");
-
-        assertThat(fixture.command(home, "Bob", "review", "show", name, "--scope=desk-shop"))
-                .containsPattern("send +applied .* Bob");
+        assertThat(bob.get(path).body().at("/resolutions/0").toString())
+                .contains("\"resolution\":\"send\"", "\"status\":\"applied\"", "\"approved_by\":\"Bob\"");
         assertThat(fixture.state(name + "-b")).isEqualTo("cancelled");
     }
 

@@ -92,6 +92,12 @@ record Caller(int port, String operator, String secret) {
         return post("/operator/v1/resolutions/" + id + "/approve", "{\"effect\":\"" + effect + "\"}");
     }
 
+    /** Approves the proposal that waits at this path of a refund or payment, with the effect that is shown there. */
+    Response approveAsShown(String path) {
+        JsonNode shown = get(path).body();
+        return approve(shown.required("proposal").asLong(), shown.required("effect").asString());
+    }
+
     HttpRequest.Builder request(String path) {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path));
         String both = operator + ":" + secret;

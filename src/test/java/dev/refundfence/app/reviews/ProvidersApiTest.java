@@ -90,7 +90,8 @@ class ProvidersApiTest {
                         "\"account\":\"default\"",
                         "\"changed_at\":\"20");
         assertThat(put("Bob", resume(LEDGER, false)).body().toString())
-                .contains("\"sends_paused\":false", "\"pause_reason\":null", "\"changed_by\":\"Bob\"");
+                .contains("\"sends_paused\":false", "\"changed_by\":\"Bob\"")
+                .doesNotContain("pause_reason");
     }
 
     @Test
@@ -143,7 +144,7 @@ class ProvidersApiTest {
                 .update();
         String path = "/operator/v1/providers/old-bank";
         Response resumed = fixture.as("ann").put(path, resume(path, false));
-        assertThat(resumed.body().toString()).contains("\"sends_paused\":false", "\"account\":null");
+        assertThat(resumed.body().toString()).contains("\"sends_paused\":false").doesNotContain("\"account\"");
     }
 
     @Test

@@ -43,6 +43,7 @@ import dev.refundfence.store.batch.BatchUploads;
 import dev.refundfence.store.batch.Batches;
 import dev.refundfence.store.database.DatabaseLogin;
 import dev.refundfence.store.database.Databases;
+import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.database.Schema;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
@@ -66,6 +67,9 @@ import dev.refundfence.store.review.Resolutions;
 import dev.refundfence.store.review.Reviews;
 import dev.refundfence.store.review.Staff;
 import dev.refundfence.store.review.WebhookGaps;
+import io.temporal.client.WorkflowClient;
+import io.temporal.serviceclient.WorkflowServiceStubs;
+import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -125,7 +129,7 @@ final class ReviewApiFixture implements AutoCloseable {
         ReviewController.class,
         SettlementController.class,
         Settlements.class,
-        BulkController.class,
+        OperatorMvcConfiguration.class,
         OperatorBatchesController.class,
         BatchApi.class,
         BatchFiles.class,
@@ -139,6 +143,8 @@ final class ReviewApiFixture implements AutoCloseable {
         ProvidersController.class,
         LowBalancesController.class,
         WebhookGapsController.class,
+        RunsController.class,
+        OperatorActions.class,
         Problems.class
     })
     static class TestApplication {}
@@ -196,6 +202,13 @@ final class ReviewApiFixture implements AutoCloseable {
                                     new DatabaseWatch.Settings(
                                             Duration.ofHours(1), Duration.ZERO, Duration.ZERO, false)));
                     beans.registerBean(Transactions.class, () -> transactions);
+                    // Nothing listens there. Only RunsController would call it.
+                    beans.registerBean(
+                            WorkflowClient.class,
+                            () -> WorkflowClient.newInstance(WorkflowServiceStubs.newServiceStubs(
+                                    WorkflowServiceStubsOptions.newBuilder()
+                                            .setTarget("127.0.0.1:1")
+                                            .build())));
                     beans.registerBean(Staff.class, () -> STAFF);
                     beans.registerBean(Providers.class, () -> new Providers(Map.of("ledger", LEDGER)));
                 })

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.reviews.Caller.Response;
 import dev.refundfence.core.NextAction;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -13,7 +11,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -45,33 +42,16 @@ class ReviewApiTest {
     }
 
     @Test
-    void money_given_back_another_way_needs_two_people_below_the_limit_too(@TempDir Path home) throws IOException {
+    void money_given_back_another_way_needs_two_people_below_the_limit_too() {
         String key = fixture.lookedUp(500, "TWD");
 
-        assertThat(fixture.command(
-                        home,
-                        "ann",
-                        "review",
-                        "resolve",
-                        key,
-                        "--version",
-                        fixture.as("ann").version(key),
-                        "--resolution",
-                        "paid_another_way",
-                        "--evidence",
-                        "transfer 7",
-                        "--reason",
-                        "the card is closed"))
-                .contains("waits for another person");
-        String shown = fixture.command(home, "Bob", "review", "approve", key);
-        assertThat(fixture.as("Bob")
-                        .approve(
-                                Long.parseLong(shown.replaceFirst("(?s).*--proposal (\\d+).*", "$1")), "close 5.00 TWD")
-                        .brief())
-                .isEqualTo("200 applied");
+        Response proposed = fixture.as("ann").resolve(key, "paid_another_way");
 
-        assertThat(fixture.command(home, "Bob", "review", "show", key, "--scope", "desk-shop"))
-                .containsPattern("failure_code +paid_another_way");
+        assertThat(proposed.brief()).isEqualTo("201 awaiting_approval");
+        assertThat(fixture.as("Bob").approve(proposed.id(), "close 5.00 TWD").brief())
+                .isEqualTo("200 applied");
+        assertThat(fixture.as("Bob").refund(key).body().at("/refund/failure_code").asString())
+                .isEqualTo("paid_another_way");
     }
 
     @Test

@@ -3,7 +3,6 @@ package dev.refundfence.app.run;
 import static dev.refundfence.app.cli.Commands.refunds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.cli.CommandFixture;
 import dev.refundfence.app.orders.OrdersCaller;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.client.Cancellation;
@@ -30,9 +29,7 @@ class ApprovalIT {
     @AutoClose
     private final Shop shop = Shop.at(STACK, SCOPE);
 
-    @AutoClose
-    @SuppressWarnings("UnusedVariable") // While it is open, commands find the stack.
-    private final CommandFixture commands = new CommandFixture(SharedStack.HOME, STACK.addresses());
+    private final OperatorProbe operators = new OperatorProbe(STACK);
 
     private final OrdersCaller caller = new OrdersCaller(STACK.applicationUrl(), SCOPE, SharedStack.SECRET + SCOPE);
 
@@ -50,17 +47,9 @@ class ApprovalIT {
         assertThat(shop.refunds().status("no").orElseThrow().waitsFor()).contains("held:");
         assertThat(shop.attempts("yes")).isEmpty();
 
-        String yes = refunds("review", "approve", "yes", "--scope", SCOPE);
-        refunds(
-                "review",
-                "approve",
-                "yes",
-                "--scope",
-                SCOPE,
-                proposal(yes),
-                yes.replaceFirst("(?s).*--effect '(.*?)'.*", "--effect=$1"));
-        String no = refunds("review", "show", "no", "--scope", SCOPE);
-        refunds("review", "reject", "no", "--scope", SCOPE, proposal(no), "--reason", "the goods did not come back");
+        OrdersCaller.Response yes = operators.get("/refunds/" + SCOPE + "/yes");
+        decide(yes, "approve", "{\"effect\":\"" + yes.text("effect") + "\"}");
+        decide(operators.get("/refunds/" + SCOPE + "/no"), "reject", "{\"reason\":\"the goods did not come back\"}");
 
         assertThat(shop.refunds().cancel("never-mind")).isEqualTo(Cancellation.CANCELLED);
         assertThat(shop.refunds().await("no", Duration.ofMinutes(1)))
@@ -71,7 +60,8 @@ class ApprovalIT {
         assertThat(shop.differences()).isEmpty();
     }
 
-    private static String proposal(String shown) {
-        return shown.replaceFirst("(?s).*--proposal (\\d+).*", "--proposal=$1");
+    private void decide(OrdersCaller.Response shown, String verb, String body) {
+        String path = "/resolutions/" + shown.text("proposal") + "/" + verb;
+        assertThat(operators.post(STACK.operators().first(), path, body).status()).isEqualTo(200);
     }
 }

@@ -1,10 +1,7 @@
 package dev.refundfence.app.run;
 
-import static dev.refundfence.app.cli.Commands.refunds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.cli.CommandFixture;
-import dev.refundfence.app.cli.ExitStatus;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.http.webhook.Receiver;
@@ -15,6 +12,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Delivery of events from a running application, when the receiver fails. */
 @EndToEndTest
@@ -26,14 +24,14 @@ class EventsIT {
     private static Receiver receiver;
     private static Stack stack;
     private static Shop shop;
-    private static CommandFixture house;
+    private static OperatorProbe operators;
 
     @BeforeAll
     static void start() {
         receiver = SharedStack.RECEIVER;
         stack = SharedStack.STACK;
         shop = Shop.at(stack, SCOPE);
-        house = new CommandFixture(SharedStack.HOME, stack.addresses());
+        operators = new OperatorProbe(stack);
     }
 
     /** The receiver's injected failures must not affect other tests' events. */
@@ -45,34 +43,37 @@ class EventsIT {
 
     @AfterAll
     static void stop() {
-        house.close();
         shop.close();
 
         receiver.behaviour = Receiver.status(204);
     }
 
     @Test
-    void event_that_was_given_up_is_listed_and_sent_once_more_by_the_command_line() {
+    void event_that_was_given_up_is_listed_and_sent_once_more_by_an_operator() {
         receiver.behaviour = Receiver.status(503);
         asksFor("dead-1");
         awaitsHeard("dead-1", "refund.accepted");
         shop.backdateEvents("3 DAY");
-        shop.await("a dead event", "dead-1", () -> refunds("events").contains("dead-1"));
+        shop.await("a dead event", "dead-1", () -> !listed("dead").isEmpty());
         receiver.behaviour = Receiver.status(204);
 
-        assertThat(refunds("events")).contains("refund.accepted", "HTTP 503", "exit " + ExitStatus.DONE);
-        assertThat(refunds("events", "--redrive", "all")).contains("--reason", "exit " + ExitStatus.USAGE);
-        assertThat(refunds("events", "--redrive", "all", "--reason", "it is back"))
-                .contains("sent once more: 1", "exit " + ExitStatus.DONE);
-
-        shop.await(
-                "the end of all waiting",
-                "dead-1",
-                () -> !refunds("events", "--state", "waiting").contains("dead-1"));
-        assertThat(refunds("events")).doesNotContain("dead-1");
+        JsonNode dead = listed("dead").getFirst();
+        assertThat(dead.toString()).contains("refund.accepted", "HTTP 503");
+        String body = "{\"event_ids\":[" + dead.required("event_id") + "],\"reason\":\"it is back\"}";
+        assertThat(operators.post(stack.operators().first(), "/events/redrive", body).text("redriven"))
+                .isEqualTo("1");
+        shop.await("the end of all waiting", "dead-1", () -> listed("waiting").isEmpty());
+        assertThat(listed("dead")).isEmpty();
         assertThat(heard(receiver, "dead-1")
                         .subList(2, heard(receiver, "dead-1").size()))
                 .contains("refund.accepted", "refund.succeeded");
+    }
+
+    /** The undelivered events of the refund dead-1. */
+    private static List<JsonNode> listed(String state) {
+        return operators.get("/events?limit=500&state=" + state).body().required("items").valueStream()
+                .filter(event -> event.path("operation_key").asString("").equals("dead-1"))
+                .toList();
     }
 
     private static void asksFor(String key) {

@@ -3,11 +3,11 @@ package dev.refundfence.app.run;
 import static dev.refundfence.app.run.RefusalScene.SCOPE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.cli.CommandFixture;
-import dev.refundfence.app.cli.Commands;
 import dev.refundfence.app.desk.DeskClient;
+import dev.refundfence.app.orders.OrdersCaller.Response;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -24,8 +24,7 @@ class LowBalanceIT {
     @AutoClose
     private static final Shop SHOP = Shop.at(SharedStack.STACK, SCOPE);
 
-    @AutoClose
-    static final CommandFixture COMMANDS = new CommandFixture(SharedStack.HOME, SharedStack.STACK.addresses());
+    private static final OperatorProbe OPERATORS = new OperatorProbe(SharedStack.STACK);
 
     private static DeskClient desk;
 
@@ -48,7 +47,11 @@ class LowBalanceIT {
 
         assertThat(rest).extracting(RefusalScene::awaitDecision).containsOnly(WAITS);
         assertThat(desk.open("/desk").text()).contains("Our balance at Adyen is too low", "5 refunds wait for €225.00");
-        assertThat(Commands.refunds("low-balance")).containsPattern("adyen +EUR +5 +22500");
+        assertThat(OPERATORS.get("/low-balances").body().required("items"))
+                .extracting(low -> Stream.of("provider", "currency", "refunds", "missing_minor")
+                        .map(field -> low.required(field).asString())
+                        .toList())
+                .contains(List.of("adyen", "EUR", "5", "22500"));
 
         // Longer than Adyen keeps a key, and than a refund may be pending.
         rest.forEach(ticket -> ticket.age("8 DAY"));
@@ -148,8 +151,10 @@ class LowBalanceIT {
     }
 
     private static void toppedUp(String provider) {
-        assertThat(Commands.refunds("low-balance", "--topped-up", provider, "--reason", "transfer 7"))
-                .contains("Being sent now", provider)
-                .endsWith("exit 0");
+        Response sent = OPERATORS.post(
+                SharedStack.STACK.operators().first(),
+                "/low-balances/" + provider + "/topped-up",
+                "{\"reason\":\"transfer 7\"}");
+        assertThat(sent.body().findValuesAsString("provider")).contains(provider);
     }
 }

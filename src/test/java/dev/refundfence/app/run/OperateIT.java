@@ -44,13 +44,16 @@ class OperateIT {
     @Test
     void paused_refund_waits_gets_a_new_run_and_is_sent_after_the_resume() {
         shop.capture("pay-held", 900, "TWD");
+        shop.capture("pay-held-2", 900, "TWD");
         assertThat(refunds("pause", "ledger", "--reason", "it moves house"))
                 .containsPattern("pause_reason +it moves house")
                 .endsWith("exit 0");
         try {
             shop.refunds().request(order("held-1", "pay-held", 900));
             assertThat(refunds("unwedge", "held-1")).contains("its run was ended, and another one started");
-            assertThat(refunds("get", "held-1")).containsPattern("state +ready");
+            assertThat(shop.state("held-1")).isEqualTo("ready");
+            shop.refunds().request(order("held-2", "pay-held-2", 900));
+            assertThat(refunds("cancel", "held-2")).containsPattern("state +cancelled").endsWith("exit 0");
         } finally {
             assertThat(refunds("resume", "ledger", "--reason", "it has moved")).endsWith("exit 0");
         }

@@ -46,6 +46,19 @@ record OperatorProbe(Stack stack) {
                         .formatted(resolution, version, moreFields));
     }
 
+    /** The effect that the proposal's refund or payment shows for it. */
+    String effectOf(Response proposal) {
+        String subject = proposal.raw().uri().getRawPath()
+                .replaceFirst("/operator/v1(.*)/resolutions", "$1")
+                .replaceFirst("^/reviews/", "/refunds/");
+        return get(subject).body().required("resolutions").valueStream()
+                .filter(shown -> shown.required("id").equals(proposal.body().required("id")))
+                .findFirst()
+                .orElseThrow()
+                .required("effect")
+                .asString();
+    }
+
     /** Fails unless the proposal waits and its approval applies it. */
     void approve(Response proposal, String effect) {
         assertThat(proposal.text("status")).as("%s", proposal.body()).isEqualTo("awaiting_approval");

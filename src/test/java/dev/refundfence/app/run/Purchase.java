@@ -174,9 +174,7 @@ record Purchase(String provider, String id, String currency) {
     /** The second operator approves the proposal, which must be waiting for that. */
     static void approve(Response proposal) {
         assertThat(proposal.text("status")).as("%s", proposal.body()).isEqualTo("awaiting_approval");
-        Response shown =
-                OPERATORS.get("/resolutions?ids=" + proposal.body().path("id").asLong());
-        OPERATORS.approve(proposal, shown.body().at("/items/0/effect").asString());
+        OPERATORS.approve(proposal, OPERATORS.effectOf(proposal));
     }
 
     // Time

@@ -3,8 +3,6 @@ package dev.refundfence.app.run;
 import static dev.refundfence.app.run.RefusalScene.SCOPE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.cli.CommandFixture;
-import dev.refundfence.app.cli.Commands;
 import dev.refundfence.app.desk.DeskClient;
 import dev.refundfence.standin.StandInAdyen;
 import org.junit.jupiter.api.AutoClose;
@@ -24,9 +22,6 @@ class RefusalReasonsIT {
 
     @AutoClose
     private static final Shop SHOP = Shop.at(SharedStack.STACK, SCOPE);
-
-    @AutoClose
-    static final CommandFixture COMMANDS = new CommandFixture(SharedStack.HOME, SharedStack.STACK.addresses());
 
     private static DeskClient desk;
 
@@ -95,7 +90,7 @@ class RefusalReasonsIT {
 
         assertThat(scene.awaitDecision()).isEqualTo("manual_review refusal_unclear");
         assertThat(scene.page(desk)).contains("a_new_code", "Ask the bank.");
-        assertThat(Commands.refunds("review", "show", "--scope", SCOPE, scene.name()))
+        assertThat(OPERATORS.get("/refunds/" + SCOPE + "/" + scene.name()).raw().body())
                 .contains("a_new_code: Ask the bank.");
         assertThat(OPERATORS
                         .propose(SCOPE, scene.name(), "paid_another_way", "")

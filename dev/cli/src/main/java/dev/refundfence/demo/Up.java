@@ -97,8 +97,7 @@ final class Up implements Callable<Integer> {
                 "all logins are in " + LoginFile.of(LocalStack.folder()) + "; each start of the stack makes new ones");
         progress.say(
                 "./refunds test-payment order-1001 makes a payment to refund; docs/tutorial/first-refund.md goes on from there");
-        progress.say(
-                "./refunds review list finds this stack as 'operator'; to approve, REFUNDS_OPERATOR=second-operator");
+        progress.say("log in at the desk as 'operator'; to approve that operator's proposals, as 'second-operator'");
     }
 
     private static void print(Map<String, String> addresses, PrintStream out) {

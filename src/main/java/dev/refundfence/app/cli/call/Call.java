@@ -9,14 +9,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param method in upper case
  * @param path starts with a slash; percent-encoded, including any query
- * @param key the {@code Idempotency-Key} header; null for none
  * @param body JSON; empty for none
  */
-public record Call(String method, String path, @Nullable String key, String body) {
+public record Call(String method, String path, String body) {
 
     /** Creates a GET request. */
     public static Call get(String path) {
-        return new Call("GET", path, null, "");
+        return new Call("GET", path, "");
     }
 
     /** Percent-encodes a path segment or parameter value. */

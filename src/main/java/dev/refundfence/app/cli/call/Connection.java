@@ -72,9 +72,6 @@ public final class Connection {
     public Reply send(Call call) {
         RestClient.RequestBodySpec request =
                 http.method(HttpMethod.valueOf(call.method())).uri(URI.create(url + call.path()));
-        if (call.key() != null) {
-            request.header("Idempotency-Key", call.key());
-        }
         if (!call.body().isEmpty()) {
             request.contentType(MediaType.APPLICATION_JSON).body(call.body().getBytes(StandardCharsets.UTF_8));
         }
@@ -168,6 +165,6 @@ public final class Connection {
                 ? "nobody answers at " + url
                         + "; set REFUNDS_URL to where the application is, or start it with ./refunds up"
                 : "no answer from " + url + " to " + call + " (" + failure.getMostSpecificCause()
-                        + "); it may have been carried out, and repeating it with the same key is safe";
+                        + "); it may have been carried out, and repeating it is safe";
     }
 }

@@ -1,5 +1,6 @@
 package dev.refundfence.http;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.refundfence.core.OperationKey;
 import io.swagger.v3.oas.models.OpenAPI;
 import io.swagger.v3.oas.models.Operation;
@@ -16,33 +17,30 @@ import io.swagger.v3.oas.models.security.SecurityRequirement;
 import io.swagger.v3.oas.models.security.SecurityScheme;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.springdoc.core.customizers.GlobalOpenApiCustomizer;
-import org.springdoc.core.customizers.GlobalOperationCustomizer;
+import org.springdoc.core.customizers.OpenApiCustomizer;
+import org.springdoc.core.customizers.OperationCustomizer;
 import org.springframework.core.ResolvableType;
 import org.springframework.web.method.HandlerMethod;
 
 /**
- * Adds to the OpenAPI document at {@code /v3/api-docs} what springdoc cannot read from the controllers: the signature, the errors, and
- * that fields are written in snake case and are required unless they are nullable.
+ * Adds to one OpenAPI document what springdoc cannot read from the controllers: the errors, and that fields are written in snake case
+ * and are required unless they are nullable.
  */
-public final class SignedApiDocument implements GlobalOperationCustomizer, GlobalOpenApiCustomizer {
+public final class ApiDocument implements OperationCustomizer, OpenApiCustomizer {
 
     private final String title;
     private final List<ProblemCode> codes;
     private final Consumer<OpenAPI> lastStep;
-    private final Set<Class<?>> records = ConcurrentHashMap.newKeySet();
-
-    /** Without a last step. */
-    public SignedApiDocument(String title, List<? extends ProblemCode> codes) {
-        this(title, codes, document -> {});
-    }
+    // By the name of their schema.
+    private final Map<String, Class<?>> records = new ConcurrentHashMap<>();
 
     /** {@code codes}: those that this service has besides {@link RequestProblem}. {@code lastStep} may add to the finished document. */
-    public SignedApiDocument(String title, List<? extends ProblemCode> codes, Consumer<OpenAPI> lastStep) {
+    public ApiDocument(String title, List<? extends ProblemCode> codes, Consumer<OpenAPI> lastStep) {
         this.lastStep = lastStep;
         this.title = title;
         this.codes = Stream.<ProblemCode>concat(Stream.of(RequestProblem.values()), codes.stream())
@@ -88,21 +86,13 @@ public final class SignedApiDocument implements GlobalOperationCustomizer, Globa
     public void customise(OpenAPI document) {
         document.info(
                 new Info().title(title).version("0.1.0-SNAPSHOT").description("Amounts are integers of minor units."));
-        document.schemaRequirement(
-                        "signature",
-                        new SecurityScheme()
-                                .type(SecurityScheme.Type.APIKEY)
-                                .in(SecurityScheme.In.HEADER)
-                                .name("Signature")
-                                .description(
-                                        "RFC 9421, with Signature-Input and Content-Digest; see docs/reference/signed-requests.md"))
-                .addSecurityItem(new SecurityRequirement().addList("signature"));
-        for (Class<?> type : records) {
-            Schema<?> schema = document.getComponents().getSchemas().get(type.getSimpleName());
+        records.forEach((name, type) -> {
+            Schema<?> schema = document.getComponents().getSchemas().get(name);
             if (schema != null) {
-                describeFields(type, schema);
+                writeInSnakeCase(schema);
+                markRequired(type, schema);
             }
-        }
+        });
         var code = new StringSchema();
         codes.stream().map(ProblemCode::word).distinct().forEach(code::addEnumItem);
         Schema<?> problem =
@@ -113,22 +103,50 @@ public final class SignedApiDocument implements GlobalOperationCustomizer, Globa
         lastStep.accept(document);
     }
 
+    /** Says that every request of the document is signed. */
+    public static void requireSignature(OpenAPI document) {
+        document.schemaRequirement(
+                        "signature",
+                        new SecurityScheme()
+                                .type(SecurityScheme.Type.APIKEY)
+                                .in(SecurityScheme.In.HEADER)
+                                .name("Signature")
+                                .description(
+                                        "RFC 9421, with Signature-Input and Content-Digest; see docs/reference/signed-requests.md"))
+                .addSecurityItem(new SecurityRequirement().addList("signature"));
+    }
+
     private void collect(ResolvableType type) {
         Stream.of(type.getGenerics()).forEach(this::collect);
-        if (type.toClass().isRecord() && records.add(type.toClass())) {
+        if (!type.toClass().isRecord()) {
+            return;
+        }
+        // As Swagger names a schema: Page<Event> is PageEvent. Two records of one name would share a schema in silence.
+        String name = Stream.concat(Stream.of(type), Stream.of(type.getGenerics()))
+                .map(part -> part.toClass().getSimpleName())
+                .collect(Collectors.joining());
+        Class<?> known = records.putIfAbsent(name, type.toClass());
+        if (known == null) {
             Stream.of(type.toClass().getRecordComponents())
                     .forEach(field -> collect(ResolvableType.forType(field.getGenericType())));
+        } else if (known != type.toClass()) {
+            throw new IllegalStateException("two records of the API have the name " + name + "; rename one");
         }
     }
 
-    private static void describeFields(Class<?> type, Schema<?> schema) {
+    private static void writeInSnakeCase(Schema<?> schema) {
+        for (String name : List.copyOf(schema.getProperties().keySet())) {
+            schema.addProperty(StrictJson.snakeCase(name), schema.getProperties().remove(name));
+        }
+    }
+
+    private static void markRequired(Class<?> type, Schema<?> schema) {
         for (RecordComponent field : type.getRecordComponents()) {
-            String name = StrictJson.snakeCase(field.getName());
-            Schema<?> property = schema.getProperties().remove(field.getName());
-            // Null if the document is made a second time, for YAML.
-            if (property != null) {
-                schema.addProperty(name, property);
+            if (field.getAccessor().isAnnotationPresent(JsonUnwrapped.class)) {
+                markRequired(field.getType(), schema);
+                continue;
             }
+            String name = StrictJson.snakeCase(field.getName());
             if (!NullableFields.isNullable(field)
                     && (schema.getRequired() == null || !schema.getRequired().contains(name))) {
                 schema.addRequiredItem(name);
