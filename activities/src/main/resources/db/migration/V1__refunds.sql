@@ -628,6 +628,10 @@ CREATE TABLE review_resolutions (
     resolution         VARCHAR(32)   NOT NULL,
     -- What it does to the money, in the words that an approval repeats.
     effect             VARCHAR(500)  NOT NULL,
+    -- The same as values (MoneyEffect); null for 'send' and for a webhook gap.
+    effect_kind        VARCHAR(16)   NULL,
+    effect_minor       BIGINT        NULL,
+    effect_currency    CHAR(3)       NULL,
     outflow_id         BIGINT        NULL,
     case_id            BIGINT        NULL,
     dispute_id         VARCHAR(255)  NULL,

@@ -1,5 +1,6 @@
 package dev.refundfence.store.query;
 
+import dev.refundfence.provider.StopReason;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Scope;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param transitions every change of its state, oldest first
  * @param resolutions what operators proposed or applied, oldest first
  * @param hold the {@link Hold#word} of why it is held; null if it is not
+ * @param stopReason the {@link StopReason#word} of why its calls do not reach the provider; null if nothing stops them
  * @param cancelRequested whether its caller has cancelled it after a failover, so that it is neither sent nor paid by transfer
  * @param requestedBy the operator who asked for it; null if its caller did
  */
@@ -28,6 +30,7 @@ public record RefundDetails(
         List<Transition> transitions,
         List<Resolved> resolutions,
         @Nullable String hold,
+        @Nullable String stopReason,
         boolean cancelRequested,
         @Nullable String requestedBy) {
 
@@ -113,13 +116,16 @@ public record RefundDetails(
             @Nullable String reason,
             Instant at) {}
 
-    /** A row of {@code review_resolutions}. {@code effect}: what it does to the money, as {@code book 15.00 EUR}. {@code status}: waiting, requested (a waiting send), applied, rejected or outdated. */
+    /** A row of {@code review_resolutions}. {@code effect}: what it does to the money, as {@code book 15.00 EUR}; the next three components are its parts, and null for the request of a refund. {@code status}: waiting, requested (a waiting send), applied, rejected or outdated. */
     public record Resolved(
             long id,
             @Nullable Long attempt,
             String resolution,
             String status,
             String effect,
+            @Nullable String effectKind,
+            @Nullable Long effectMinor,
+            @Nullable String effectCurrency,
             String evidence,
             String reason,
             @Nullable String providerRefundId,

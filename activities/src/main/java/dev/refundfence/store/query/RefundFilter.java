@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param text an operation key, a payment's id (ours or the provider's), a provider key, a provider's refund id, a bank
  *     reference, an ordered amount in major units, or the number at the end of an operation key or a payment's id, if what
- *     stands before it is common among the newest refunds
+ *     stands before it is common among the newest refunds. Its case is ignored
  * @param currency the ordered currency
  * @param givenBack if true, only booked refunds that no other system has made, and the period is that of the booking; otherwise that of the request
  * @param from the period's start, inclusive

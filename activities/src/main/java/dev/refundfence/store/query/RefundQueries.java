@@ -133,6 +133,7 @@ public final class RefundQueries {
                 transitions,
                 resolutions,
                 Optional.ofNullable(Waits.hold(row)).map(Hold::word).orElse(null),
+                Waits.stopReason(row.getWaitsFor()) == null ? null : row.getWaitsFor(),
                 row.getCancelRequested(),
                 row.getRequestedBy());
     }

@@ -105,14 +105,14 @@ public final class RefundSearch {
         } while (next != null);
     }
 
-    /** The payments that have this id, at their caller or at their provider. */
+    /** The payments that have exactly this id, at their caller or at their provider. */
     public List<StoredPayment> payments(String id) {
         return transactions.read(sql -> SearchText.payments(sql, Set.of(id)).stream()
                 .map(StoredPayment::of)
                 .toList());
     }
 
-    /** As {@link #payments}, and for a number also those that {@link RefundFilter#text} finds by it. */
+    /** The payments that {@link RefundFilter#text} finds: by an id in any case, or by the number at its end. */
     public List<StoredPayment> paymentsLike(String text) {
         return transactions.read(sql -> SearchText.payments(sql, SearchText.ids(sql, text)).stream()
                 .map(StoredPayment::of)

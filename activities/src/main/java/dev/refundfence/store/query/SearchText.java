@@ -1,5 +1,6 @@
 package dev.refundfence.store.query;
 
+import org.jooq.TableField;
 import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
@@ -71,11 +72,16 @@ record SearchText(List<Range> ranges, Condition matches) {
     }
 
     /**
-     * The text, and for a number also the ids that end in it, such as {@code order-020377}. No index finds the end of an id,
-     * so the commonest prefixes of the newest refunds' keys and payments are tried.
+     * The text, the operation keys and payment ids that differ from it only in case, and for a number also the ids that end in it, such as
+     * {@code order-020377}. No index finds the end of an id, so the commonest prefixes of the newest refunds' keys and payments are tried.
      */
     static Set<String> ids(DSLContext sql, String text) {
-        Set<String> ids = new HashSet<>(Set.of(text));
+        Set<String> ids = anyCase(sql, PAYMENTS.PROVIDER_PAYMENT_ID, text);
+        for (String scope : scopes(sql)) {
+            ids.addAll(CaseInsensitiveLookup.spellings(sql, PAYMENTS.PAYMENT_ID, PAYMENTS.SCOPE.eq(scope), text));
+            ids.addAll(
+                    CaseInsensitiveLookup.spellings(sql, REFUND_JOBS.OPERATION_KEY, REFUND_JOBS.SCOPE.eq(scope), text));
+        }
         Matcher typed = NUMBER.matcher(text);
         if (!typed.matches() || Money.isCurrency(text.replaceFirst("\\h.*", "").toUpperCase(Locale.ROOT))) {
             return ids;
@@ -127,12 +133,21 @@ record SearchText(List<Range> ranges, Condition matches) {
     }
 
     private static List<Long> named(DSLContext sql, String text, Set<String> keys) {
+        // Banks print the reference in groups.
+        Set<String> references = anyCase(sql, PROVIDER_OBSERVATIONS.BANK_REFERENCE, text);
+        references.addAll(anyCase(sql, PROVIDER_OBSERVATIONS.BANK_REFERENCE, withoutBlanks(text)));
         Select<Record1<Long>> named = jobs(REFUND_JOBS.SCOPE.in(scopes(sql)).and(REFUND_JOBS.OPERATION_KEY.in(keys)))
-                .union(jobs(REFUND_JOBS.PROVIDER_REFUND_ID.eq(text)))
-                .union(jobs(REFUND_JOBS.PROVIDER_KEY.eq(text)))
-                // Banks print the reference in groups.
-                .union(withBankReference(text, withoutBlanks(text)));
+                .union(jobs(REFUND_JOBS.PROVIDER_REFUND_ID.in(anyCase(sql, REFUND_JOBS.PROVIDER_REFUND_ID, text))))
+                .union(jobs(REFUND_JOBS.PROVIDER_KEY.in(anyCase(sql, REFUND_JOBS.PROVIDER_KEY, text))))
+                .union(withBankReference(references.toArray(String[]::new)));
         return sql.fetch(named).map(Record1::value1);
+    }
+
+    /** The text, and its other spellings in a column that begins an index. */
+    private static Set<String> anyCase(DSLContext sql, TableField<?, String> column, String text) {
+        Set<String> spellings = new HashSet<>(Set.of(text));
+        spellings.addAll(CaseInsensitiveLookup.spellings(sql, column, DSL.noCondition(), text));
+        return spellings;
     }
 
     /** Selects the ids of the refunds for which the provider has reported one of these bank references. */

@@ -1,5 +1,6 @@
 package dev.refundfence.store.review;
 
+import java.util.Objects;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** A stored proposal: a row of {@code review_resolutions}. Written under its payment's lock. */
 record ProposedResolution(ReviewResolutionsRecord row) {
 
-    static ProposedResolution add(Situation situation, Proposal proposal, String requestHash, String effect) {
+    static ProposedResolution add(Situation situation, Proposal proposal, String requestHash, MoneyEffect effect) {
         ReviewResolutionsRecord row = situation.sql().newRecord(REVIEW_RESOLUTIONS);
         RefundHistory job = situation.job();
         Details details = proposal.details();
@@ -33,7 +34,11 @@ record ProposedResolution(ReviewResolutionsRecord row) {
         row.setVersion(proposal.seen());
         row.setStatus(Resolutions.WAITING);
         row.setResolution(proposal.resolution().word());
-        row.setEffect(effect);
+        Money amount = Objects.requireNonNull(situation.amount(details));
+        row.setEffect(effect.text(amount));
+        row.setEffectKind(effect.word());
+        row.setEffectMinor(amount.minor());
+        row.setEffectCurrency(amount.currency());
         row.setProviderRefundId(details.providerRefundId());
         row.setMovedMinor(details.movedMinor());
         row.setMovedCurrency(details.movedCurrency());

@@ -357,21 +357,20 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
                         outcome instanceof ProviderOutcome.Pending || outcome instanceof ProviderOutcome.Mismatch);
     }
 
-    /** The effect on the money, such as {@code book 15.00 EUR}. An approval must repeat this text. */
-    String effect(Resolution resolution, Details details) {
-        Money amount = Objects.requireNonNull(situation.amount(details));
+    /** What the resolution does to its {@linkplain Situation#amount amount}. */
+    MoneyEffect effect(Resolution resolution, Details details) {
         return switch (resolution) {
-            case LOOK_UP_AGAIN -> "none";
-            case SEND, SEND_AGAIN -> "send " + amount;
-            case BOTH_OWED -> (resumesSend() ? "send " : "owe ") + amount;
-            case CONFIRM_SUCCEEDED -> "book " + amount;
-            case CONFIRM_NOTHING_MOVED -> "release " + amount;
-            case PAID_ANOTHER_WAY, ALREADY_PAID -> "close " + amount;
-            case CONFIRM_OUTFLOW -> "confirm " + amount;
-            case DISMISS_OUTFLOW -> "dismiss " + amount;
-            case ACCEPT_DIFFERENCE -> "accept " + amount;
-            case CLOSE_DISPUTE -> (details.movedMinor() == null ? "win " : "lose ") + amount;
-            case RECORD_TRANSFER -> "record " + amount;
+            case LOOK_UP_AGAIN -> MoneyEffect.NONE;
+            case SEND, SEND_AGAIN -> MoneyEffect.SEND;
+            case BOTH_OWED -> resumesSend() ? MoneyEffect.SEND : MoneyEffect.OWE;
+            case CONFIRM_SUCCEEDED -> MoneyEffect.BOOK;
+            case CONFIRM_NOTHING_MOVED -> MoneyEffect.RELEASE;
+            case PAID_ANOTHER_WAY, ALREADY_PAID -> MoneyEffect.CLOSE;
+            case CONFIRM_OUTFLOW -> MoneyEffect.CONFIRM;
+            case DISMISS_OUTFLOW -> MoneyEffect.DISMISS;
+            case ACCEPT_DIFFERENCE -> MoneyEffect.ACCEPT;
+            case CLOSE_DISPUTE -> details.movedMinor() == null ? MoneyEffect.WIN : MoneyEffect.LOSE;
+            case RECORD_TRANSFER -> MoneyEffect.RECORD;
         };
     }
 

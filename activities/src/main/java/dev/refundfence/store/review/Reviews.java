@@ -206,7 +206,7 @@ public final class Reviews {
                 .asTable("reviews");
     }
 
-    /** A proposal as its approver sees it; only its {@code status} changes. {@code operationKey} is null if it is about a payment. {@code effect} is text such as {@code send 15.00 EUR}. */
+    /** A proposal as its approver sees it; only its {@code status} changes. {@code operationKey} is null if it is about a payment. {@code effect} is text such as {@code send 15.00 EUR}, and the next three components are its parts; they are null for the request of a refund. */
     public record ProposalSummary(
             long id,
             String scope,
@@ -215,6 +215,9 @@ public final class Reviews {
             String provider,
             String resolution,
             String effect,
+            @Nullable String effectKind,
+            @Nullable Long effectMinor,
+            @Nullable String effectCurrency,
             @Nullable String providerRefundId,
             String evidence,
             String reason,

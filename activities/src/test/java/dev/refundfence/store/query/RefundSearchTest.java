@@ -104,7 +104,9 @@ class RefundSearchTest {
             2000.42 euros                 | r-42
             EUR 41                        |
             desk-41                       |
-            R-41                          |
+            R-41                          | r-41
+            RE_41                         | r-41
+            Key41                         | r-41
             r-4%                          |
             ' OR 1=1 --                   |
             999999999999999999999999      |
@@ -119,6 +121,10 @@ class RefundSearchTest {
         assertThat(search.payments("pay-3")).hasSize(2).isEqualTo(search.paymentsLike("3"));
         assertThat(search.payments("3"))
                 .as("a refund is asked for by the whole id")
+                .isEmpty();
+        assertThat(search.paymentsLike("PAY-3")).isEqualTo(search.payments("pay-3"));
+        assertThat(search.payments("PAY-3"))
+                .as("another case may be another payment")
                 .isEmpty();
         assertThat(search.payments("pi_kioskpay-3"))
                 .singleElement()

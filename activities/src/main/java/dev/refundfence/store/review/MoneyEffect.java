@@ -1,0 +1,25 @@
+package dev.refundfence.store.review;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.Worded;
+
+/** What a resolution does to an amount of money. */
+public enum MoneyEffect implements Worded {
+    NONE,
+    SEND,
+    OWE,
+    BOOK,
+    RELEASE,
+    CLOSE,
+    CONFIRM,
+    DISMISS,
+    ACCEPT,
+    WIN,
+    LOSE,
+    RECORD;
+
+    /** The text that an approval must repeat, such as {@code book 15.00 EUR}. */
+    String text(Money amount) {
+        return this == NONE ? word() : word() + " " + amount;
+    }
+}
