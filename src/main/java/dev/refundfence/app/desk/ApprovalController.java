@@ -1,6 +1,6 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Words.say;
+import static dev.refundfence.app.desk.Messages.say;
 
 import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.core.Money;
@@ -105,12 +105,10 @@ class ApprovalController {
                 .addAttribute("plain", plain)
                 .addAttribute(
                         "sums",
-                        Words.sums(
-                                plain.stream()
-                                        .map(Waiting::refund)
-                                        .map(refund -> new Money(refund.amountMinor(), refund.currency()))
-                                        .toList(),
-                                reader));
+                        reader.sums(plain.stream()
+                                .map(Waiting::refund)
+                                .map(refund -> new Money(refund.amountMinor(), refund.currency()))
+                                .toList()));
         if (found.size() > PAGE) {
             OpenReview last = found.get(PAGE - 1);
             model.addAttribute(

@@ -1,6 +1,6 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Words.say;
+import static dev.refundfence.app.desk.Messages.say;
 
 import dev.refundfence.app.operator.RefundRequestService;
 import dev.refundfence.app.operator.RefundRequestService.Line;
@@ -145,10 +145,12 @@ class AskController {
     /** The refund that this form has made already, or whose refusal is stored; null if none. */
     private RefundDetails.@Nullable Refund sent(Form form) {
         return search
-                .page(new RefundFilter(form.key(), Set.of(), null, null, null, false, null, null, Ids.ANY), null, 1)
+                .page(new RefundFilter(form.key(), Set.of(), null, null, null, false, null, null, Ids.ANY), null, EARLIER_REFUNDS)
                 .items()
                 .stream()
                 .map(Ordered::refund)
+                // The search ignores case, but a key in another case is another refund.
+                .filter(refund -> refund.operationKey().equals(form.key()))
                 .findAny()
                 .orElse(null);
     }

@@ -16,7 +16,7 @@ import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** Who did what: lists and exports the {@link AuditLog}. */
+/** Lists and exports the {@link AuditLog}. */
 @Controller
 class AuditLogController {
 

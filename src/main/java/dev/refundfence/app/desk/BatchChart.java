@@ -43,8 +43,7 @@ record BatchChart(
         for (Outcome outcome : ORDER) {
             double width = 100.0 * lines(outcome) / progress.batch().lines();
             if (width > 0) {
-                parts.add(new BarPart(
-                        Words.of("line_outcome", outcome.word()), outcome.word(), lines(outcome), start, width));
+                parts.add(new BarPart("line_outcome." + outcome.word(), outcome.word(), lines(outcome), start, width));
             }
             start += width;
         }

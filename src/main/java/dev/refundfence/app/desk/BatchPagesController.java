@@ -1,6 +1,6 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Words.say;
+import static dev.refundfence.app.desk.Messages.say;
 
 import dev.refundfence.app.operator.ProviderService;
 import dev.refundfence.app.operator.ResolutionBody;
@@ -239,7 +239,7 @@ class BatchPagesController {
     /** {@code done}: null if the batch's page says enough. */
     private static String tell(long id, Answer answer, @Nullable String done, RedirectAttributes redirect) {
         if (answer instanceof Answer.Refused refused) {
-            Notice.refused(redirect, Words.of("obstacle", refused.obstacle().word()));
+            Notice.refused(redirect, say("obstacle." + refused.obstacle().word()));
         } else if (done != null) {
             Notice.done(redirect, done);
         }

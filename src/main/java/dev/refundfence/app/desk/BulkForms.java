@@ -1,6 +1,7 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Words.say;
+import dev.refundfence.store.review.Standing.Choice;
+import static dev.refundfence.app.desk.Messages.say;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
@@ -68,22 +69,15 @@ final class BulkForms {
     /**
      * A form for many.
      *
-     * @param action where it is sent
+     * @param kind {@code decide}, {@code approve}, or the cause whose entries it clears
      * @param choices empty unless resolutions are proposed
-     * @param effect what the button does, where there are no choices
      * @param isFull whether more may wait
      */
-    record BulkForm(String action, String button, List<Row> rows, List<Choice> choices, String effect, boolean isFull) {
+    record BulkForm(String kind, List<Row> rows, List<Choice> choices, boolean isFull) {
 
         /** Lists the first rows, as many as fit. */
-        BulkForm(String action, String button, List<Row> rows, List<Choice> choices, String effect) {
-            this(
-                    action,
-                    button,
-                    fitting(rows),
-                    choices,
-                    effect,
-                    rows.size() == MOST_ROWS || fitting(rows).size() < rows.size());
+        BulkForm(String kind, List<Row> rows, List<Choice> choices) {
+            this(kind, fitting(rows), choices, rows.size() == MOST_ROWS || fitting(rows).size() < rows.size());
         }
 
         private static List<Row> fitting(List<Row> rows) {
@@ -97,17 +91,13 @@ final class BulkForms {
             return rows;
         }
 
-        public boolean needsReason() {
-            return !action.endsWith("/approve");
+        public String action() {
+            return (kind.matches("decide|approve") ? "/desk/many/" : "/desk/many/clear/") + kind;
         }
 
         /** Of all rows, selected or not. */
         public String sums(Reader reader) {
-            return Words.sums(
-                    rows.stream()
-                            .flatMap(row -> Stream.ofNullable(row.amount()))
-                            .toList(),
-                    reader);
+            return reader.sums(rows.stream().flatMap(row -> Stream.ofNullable(row.amount())).toList());
         }
 
         /** False if no row can be ticked. */
@@ -157,51 +147,30 @@ final class BulkForms {
     /** {@code batch}: limits the reviews to those of one batch; null for all. */
     BulkForm of(String cause, @Nullable Long batch, Reader reader) {
         return switch (cause) {
-            case OpenReview.PROPOSED ->
-                new BulkForm(
-                        "/desk/many/approve",
-                        say("many.approve"),
-                        proposals(reader),
-                        List.of(),
-                        say("many.approve_effect"));
-            case WaitingRefunds.RETURNED ->
-                new BulkForm(
-                        "/desk/many/clear/returned",
-                        say("common.mark_handled"),
-                        items(cause).stream()
-                                .map(item -> row(
-                                        "" + item.id(),
-                                        item,
-                                        item.scope() + " · " + Words.provider(item.provider()),
-                                        "",
-                                        reader))
-                                .toList(),
-                        List.of(),
-                        say("many.clear_effect"));
-            case ORPHANS ->
-                new BulkForm(
-                        "/desk/many/clear/orphans",
-                        say("many.dismiss"),
-                        orphans(),
-                        List.of(),
-                        say("many.clear_effect"));
-            case EVENTS ->
-                new BulkForm(
-                        "/desk/many/clear/events",
-                        say("many.deliver"),
-                        events.dead(null, MOST_ROWS).stream()
-                                .map(event -> new Row(
-                                        event.eventId(),
-                                        event.operationKey(),
-                                        reader.link(event.scope(), event.operationKey()),
-                                        event.type(),
-                                        null,
-                                        event.happenedAt()))
-                                .toList(),
-                        List.of(),
-                        say("many.deliver_effect"));
+            case OpenReview.PROPOSED -> new BulkForm("approve", proposals(reader), List.of());
+            case WaitingRefunds.RETURNED -> new BulkForm(cause, returns(reader), List.of());
+            case ORPHANS -> new BulkForm(cause, orphans(), List.of());
+            case EVENTS -> new BulkForm(cause, deadEvents(reader), List.of());
             default -> decisions(cause, batch, reader);
         };
+    }
+
+    private List<Row> returns(Reader reader) {
+        return items(WaitingRefunds.RETURNED).stream()
+                .map(item -> row("" + item.id(), item, item.scope() + " · " + Words.provider(item.provider()), "", reader))
+                .toList();
+    }
+
+    private List<Row> deadEvents(Reader reader) {
+        return events.dead(null, MOST_ROWS).stream()
+                .map(event -> new Row(
+                        event.eventId(),
+                        event.operationKey(),
+                        reader.link(event.scope(), event.operationKey()),
+                        event.type(),
+                        null,
+                        event.happenedAt()))
+                .toList();
     }
 
     // A case has facts of its own, so each is decided on its page.
@@ -237,9 +206,9 @@ final class BulkForms {
         }
         List<Choice> choices = offered.stream()
                 .filter(Resolution::isAllowedInBulk)
-                .map(offer -> Choice.of(offer, say("many.its_amount"), offer != Resolution.LOOK_UP_AGAIN))
+                .map(offer -> new Choice(offer, offer != Resolution.LOOK_UP_AGAIN, null))
                 .toList();
-        return new BulkForm("/desk/many/decide", say("many.decide"), rows, choices, "");
+        return new BulkForm("decide", rows, choices);
     }
 
     private List<Row> proposals(Reader reader) {
@@ -255,9 +224,9 @@ final class BulkForms {
             OpenReview item = Objects.requireNonNull(items.get(proposal.id()));
             String detail = say(
                     "many.proposal",
-                    Words.of("cause", item.reason()),
-                    Words.of("choice", proposal.resolution()),
-                    Words.effect(proposal.effect(), reader),
+                    say("cause." + item.reason()),
+                    say("choice." + proposal.resolution()),
+                    say("effect." + proposal.effectKind(), reader.money(Objects.requireNonNull(proposal.effectMinor()), Objects.requireNonNull(proposal.effectCurrency()))),
                     proposal.providerRefundId() == null ? "" : ", " + proposal.providerRefundId(),
                     proposal.proposedBy(),
                     proposal.reason(),

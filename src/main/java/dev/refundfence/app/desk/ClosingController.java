@@ -1,6 +1,6 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Words.say;
+import static dev.refundfence.app.desk.Messages.say;
 
 import dev.refundfence.app.operator.OperatorProblem;
 import dev.refundfence.app.settings.InstalledProviders;
@@ -35,7 +35,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** Closing the day: takes a settlement file, shows its statement, and records explanations of its differences. */
+/** Reconciliation: takes a settlement file, shows its statement, and records explanations of its differences. */
 @Controller
 class ClosingController {
 

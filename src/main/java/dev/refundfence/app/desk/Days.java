@@ -1,6 +1,6 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Words.say;
+import static dev.refundfence.app.desk.Messages.say;
 
 import java.time.Instant;
 import java.time.LocalDate;
@@ -47,7 +47,7 @@ record Days(@Nullable LocalDate from, @Nullable LocalDate to, ZoneId zone) {
 
     /** {@code on 24 Dec 2026}, {@code since 1 Dec 2026}; empty for all days. */
     public String words() {
-        DateTimeFormatter day = Words.format("format.day");
+        DateTimeFormatter day = Messages.dateFormat("format.day");
         if (from == null) {
             return to == null ? "" : say("days.until", day.format(to));
         }

@@ -1,6 +1,10 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Words.say;
+import dev.refundfence.store.review.Resolution;
+import dev.refundfence.store.review.Standing;
+import java.util.LinkedHashMap;
+import java.util.ArrayList;
+import static dev.refundfence.app.desk.Messages.say;
 
 import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.http.ProblemException;
@@ -75,14 +79,9 @@ class DecideController {
             @RequestParam @Nullable Instant seen,
             Reader reader,
             RedirectAttributes redirect) {
-        try {
-            service.approve(id, effect, reader.name());
-            Notice.done(redirect, say("decide.approved"));
-            return "redirect:" + LoginController.ownPage(back);
-        } catch (ProblemException refused) {
-            Notice.refused(redirect, Told.refusal(refused, reader).after(say("decide.not_approved")));
-            return "redirect:" + LoginController.ownPage(seen == null ? back : back + "&seen=" + seen);
-        }
+        Runnable approve = () -> service.approve(id, effect, reader.name());
+        boolean isDone = Notice.of(approve, say("decide.approved"), say("decide.not_approved"), reader, redirect);
+        return "redirect:" + LoginController.ownPage(isDone || seen == null ? back : back + "&seen=" + seen);
     }
 
     @PostMapping("/desk/reject")
@@ -92,33 +91,36 @@ class DecideController {
             @RequestParam String back,
             Reader reader,
             RedirectAttributes redirect) {
-        try {
-            service.reject(id, rejection.strip(), reader.name());
-            Notice.done(redirect, say("decide.rejected"));
-        } catch (ProblemException refused) {
-            Notice.refused(redirect, Told.refusal(refused, reader).after(say("decide.not_rejected")));
-        }
+        Runnable reject = () -> service.reject(id, rejection.strip(), reader.name());
+        Notice.of(reject, say("decide.rejected"), say("decide.not_rejected"), reader, redirect);
         return "redirect:" + LoginController.ownPage(back);
     }
 
     private ModelAndView page(Story story, DecisionForm form, Reader reader) {
-        String amount =
-                reader.money(story.refund().amountMinor(), story.refund().currency());
-        List<Choice> offered = Choice.offered(story.standing(), amount);
         List<Timeline.Event> latest = story.events()
                 .subList(Math.max(0, story.events().size() - 6), story.events().size());
         return new ModelAndView("decide")
                 .addObject("story", story)
+                .addObject("summary", Summary.of(story, reader))
                 .addObject("form", form)
-                .addObject(
-                        "choices",
-                        story.reads() == null
-                                ? offered
-                                : offered.stream().map(Choice::withoutResend).toList())
-                .addObject("impossible", Choice.impossible(story, reader))
+                .addObject("impossible", impossible(story, reader))
                 .addObject("latest", latest)
                 .addObject("changes", List.of())
                 .addObject("dashboard", stories.dashboard(story))
                 .addObject("poll", StoryController.poll(story));
+    }
+
+    /** The resolutions that are not possible now, grouped by the reason. */
+    private static Map<Told, List<Resolution>> impossible(Story story, Reader reader) {
+        Map<Told, List<Resolution>> impossible = new LinkedHashMap<>();
+        for (Standing.Choice choice : story.standing().choices()) {
+            if (choice.obstacle() != null) {
+                Told why = choice.resolution() == Resolution.SEND_AGAIN && story.reads() != null
+                        ? Told.of(say("reads.never_again"))
+                        : Told.refusal(ReviewService.problem(choice.obstacle()), reader);
+                impossible.computeIfAbsent(why, any -> new ArrayList<>()).add(choice.resolution());
+            }
+        }
+        return impossible;
     }
 }

@@ -1,6 +1,7 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Words.say;
+import java.util.Objects;
+import static dev.refundfence.app.desk.Messages.say;
 
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.operator.ReviewService;
@@ -37,6 +38,7 @@ record DecisionForm(
         String named) {
 
     static final DecisionForm EMPTY = of(Map.of());
+    private static final String ID = "\\d{1,18}";
 
     static DecisionForm of(Map<String, String> fields) {
         UnaryOperator<String> field = name -> fields.getOrDefault(name, "").strip();
@@ -73,40 +75,25 @@ record DecisionForm(
                 .filter(known -> known.word().equals(resolution))
                 .findAny()
                 .orElseThrow(() -> DeskProblem.DESK_FORM.because("form.choose"));
-        return switch (chosen) {
-            case CONFIRM_SUCCEEDED -> {
-                long minor = minor(amount, currency.isEmpty() ? paymentCurrency : currency);
-                String other = currency.isEmpty() ? null : currency;
-                yield new ResolutionBody(
-                        resolution, version, evidence, reason, providerRefundId, minor, other, null, null, null);
-            }
-            case RECORD_TRANSFER ->
-                new ResolutionBody(
-                        resolution,
-                        version,
-                        evidence,
-                        reason,
-                        null,
-                        minor(amount, paymentCurrency),
-                        null,
-                        null,
-                        null,
-                        null);
-            case ALREADY_PAID, CONFIRM_OUTFLOW, DISMISS_OUTFLOW ->
-                new ResolutionBody(resolution, version, evidence, reason, null, null, null, id(), null, null);
-            case ACCEPT_DIFFERENCE ->
-                new ResolutionBody(resolution, version, evidence, reason, null, null, null, null, id(), null);
-            case CLOSE_DISPUTE -> {
-                if (named.isEmpty()) {
-                    throw DeskProblem.DESK_FORM.because("form.choose_which");
-                }
-                Long lostMinor = lost.isEmpty() ? null : minor(lost, paymentCurrency);
-                yield new ResolutionBody(
-                        resolution, version, evidence, reason, null, lostMinor, null, null, null, named);
-            }
-            case SEND, LOOK_UP_AGAIN, SEND_AGAIN, BOTH_OWED, CONFIRM_NOTHING_MOVED, PAID_ANOTHER_WAY ->
-                ResolutionBody.plain(resolution, version, evidence, reason);
+        boolean books = chosen == Resolution.CONFIRM_SUCCEEDED;
+        String otherCurrency = books && !currency.isEmpty() ? currency : null;
+        Long minor = switch (chosen) {
+            case CONFIRM_SUCCEEDED, RECORD_TRANSFER -> minor(amount, Objects.requireNonNullElse(otherCurrency, paymentCurrency));
+            case CLOSE_DISPUTE -> lost.isEmpty() ? null : minor(lost, paymentCurrency);
+            default -> null;
         };
+        boolean namesOutflow = chosen == Resolution.ALREADY_PAID || chosen == Resolution.CONFIRM_OUTFLOW || chosen == Resolution.DISMISS_OUTFLOW;
+        return new ResolutionBody(
+                resolution,
+                version,
+                evidence,
+                reason,
+                books ? providerRefundId : null,
+                minor,
+                otherCurrency,
+                namesOutflow ? Long.valueOf(named(ID)) : null,
+                chosen == Resolution.ACCEPT_DIFFERENCE ? Long.valueOf(named(ID)) : null,
+                chosen == Resolution.CLOSE_DISPUTE ? named(".+") : null);
     }
 
     /** The form to show after a refusal. It keeps the typed text, but on other facts the resolution must be chosen again. */
@@ -126,11 +113,11 @@ record DecisionForm(
                 Notice.ATTRIBUTE, Notice.refusal(Told.refusal(refused, reader).after(say("decide.not_saved"))));
     }
 
-    private long id() {
-        if (!named.matches("\\d{1,18}")) {
+    private String named(String pattern) {
+        if (!named.matches(pattern)) {
             throw DeskProblem.DESK_FORM.because("form.choose_which");
         }
-        return Long.parseLong(named);
+        return named;
     }
 
     private static long minor(String typed, String paidIn) {

@@ -53,7 +53,7 @@ class DeskConfiguration implements WebMvcConfigurer {
 
     @Bean
     static MessageSource messageSource() {
-        return Words.MESSAGES;
+        return Messages.SOURCE;
     }
 
     @Bean

@@ -1,5 +1,7 @@
 package dev.refundfence.app.desk;
 
+import static dev.refundfence.app.desk.Messages.say;
+
 import dev.refundfence.http.Problem;
 import dev.refundfence.http.ProblemCode;
 import dev.refundfence.http.ProblemException;
@@ -25,7 +27,7 @@ enum DeskProblem implements ProblemCode {
     }
 
     ProblemException because(String key, Object... arguments) {
-        return new ProblemException(this, Words.say(key, arguments));
+        return new ProblemException(this, say(key, arguments));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.refundfence.app.desk;
 
 import dev.refundfence.app.batch.CsvDownload;
+import java.math.BigDecimal;
 import dev.refundfence.core.Money;
 import dev.refundfence.csv.CsvWriter;
 import dev.refundfence.store.database.OperatorActions;
@@ -57,6 +58,6 @@ class Downloads {
 
     /** In major units, with a decimal point; null stays null. */
     static @Nullable String amount(@Nullable Money amount) {
-        return amount == null ? null : amount.toString().replace(" " + amount.currency(), "");
+        return amount == null ? null : BigDecimal.valueOf(amount.minor(), Money.decimals(amount.currency())).toPlainString();
     }
 }

@@ -1,5 +1,7 @@
 package dev.refundfence.app.desk;
 
+import static dev.refundfence.app.desk.Messages.say;
+
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
@@ -41,11 +43,11 @@ class ErrorPages {
         }
 
         public String title() {
-            return Words.of("trouble", Words.has("trouble", name) ? name : "not_done");
+            return Messages.firstOf("trouble." + name, "trouble.not_done");
         }
 
         public Told text() {
-            return told == null ? Told.of(Words.of("remedy", name)) : told;
+            return told == null ? Told.of(say("remedy." + name)) : told;
         }
     }
 

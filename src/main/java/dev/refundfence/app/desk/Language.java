@@ -85,7 +85,7 @@ enum Language {
     }
 
     public String ownName() {
-        return Words.MESSAGES.getMessage("language.name", null, locale);
+        return Messages.SOURCE.getMessage("language.name", null, locale);
     }
 
     public List<Language> others() {

@@ -1,6 +1,6 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Words.say;
+import static dev.refundfence.app.desk.Messages.say;
 
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.operator.ReviewService;
@@ -192,7 +192,7 @@ class ManyController {
             int skipped = form.selected().size() - done;
             Notice.done(
                     redirect,
-                    Words.sentences(
+                    Messages.sentences(
                             say("many.done", form.selected().size()),
                             skipped == 0 ? "" : say("many.skipped", skipped)));
             return new ModelAndView("redirect:/desk");
@@ -227,7 +227,7 @@ class ManyController {
 
     private ModelAndView results(List<Result> results) {
         long refused = results.stream().filter(result -> !result.good()).count();
-        String text = Words.sentences(
+        String text = Messages.sentences(
                 say("many.saved", results.size() - refused, results.size()),
                 results.stream().anyMatch(Result::waits) ? say("many.ask_colleague") : "",
                 refused == 0 ? "" : say("many.others_first"));
@@ -241,7 +241,7 @@ class ManyController {
                 .toList();
         Map<String, Long> counts = lines.stream()
                 .flatMap(line -> Stream.ofNullable(line.refund()))
-                .map(refund -> Words.badge(refund).replace("running", "ready"))
+                .map(refund -> Words.badge(refund))
                 .collect(Collectors.groupingBy(badge -> badge, TreeMap::new, Collectors.counting()));
         return new ModelAndView("many-results", Map.of("lines", lines, "counts", counts));
     }
@@ -259,8 +259,6 @@ class ManyController {
         return new ModelAndView(
                 "many",
                 Map.of(
-                        "heading",
-                        Words.of("cause", form.cause()),
                         "form",
                         form,
                         "bulk",

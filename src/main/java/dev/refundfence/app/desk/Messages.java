@@ -1,44 +1,63 @@
 package dev.refundfence.app.desk;
 
-import java.text.MessageFormat;
+import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.support.DefaultMessageSourceResolvable;
 import org.springframework.context.support.ResourceBundleMessageSource;
 import org.springframework.web.util.HtmlUtils;
 
-/** The bundles {@code desk/words*.properties}. A key that ends in {@code .html} holds markup, so its arguments are escaped. Thread-safe. */
+/**
+ * The application's {@code MessageSource}, from {@code desk/messages*.properties}. The static methods give Java code what {@code #{...}} gives a
+ * template: a message in the language of the current request. Thread-safe.
+ */
 final class Messages extends ResourceBundleMessageSource {
 
-    Messages() {
+    static final Messages SOURCE = new Messages();
+
+    private Messages() {
         setBasename("desk.words");
         setDefaultEncoding("UTF-8");
         setFallbackToSystemLocale(false);
     }
 
-    boolean has(String key) {
-        return resolveCodeWithoutArguments(key, Locale.ENGLISH) != null;
+    /** Throws {@code NoSuchMessageException} for an unknown key. */
+    static String say(String key, Object... arguments) {
+        return SOURCE.getMessage(key, arguments, Language.current().locale());
     }
 
+    /** The message of the first key that has one. */
+    static String firstOf(String... keys) {
+        return SOURCE.getMessage(new DefaultMessageSourceResolvable(keys), Language.current().locale());
+    }
+
+    static boolean exists(String key) {
+        return SOURCE.resolveCodeWithoutArguments(key, Locale.ENGLISH) != null;
+    }
+
+    /** Joins whole sentences as the language does. Empty ones are left out. */
+    static String sentences(String... sentences) {
+        return Stream.of(sentences)
+                .filter(sentence -> !sentence.isEmpty())
+                .reduce((some, next) -> say("format.sentences", some, next))
+                .orElse("");
+    }
+
+    static DateTimeFormatter dateFormat(String key) {
+        return DateTimeFormatter.ofPattern(say(key), Language.current().locale());
+    }
+
+    // Templates write the message of a key that ends in .html unescaped, so its arguments are escaped here.
     @Override
     protected @Nullable String getMessageInternal(
             @Nullable String key, Object @Nullable [] arguments, @Nullable Locale locale) {
-        boolean isMarkup = key != null && key.endsWith(".html");
+        boolean isMarkup = key != null && key.endsWith(".html") && arguments != null;
         return super.getMessageInternal(
-                key,
-                isMarkup && arguments != null
-                        ? Stream.of(arguments).map(Messages::escaped).toArray()
-                        : arguments,
-                locale);
+                key, isMarkup ? Stream.of(arguments).map(Messages::escaped).toArray() : arguments, locale);
     }
 
     private static Object escaped(Object argument) {
         return argument instanceof Number ? argument : HtmlUtils.htmlEscape(String.valueOf(argument), "UTF-8");
-    }
-
-    // So that an apostrophe is written the same way in a sentence with arguments and in one without.
-    @Override
-    protected MessageFormat createMessageFormat(String pattern, @Nullable Locale locale) {
-        return super.createMessageFormat(pattern.replace("'", "''"), locale);
     }
 }

@@ -1,6 +1,7 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Words.say;
+import java.util.Map;
+import static dev.refundfence.app.desk.Messages.say;
 
 import dev.refundfence.store.batch.Batch;
 import dev.refundfence.store.batch.Batches;
@@ -11,7 +12,6 @@ import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.query.WorkList.Total;
 import dev.refundfence.store.review.Reviews;
 import dev.refundfence.store.review.Reviews.OpenReview;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -47,9 +47,6 @@ class NeedsMeController {
     record Group(
             String cause, int count, String sums, @Nullable String form) {}
 
-    /** Something that waits and is not one refund. */
-    record Alert(String title, String detail, String link) {}
-
     @GetMapping("/desk")
     String list(
             @RequestParam(defaultValue = "") String cause,
@@ -69,6 +66,10 @@ class NeedsMeController {
                 .map(OpenReview::awaitingApproval)
                 .filter(Objects::nonNull)
                 .toList();
+        BacklogCounts.Alerts alerts = backlog.alerts();
+        Map<String, List<LowBalance>> lowBalances = alerts.lowBalances().stream()
+                .collect(Collectors.groupingBy(LowBalance::provider, TreeMap::new, Collectors.toList()));
+
         model.addAttribute("items", items)
                 .addAttribute(
                         "own",
@@ -77,7 +78,9 @@ class NeedsMeController {
                                 .map(Reviews.ProposalSummary::id)
                                 .collect(Collectors.toSet()))
                 .addAttribute("groups", groups)
-                .addAttribute("alerts", alerts(reader))
+                .addAttribute("alerts", alerts)
+                .addAttribute("lowBalances", lowBalances)
+                .addAttribute("batches", batches.open(MOST_BATCHES).stream().filter(NeedsMeController::waits).toList())
                 .addAttribute("cause", cause)
                 .addAttribute("order", order.name())
                 .addAttribute("count", count)
@@ -122,51 +125,10 @@ class NeedsMeController {
     }
 
     private static String sums(List<Total> totals, Reader reader) {
-        return Words.sums(totals, Total::currency, total -> total.minor().toBigIntegerExact(), reader);
+        return reader.sums(totals, Total::currency, total -> total.minor().toBigIntegerExact());
     }
 
-    private List<Alert> alerts(Reader reader) {
-        BacklogCounts.Alerts now = backlog.alerts();
-        List<Alert> alerts = new ArrayList<>();
-        new TreeMap<>(now.paused()).forEach((provider, paused) -> {
-            if (paused) {
-                alerts.add(new Alert(
-                        say("needs_me.paused", Words.provider(provider)),
-                        say("needs_me.paused_hint"),
-                        "/desk/providers"));
-            }
-        });
-        now.lowBalances().stream()
-                .collect(Collectors.groupingBy(LowBalance::provider, TreeMap::new, Collectors.toList()))
-                .forEach((provider, balances) -> alerts.add(new Alert(
-                        say("low_balance.title", Words.provider(provider)),
-                        Words.missingAtLeast(balances, reader),
-                        "/desk/providers")));
-        for (Batch batch : batches.open(MOST_BATCHES)) {
-            String link = "/desk/batch?id=" + batch.id();
-            if (batch.pause() != null) {
-                alerts.add(new Alert(say("needs_me.batch_paused", batch.name()), Words.pause(batch), link));
-            } else if (batch.state() == Batch.State.CHECKED && batch.needsApproval()) {
-                String uploader = Objects.requireNonNullElse(
-                        batch.uploadedBy(), batch.scope().value());
-                alerts.add(new Alert(
-                        say("needs_me.batch_waits", batch.name()),
-                        say("batch.uploaded_by", uploader, reader.time(batch.createdAt())),
-                        link));
-            }
-        }
-        if (now.orphans() > 0) {
-            alerts.add(new Alert(
-                    Words.of("cause", BulkForms.ORPHANS),
-                    say("needs_me.to_explain", now.orphans()),
-                    "/desk/many?cause=" + BulkForms.ORPHANS));
-        }
-        if (now.deadEvents() > 0) {
-            alerts.add(new Alert(
-                    Words.of("cause", BulkForms.EVENTS),
-                    say("needs_me.to_deliver", reader.count(now.deadEvents(), WaitingRefunds.MOST)),
-                    "/desk/many?cause=" + BulkForms.EVENTS));
-        }
-        return alerts;
+    private static boolean waits(Batch batch) {
+        return batch.pause() != null || (batch.state() == Batch.State.CHECKED && batch.needsApproval());
     }
 }

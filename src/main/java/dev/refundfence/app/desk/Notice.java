@@ -1,5 +1,6 @@
 package dev.refundfence.app.desk;
 
+import dev.refundfence.http.ProblemException;
 import java.io.Serializable;
 import java.util.List;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
@@ -28,6 +29,18 @@ record Notice(boolean good, List<Told> parts) implements Serializable {
 
     static void refused(RedirectAttributes redirect, Told why) {
         redirect.addFlashAttribute(ATTRIBUTE, refusal(why));
+    }
+
+    /** Runs the command, and shows {@code done}, or else {@code notDone} with the reason. Returns whether it was carried out. */
+    static boolean of(Runnable command, String done, String notDone, Reader reader, RedirectAttributes redirect) {
+        try {
+            command.run();
+            done(redirect, done);
+            return true;
+        } catch (ProblemException refused) {
+            refused(redirect, Told.refusal(refused, reader).after(notDone));
+            return false;
+        }
     }
 
     static Notice refusal(Told why) {

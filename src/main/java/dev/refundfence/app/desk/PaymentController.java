@@ -1,7 +1,5 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Words.say;
-
 import dev.refundfence.activity.Registrations;
 import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.core.Money;
@@ -114,7 +112,7 @@ class PaymentController {
                 .toList();
         Proposed proposed = details.resolutions().stream()
                 .filter(proposal -> proposal.status().equals(Resolutions.WAITING))
-                .map(proposal -> Proposed.of(proposal, standing, "", reader))
+                .map(proposal -> Proposed.of(proposal, standing))
                 .findAny()
                 .orElse(null);
         return new ModelAndView("payment")
@@ -132,7 +130,6 @@ class PaymentController {
                 .addObject("cases", cases)
                 .addObject("decisions", Timeline.decisions(details.resolutions()))
                 .addObject("proposed", proposed)
-                .addObject("choices", Choice.offered(standing, ""))
                 .addObject("form", form.again(standing))
                 .addObject(
                         "refunds",
@@ -194,19 +191,19 @@ class PaymentController {
                 .sum();
         double percent = (stored.payment().captured().minor() + stored.excessMinor()) / 100.0;
         List<BarPart> parts = new ArrayList<>();
-        add(parts, say("common.given_back"), "ours", stored.refundedMinor() - declared, percent);
-        add(parts, say("payment.on_its_way"), "open", stored.reservedMinor(), percent);
-        add(parts, say("payment.by_others"), "others", outside.getOrDefault("refund", 0L) + declared, percent);
+        add(parts, "common.given_back", "ours", stored.refundedMinor() - declared, percent);
+        add(parts, "payment.on_its_way", "open", stored.reservedMinor(), percent);
+        add(parts, "payment.by_others", "others", outside.getOrDefault("refund", 0L) + declared, percent);
         if (outside.containsKey("transfer")) {
-            add(parts, say("payment.transferred"), "transfer", outside.get("transfer"), percent);
+            add(parts, "payment.transferred", "transfer", outside.get("transfer"), percent);
         }
         if (outside.containsKey("dispute")) {
-            add(parts, say("payment.lost"), "lost", outside.get("dispute"), percent);
+            add(parts, "payment.lost", "lost", outside.get("dispute"), percent);
         }
         if (outside.containsKey("unexplained")) {
-            add(parts, say("payment.unexplained"), "others", outside.get("unexplained"), percent);
+            add(parts, "payment.unexplained", "others", outside.get("unexplained"), percent);
         }
-        add(parts, say("payment.left"), "left", stored.refundableMinor(), percent);
+        add(parts, "payment.left", "left", stored.refundableMinor(), percent);
         return parts;
     }
 

@@ -1,6 +1,6 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Words.say;
+import static dev.refundfence.app.desk.Messages.say;
 
 import dev.refundfence.activity.Providers;
 import dev.refundfence.activity.Registrations;
@@ -81,7 +81,7 @@ class PaymentLookUpController {
     }
 
     private static String advice(RefusalCode code) {
-        return Words.has("look_up", code.word()) ? Words.of("look_up", code.word()) : Told.gist(code.word());
+        return Messages.firstOf("look_up." + code.word(), "problem." + code.word(), "problem.other");
     }
 
     private static String open(Payment payment, String message, Reader reader, RedirectAttributes redirect) {
@@ -102,8 +102,7 @@ class PaymentLookUpController {
                 .addAttribute("readable", canBeAsked.get(true))
                 .addAttribute(
                         "unreadable",
-                        Words.list(canBeAsked.getOrDefault(false, List.of()).stream()
-                                .map(Words::provider)))
+                        Words.providers(canBeAsked.getOrDefault(false, List.of())))
                 .addAttribute("scopes", new TreeSet<>(properties.clients().keySet()));
         return "look-up";
     }

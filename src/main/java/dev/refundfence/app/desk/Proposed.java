@@ -1,5 +1,6 @@
 package dev.refundfence.app.desk;
 
+import org.jspecify.annotations.Nullable;
 import dev.refundfence.core.Worded;
 import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.rules.Outflow;
@@ -14,22 +15,19 @@ import java.util.stream.Stream;
 /**
  * A waiting proposal about a refund or a payment, as its approver sees it.
  *
- * @param outflow the outflow that it names, in plain words, or the dispute's id; empty if it names none
+ * @param outflow the outflow that it names; null if it names none
  * @param contradictsProof whether it confirms or dismisses an outflow against the provider's last proof
  * @param mayBeCountedTwice whether it confirms a loss that the shop has reported, and that another report has put in doubt
  * @param outdated whether its facts have changed, so that its approval would be refused
  */
 record Proposed(
         Resolved proposal,
-        Choice choice,
-        String effect,
-        String outflow,
+        @Nullable Outflow outflow,
         boolean contradictsProof,
         boolean mayBeCountedTwice,
         boolean outdated) {
 
-    /** {@code amount}: the refund's, as it is shown; empty for a payment. */
-    static Proposed of(Resolved proposal, Standing standing, String amount, Reader reader) {
+    static Proposed of(Resolved proposal, Standing standing) {
         Resolution resolution = Worded.parse(Resolution.class, proposal.resolution());
         Optional<Outflow> named = Stream.concat(standing.outflows().stream(), standing.suspects().stream())
                 .map(PaymentBooks.Entry::outflow)
@@ -40,10 +38,7 @@ record Proposed(
                 .isPresent();
         return new Proposed(
                 proposal,
-                Choice.of(resolution, amount, true),
-                Words.effect(proposal.effect(), reader),
-                named.map(outflow -> Words.outflow(outflow, reader))
-                        .orElse(Objects.requireNonNullElse(proposal.disputeId(), "")),
+                named.orElse(null),
                 !isShopsLossInDoubt
                         && named.map(outflow -> outflow.status().proven())
                                 .filter(proven -> resolution

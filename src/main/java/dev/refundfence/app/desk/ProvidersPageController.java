@@ -1,10 +1,9 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Words.say;
+import static dev.refundfence.app.desk.Messages.say;
 
 import dev.refundfence.activity.Providers;
 import dev.refundfence.app.operator.ProviderService;
-import dev.refundfence.http.ProblemException;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.store.job.LowBalances;
@@ -16,11 +15,9 @@ import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl;
 import dev.refundfence.store.query.PaymentQueries;
 import dev.refundfence.store.review.WebhookGaps;
-import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -85,20 +82,7 @@ class ProvidersPageController {
             long inReview,
             List<LowBalance> lowBalances,
             List<PaymentQueries.Noted> silentDisputes,
-            PaymentQueries.@Nullable Noted refundedOutside) {
-
-        public String errorRate() {
-            return calls.all() == 0 ? "–" : String.format(Locale.UK, "%.1f%%", 100.0 * calls.errors() / calls.all());
-        }
-
-        public String limitText() {
-            return limit == null
-                    ? say("providers.not_configured")
-                    : say(
-                            "providers.limit",
-                            BigDecimal.valueOf(limit).stripTrailingZeros().toPlainString());
-        }
-    }
+            PaymentQueries.@Nullable Noted refundedOutside) {}
 
     @GetMapping("/desk/providers")
     String show(Model model) {
@@ -199,12 +183,7 @@ class ProvidersPageController {
 
     /** {@code done}: the message that confirms the change. */
     static String change(String done, Runnable command, Reader reader, RedirectAttributes redirect) {
-        try {
-            command.run();
-            Notice.done(redirect, done);
-        } catch (ProblemException refused) {
-            Notice.refused(redirect, Told.refusal(refused, reader).after(say("providers.not_changed")));
-        }
+        Notice.of(command, done, say("providers.not_changed"), reader, redirect);
         return "redirect:/desk/providers";
     }
 }

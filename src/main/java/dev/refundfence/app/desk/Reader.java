@@ -1,6 +1,10 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Words.say;
+import dev.refundfence.core.Money;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import static dev.refundfence.app.desk.Messages.say;
 
 import dev.refundfence.store.review.Reviews.OpenReview;
 import java.math.BigDecimal;
@@ -65,6 +69,18 @@ record Reader(String name, List<String> roles, ZoneId zone, Instant now) {
                         Locale.UK, "%,." + (isWhole ? 0 : decimals) + "f", new BigDecimal(minor, decimals).abs());
     }
 
+    /** One sum for each currency: {@code €45.00 + US$10.00}. */
+    public String sums(List<Money> amounts) {
+        return sums(amounts, Money::currency, amount -> BigInteger.valueOf(amount.minor()));
+    }
+
+    /** No sum overflows, although a provider may report any amount. */
+    <T> String sums(List<T> items, Function<T, String> currency, Function<T, BigInteger> minor) {
+        return items.stream().collect(Collectors.toMap(currency, minor, BigInteger::add, TreeMap::new)).entrySet().stream()
+                .map(sum -> sum(sum.getValue(), sum.getKey()))
+                .collect(Collectors.joining(" + "));
+    }
+
     public String count(long number) {
         return String.format(Locale.UK, "%,d", number);
     }
@@ -75,16 +91,16 @@ record Reader(String name, List<String> roles, ZoneId zone, Instant now) {
     }
 
     public String time(Instant time) {
-        return Words.format("format.time").format(time.atZone(zone));
+        return Messages.dateFormat("format.time").format(time.atZone(zone));
     }
 
     /** With seconds. */
     public String moment(Instant time) {
-        return Words.format("format.moment").format(time.atZone(zone));
+        return Messages.dateFormat("format.moment").format(time.atZone(zone));
     }
 
     public String day(Instant time) {
-        return Words.format("format.day").format(time.atZone(zone));
+        return Messages.dateFormat("format.day").format(time.atZone(zone));
     }
 
     public String clock(Instant time) {

@@ -1,7 +1,5 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Words.say;
-
 import dev.refundfence.core.ProviderKey;
 import dev.refundfence.provider.ShownRefund;
 import dev.refundfence.store.query.RefundDetails;
@@ -89,17 +87,17 @@ record Reads(
         return riseMinor() >= sentMinor;
     }
 
-    /** What the difference means, as a sentence. */
+    /** What the difference means, as a message key. */
     public String meaning() {
         if (newest == null) {
-            return say("reads.none_since");
+            return "reads.none_since";
         }
         if (isUnsettled()) {
-            return say("reads.pending");
+            return "reads.pending";
         }
         if (riseMinor() == 0) {
-            return say("reads.unchanged");
+            return "reads.unchanged";
         }
-        return say(riseMinor() == sentMinor ? "reads.same_amount" : "reads.other_amount");
+        return riseMinor() == sentMinor ? "reads.same_amount" : "reads.other_amount";
     }
 }

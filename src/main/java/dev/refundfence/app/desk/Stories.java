@@ -1,5 +1,7 @@
 package dev.refundfence.app.desk;
 
+import dev.refundfence.store.batch.Batch;
+import dev.refundfence.store.batch.Batches;
 import dev.refundfence.app.desk.Story.Background;
 import dev.refundfence.app.settings.ProviderProperties;
 import dev.refundfence.app.settings.RefundsProperties;
@@ -38,6 +40,7 @@ final class Stories {
     private final WorkList work;
     private final ProviderControls controls;
     private final QueuePlaces places;
+    private final Batches batches;
     private final RefundsProperties properties;
 
     Stories(
@@ -48,6 +51,7 @@ final class Stories {
             WorkList work,
             ProviderControls controls,
             QueuePlaces places,
+            Batches batches,
             RefundsProperties properties) {
         this.properties = properties;
         this.refunds = refunds;
@@ -57,6 +61,7 @@ final class Stories {
         this.work = work;
         this.controls = controls;
         this.places = places;
+        this.batches = batches;
     }
 
     /** Throws a {@link ProblemException} if there is no such refund. */
@@ -81,6 +86,10 @@ final class Stories {
                 background,
                 work.find(key),
                 controls.of(refund.provider()).sendsPaused(),
+                Optional.ofNullable(refund.batchId())
+                        .flatMap(batches::find)
+                        .map(Batch::state)
+                        .orElse(null),
                 places.of(refund),
                 mayHaveLostSend,
                 others,

@@ -1,6 +1,12 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Words.say;
+import dev.refundfence.store.batch.Batch;
+import dev.refundfence.provider.BankDetailsWait;
+import dev.refundfence.rules.CaseReason;
+import dev.refundfence.store.query.RefundDetails.Claim;
+import java.util.Optional;
+import java.util.stream.Stream;
+import dev.refundfence.core.NextAction;
 
 import dev.refundfence.app.desk.Timeline.Event;
 import dev.refundfence.core.Money;
@@ -28,11 +34,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that the desk shows about one refund.
+ * The view model of one refund: the facts that its pages show. Templates call the public methods.
  *
  * @param standing what a decision rests on; read before the rest
- * @param work its entry in "Needs me"; null if it waits for nobody
+ * @param work its entry in the inbox; null if it waits for nobody
  * @param isPaused whether its provider's sends are paused
+ * @param batchState null for a single refund
  * @param place its place in the queue; null unless it is queued for its send
  * @param mayHaveLostSend whether it is open and a restored database may lack the record of a send
  * @param others the events about other refunds of the same payment
@@ -43,6 +50,7 @@ record Story(
         Background background,
         @Nullable OpenReview work,
         boolean isPaused,
+        Batch.@Nullable State batchState,
         @Nullable Place place,
         boolean mayHaveLostSend,
         List<Event> others,
@@ -50,7 +58,6 @@ record Story(
 
     // Keeps the page small. The payment's page has more.
     private static final int MOST_LISTED = 20;
-    private static final String STOPPED = "not sent: ";
 
     /**
      * What the desk shows beside a refund's {@link RefundDetails}.
@@ -75,17 +82,25 @@ record Story(
         return events.stream().filter(event -> event.at().isAfter(seen)).toList();
     }
 
-    public boolean isHeld() {
-        return work != null && work.reason().startsWith(WaitingRefunds.HELD);
+    RefundState state() {
+        return RefundState.of(refund().state());
+    }
+
+    /** The review reason, case reason or hold that it waits for, as the inbox names them; null if there is none. */
+    public @Nullable String cause() {
+        if (work != null) {
+            return work.reason();
+        }
+        return details.hold() == null ? null : WaitingRefunds.HELD + details.hold();
     }
 
     public boolean waitsForTopUp() {
         return work != null && work.reason().equals(WorkList.LOW_BALANCE);
     }
 
-    /** The provider's newest refusal, failure or explained error; null if there is none, or the refund has succeeded. */
+    /** The provider's newest refusal, failure or explained error; null if there is none, or if a later send was accepted. */
     public @Nullable Observation refusal() {
-        return RefundState.of(refund().state()) == RefundState.SUCCEEDED
+        return state() == RefundState.SUCCEEDED || (isPending() && !state().isClosed())
                 ? null
                 : details.evidence().reversed().stream()
                         .filter(seen -> seen.reason() != null
@@ -96,13 +111,13 @@ record Story(
 
     /** Whether the reader may be about to pay a debt that other money has settled. */
     public boolean needsWarning() {
-        return (!others.isEmpty() || !doubt().isEmpty()) && (isUnpaid() || work != null);
+        return (!others.isEmpty() || doubt() != null) && (isUnpaid() || work != null);
     }
 
-    /** Why the customer may have the money in spite of this refund's state, as a sentence; empty if nothing suggests that. */
-    public String doubt() {
+    /** Why the customer may have the money in spite of this refund's state, as a message key; null if nothing suggests that. */
+    public @Nullable String doubt() {
         if (standing.disputed()) {
-            return say("doubt.disputed");
+            return "doubt.disputed";
         }
         long elsewhere = standing.suspects().stream()
                 .filter(suspect -> suspect.operationKey() == null)
@@ -113,19 +128,20 @@ record Story(
                 .mapToLong(Entry::countedMinor)
                 .sum();
         if (elsewhere >= refund().amountMinor()) {
-            return say("doubt.probably");
+            return "doubt.probably";
         }
         if (isUnpaid()
+                && !isPaidByProvider()
                 && standing.outflows().stream().anyMatch(own -> own.outflow().counts() && !isOnlyProposed(own))) {
-            return say("doubt.reported");
+            return "doubt.reported";
         }
-        if (ReviewReason.REFUSAL_UNCLEAR.word().equals(refund().reviewReason())) {
-            return say("doubt.refusal");
+        if (isInReviewFor(ReviewReason.REFUSAL_UNCLEAR)) {
+            return "doubt.refusal";
         }
         if (standing.suspects().stream().anyMatch(suspect -> !suspect.outflow().counts())) {
-            return say("doubt.dismissed");
+            return "doubt.dismissed";
         }
-        return standing.suspects().isEmpty() && standing.laterRefunds().isEmpty() ? "" : say("doubt.possibly");
+        return standing.suspects().isEmpty() && standing.laterRefunds().isEmpty() ? null : "doubt.possibly";
     }
 
     private boolean isOnlyProposed(Entry own) {
@@ -174,44 +190,94 @@ record Story(
     /** Null unless it was sent to a provider without keys, and is open or was looked up since. */
     public @Nullable Reads reads() {
         Reads reads = Reads.of(details);
-        return reads == null
-                        || (reads.newest() == null
-                                && RefundState.of(refund().state()).isClosed())
-                ? null
-                : reads;
-    }
-
-    /** In English: what stopped the last send of an open refund before it began; null if nothing did. */
-    public @Nullable String stoppedBy() {
-        String reason = refund().pendingReason();
-        return reason != null
-                        && reason.startsWith(STOPPED)
-                        && !RefundState.of(refund().state()).isClosed()
-                ? reason.substring(STOPPED.length())
-                : null;
-    }
-
-    boolean awaitsCapture() {
-        return String.valueOf(stoppedBy()).contains("not captured yet");
-    }
-
-    /** Whether a workflow has certainly run for it. One that was never claimed may have none, because it was only queued or held. */
-    boolean hasHadWorkflow() {
-        return refund().attempt() > 0;
+        return reads == null || (reads.newest() == null && state().isClosed()) ? null : reads;
     }
 
     public boolean isInReview() {
-        return RefundState.of(refund().state()) == RefundState.MANUAL_REVIEW;
+        return state() == RefundState.MANUAL_REVIEW;
+    }
+
+    boolean isInReviewFor(ReviewReason... reasons) {
+        return Stream.of(reasons).anyMatch(reason -> reason.word().equals(refund().reviewReason()));
+    }
+
+    boolean hasOpenCase(CaseReason reason) {
+        return standing.cases().stream().anyMatch(stored -> !stored.accepted() && stored.reason() == reason);
+    }
+
+    /** Whether money of this kind counts for this refund, confirmed or not. */
+    boolean hasOwn(Outflow.Kind kind) {
+        return own(kind).findAny().isPresent();
+    }
+
+    private Stream<Outflow> own(Outflow.Kind kind) {
+        return standing.outflows().stream().map(Entry::outflow).filter(own -> own.kind() == kind && own.counts());
+    }
+
+    /** The provider's refunds for this one that are paid or on their way, and that no report has put in doubt. */
+    private Stream<Outflow> confirmedByProvider() {
+        return own(Outflow.Kind.REFUND)
+                .filter(own -> own.isConfirmed() && !own.status().isInDoubt());
+    }
+
+    boolean isPaidByProvider() {
+        return confirmedByProvider().anyMatch(own -> !own.isPending());
+    }
+
+    /** What the provider has confirmed, or else what was booked, or else what was requested. */
+    Money paidAmount() {
+        return confirmedByProvider()
+                .flatMap(own -> Stream.ofNullable(own.amount()))
+                .findFirst()
+                .orElseGet(this::recordedAmount);
+    }
+
+    private Money recordedAmount() {
+        return new Money(
+                Objects.requireNonNullElse(refund().movedMinor(), refund().amountMinor()),
+                Objects.requireNonNullElse(refund().movedCurrency(), refund().currency()));
+    }
+
+    /** Whether the provider has accepted this refund and not finished it. */
+    boolean isPending() {
+        // At a provider without keys, a look-up says "pending" of anybody's refund of the payment.
+        boolean isOurs = refund().providerRefundId() != null || sends().anyMatch(send -> "pending".equals(send.outcome()));
+        return confirmedByProvider().anyMatch(Outflow::isPending)
+                || (isOurs && pendingReply().isPresent());
+    }
+
+    /** Null unless the provider's newest reply says that it waits for them. */
+    @Nullable
+    BankDetailsWait bankDetailsWait() {
+        return pendingReply().map(Observation::detail).map(BankDetailsWait::from).orElse(null);
+    }
+
+    // A webhook may be older than it seems, and a call that failed says nothing new.
+    private Optional<Observation> pendingReply() {
+        return details.evidence().reversed().stream()
+                .filter(seen -> seen.verified() && !seen.outcome().matches("unknown|not_sent"))
+                .findFirst()
+                .filter(seen -> seen.outcome().equals("pending"));
+    }
+
+    /** False only if the provider has certainly carried out no send, and has reported no refund. */
+    boolean mayBePaid() {
+        return mayHaveLostSend
+                || hasOwn(Outflow.Kind.REFUND)
+                || (!isInReview() && refund().nextAction().equals(NextAction.RECONCILE.word()))
+                || isInReviewFor(ReviewReason.LOST_COMMITS, ReviewReason.OUTCOME_UNKNOWN)
+                || sends().anyMatch(send -> !"not_sent".equals(send.outcome()) && !"declined".equals(send.outcome()))
+                || details.evidence().stream()
+                        .anyMatch(seen -> seen.outcome().matches("succeeded|pending|mismatch|ambiguous"));
+    }
+
+    private Stream<Claim> sends() {
+        return details.claims().stream().filter(claim -> claim.kind().equals("send") && claim.calledAt() != null);
     }
 
     /** Whether another system has made it, and its caller has declared it as an earlier refund of the payment. */
     public boolean isDeclared() {
         return passed(Cause.DECLARED);
-    }
-
-    /** The state, as its badge shows it. */
-    public String badge() {
-        return isHeld() || (waitsForTopUp() && !isInReview()) ? "held" : Words.badge(refund());
     }
 
     /** The provider's newest answer; null if none, or if it names no amount. Any reviewer can write a settlement file. */
@@ -238,7 +304,7 @@ record Story(
             return proposal.providerRefundId() != null
                     ? !reads.mayShowOurs()
                             || reads.isUnsettled()
-                            || !proposal.effect().endsWith(" " + new Money(reads.sentMinor(), refund().currency()))
+                            || !hasAmount(proposal, reads.sentMinor(), refund().currency())
                     : deniesPayment && (reads.mayShowOurs() || reads.isUnsettled());
         }
         if (proposal.providerRefundId() == null) {
@@ -248,23 +314,22 @@ record Story(
         }
         return report == null
                 || !proposal.providerRefundId().equals(report.providerRefundId())
-                || !proposal.effect()
-                        .endsWith(" "
-                                + new Money(
-                                        Objects.requireNonNull(report.amountMinor()),
-                                        Objects.requireNonNull(report.currency())));
+                || !hasAmount(proposal, report.amountMinor(), report.currency());
+    }
+
+    private static boolean hasAmount(Resolved proposal, @Nullable Long minor, @Nullable String currency) {
+        return Objects.equals(proposal.effectMinor(), minor) && Objects.equals(proposal.effectCurrency(), currency);
     }
 
     /** The newest line of a settlement file that has another amount than our records; null if there is none. */
     public @Nullable Observation differingLine() {
-        Long minor = Objects.requireNonNullElse(refund().movedMinor(), refund().amountMinor());
-        String currency = Objects.requireNonNullElse(refund().movedCurrency(), refund().currency());
+        Money recorded = recordedAmount();
         // A line in the payout's currency is no mismatch, and cannot be compared.
         return details.evidence().reversed().stream()
                 .filter(Story::hasAmount)
                 .filter(seen -> seen.kind().equals("settlement")
-                        && (currency.equals(seen.currency())
-                                ? !minor.equals(seen.amountMinor())
+                        && (recorded.currency().equals(seen.currency())
+                                ? !Objects.equals(seen.amountMinor(), recorded.minor())
                                 : seen.outcome().equals("mismatch")))
                 .findFirst()
                 .orElse(null);
@@ -290,8 +355,7 @@ record Story(
 
     /** Whether its caller last heard that it has ended without paying the customer. */
     public boolean isUnpaid() {
-        RefundState state = RefundState.of(refund().state());
-        return (state == RefundState.FAILED || state == RefundState.RETURNED)
+        return (state() == RefundState.FAILED || state() == RefundState.RETURNED)
                 && !Cause.PAID_ANOTHER_WAY.word().equals(refund().failureCode());
     }
 

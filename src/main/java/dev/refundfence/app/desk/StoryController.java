@@ -1,6 +1,6 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Words.say;
+import static dev.refundfence.app.desk.Messages.say;
 
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.core.RefundKey;
@@ -46,13 +46,11 @@ class StoryController {
                 .addAttribute("summary", Summary.of(story, reader))
                 .addAttribute("changes", seen == null ? List.of() : story.after(seen))
                 .addAttribute("dashboard", stories.dashboard(story))
-                .addAttribute("workflow", story.hasHadWorkflow() ? workflow(Stories.key(scope, key)) : null)
+                .addAttribute("workflow", story.refund().attempt() > 0 ? workflow(Stories.key(scope, key)) : null)
                 .addAttribute("poll", poll(story));
         Resolved proposal = story.proposal();
         if (proposal != null) {
-            String amount =
-                    reader.money(story.refund().amountMinor(), story.refund().currency());
-            model.addAttribute("proposed", Proposed.of(proposal, story.standing(), amount, reader));
+            model.addAttribute("proposed", Proposed.of(proposal, story.standing()));
         }
         return "refund";
     }
@@ -75,6 +73,7 @@ class StoryController {
                 HttpStatusCode.valueOf(changed ? DeskSecurity.STOP_POLLING : 204));
     }
 
+    /** Only for a refund that was claimed. One that was only queued or held may have no workflow. */
     private @Nullable String workflow(RefundKey key) {
         String ui = properties.desk().temporalUi().replaceFirst("/$", "");
         return ui.isEmpty()

@@ -1,6 +1,7 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Words.say;
+import org.springframework.util.StringUtils;
+import static dev.refundfence.app.desk.Messages.say;
 
 import dev.refundfence.app.desk.Story.Background;
 import dev.refundfence.core.Money;
@@ -37,8 +38,8 @@ final class Timeline {
      * One entry.
      *
      * @param tone the class of its mark: {@code good}, {@code bad}, {@code warn} or empty
-     * @param english technical detail that exists only in English; empty if there is none
-     * @param payload the provider's own text; empty if there is none
+     * @param english the provider's own explanation; empty if there is none
+     * @param payload the provider's code and reply, for engineers; empty if there is none
      */
     record Event(Instant at, String tone, String title, String detail, String english, String payload) {
 
@@ -84,7 +85,7 @@ final class Timeline {
 
         details.transitions().forEach(line::change);
         for (Standing.StoredCase stored : standing.cases()) {
-            line.add(stored.since(), "warn", Words.of("cause", stored.reason().word()), null);
+            line.add(stored.since(), "warn", say("cause." + stored.reason().word()), null);
         }
         var handled = background.handled();
         if (handled != null) {
@@ -142,12 +143,9 @@ final class Timeline {
 
     private void answer(Observation seen, boolean withPayload) {
         Long total = totalRead(seen);
-        String outcome = total != null && Words.has("total", seen.outcome())
-                ? Words.of(
-                        "total",
-                        seen.outcome(),
-                        reader.money(total, details.refund().currency()))
-                : Words.of("outcome", seen.outcome());
+        String outcome = total != null && Messages.exists("total." + seen.outcome())
+                ? say("total." + seen.outcome(), reader.money(total, details.refund().currency()))
+                : say("outcome." + seen.outcome());
         String title = switch (seen.kind()) {
             case "event" -> say("timeline.message", provider, outcome);
             case "settlement" -> say("timeline.in_file", outcome);
@@ -162,28 +160,16 @@ final class Timeline {
         String amount = seen.amountMinor() != null && seen.currency() != null && Money.isCurrency(seen.currency())
                 ? reader.money(seen.amountMinor(), seen.currency())
                 : null;
-        // Where the amount is named, the adapter's own words for a mismatch only repeat it.
-        String why = amount != null
-                        && seen.outcome().equals("mismatch")
-                        && String.valueOf(seen.detail()).startsWith("amount")
-                ? null
-                : seen.detail();
-        String detail = Stream.of(amount, seen.providerRefundId())
-                .filter(Objects::nonNull)
-                .collect(Collectors.joining(" · "));
-        if (total != null) {
-            // Its title says it all, and its id may be only what a booking would use.
-            events.add(new Event(seen.receivedAt(), tone, title, "", "", withPayload ? cut(seen) : ""));
-            return;
-        }
-        String payload = withPayload ? cut(seen) : "";
-        String explanation =
-                Stream.of(why, seen.reason()).filter(Objects::nonNull).collect(Collectors.joining(": "));
-        events.add(new Event(seen.receivedAt(), tone, title, detail, explanation, payload));
+        
+        // The title of a look-up by the total says it all, and its id may be only what a booking would use.
+        String detail = total == null ? join(" · ", amount, seen.providerRefundId()) : "";
+        String payload = withPayload ? StringUtils.truncate(seen.payload(), LONGEST_PAYLOAD) : null;
+        String explanation = Objects.requireNonNullElse(seen.reason(), "");
+        events.add(new Event(seen.receivedAt(), tone, title, detail, explanation, join("\n", seen.detail(), payload)));
     }
 
-    private static String cut(Observation seen) {
-        return seen.payload().substring(0, Math.min(seen.payload().length(), LONGEST_PAYLOAD));
+    private static String join(String separator, @Nullable String first, @Nullable String second) {
+        return Stream.of(first, second).filter(StringUtils::hasLength).collect(Collectors.joining(separator));
     }
 
     /** The payment's refunded total, if this is a look-up that was judged by it; else null. */
@@ -221,7 +207,7 @@ final class Timeline {
                 }
                 continue;
             }
-            String what = Words.of("choice", decided.resolution());
+            String what = say("choice." + decided.resolution());
             boolean alone = decided.appliedAt() != null && decided.approvedBy() == null;
             String how = alone
                     ? "timeline.decided"
@@ -244,20 +230,20 @@ final class Timeline {
 
     private void change(Transition change) {
         String reason = Objects.requireNonNullElse(change.reason(), "");
-        String title = Words.of("change", change.cause());
+        String title = "change." + change.cause();
         switch (change.cause()) {
-            case "completed", "confirm_succeeded" -> add(change.at(), "good", Words.of("change", "completed"), null);
-            case "confirm_nothing_moved" -> add(change.at(), "bad", Words.of("change", "failed"), null);
-            case "refused", "failed", "returned" ->
-                add(change.at(), "bad", title, reason.equals("failed") ? null : Words.of("failure", reason));
-            case "review" -> add(change.at(), "warn", title, Words.of("cause", reason.replaceFirst("(?s):.*", "")));
+            case "completed", "confirm_succeeded" -> add(change.at(), "good", say("change.completed"), null);
+            case "confirm_nothing_moved" -> add(change.at(), "bad", say("change.failed"), null);
+            case "refused", "failed" -> add(change.at(), "bad", say(title), StringUtils.capitalize(Words.failure(reason)));
+            case "returned" -> add(change.at(), "bad", say(title), null);
+            case "review" -> add(change.at(), "warn", say(title), say("cause." + reason.replaceFirst("(?s):.*", "")));
             case "cancelled" -> {
                 if (Resolutions.REJECTED.equals(details.refund().failureCode())) {
                     add(change.at(), "", say("timeline.request_rejected", change.actor()), reason);
                 }
-                add(change.at(), "", title, null);
+                add(change.at(), "", say(title), null);
             }
-            case "taken_over", "reopened", "send_again" -> add(change.at(), "", title, null);
+            case "taken_over", "reopened", "send_again" -> add(change.at(), "", say(title), null);
             default -> {
                 // The request, the calls and the decisions already show the other changes.
             }

@@ -1,5 +1,7 @@
 package dev.refundfence.app.desk;
 
+import static dev.refundfence.app.desk.Messages.say;
+
 import java.io.Serializable;
 import dev.refundfence.app.operator.RefundRequestService.LineResult;
 import dev.refundfence.http.Problem;
@@ -29,8 +31,8 @@ record Told(String text, String english) implements Serializable {
     /** Why a request for a refund is refused, and what to do. */
     static Told of(LineResult refused) {
         String code = String.valueOf(refused.code());
-        return Words.has("request", code)
-                ? of(Words.of("request", code))
+        return Messages.exists("request." + code)
+                ? of(say("request." + code))
                 : new Told(gist(code), sentence(String.valueOf(refused.detail())));
     }
 
@@ -43,14 +45,14 @@ record Told(String text, String english) implements Serializable {
     static Told refusal(ProblemException refused, Reader reader) {
         String code = refused.problem().code();
         Duration wait = Objects.requireNonNullElse(refused.retryAfter(), Duration.ZERO);
-        return Words.has("refusal", code)
-                ? of(Words.of("refusal", code, reader.age(wait.plusSeconds(1))))
+        return Messages.exists("refusal." + code)
+                ? of(say("refusal." + code, reader.age(wait.plusSeconds(1))))
                 : of(refused.problem());
     }
 
     /** What a problem means, for a reader who may not understand its detail. Empty in English. */
     static String gist(String code) {
-        return Words.of("problem", Words.has("problem", code) ? code : "other");
+        return Messages.firstOf("problem." + code, "problem.other");
     }
 
     /** Makes a sentence of a problem's detail. */
@@ -59,6 +61,6 @@ record Told(String text, String english) implements Serializable {
     }
 
     Told after(String sentence) {
-        return new Told(Words.sentences(sentence, text), english);
+        return new Told(Messages.sentences(sentence, text), english);
     }
 }

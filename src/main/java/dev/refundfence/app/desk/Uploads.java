@@ -1,5 +1,7 @@
 package dev.refundfence.app.desk;
 
+import static dev.refundfence.app.desk.Messages.say;
+
 import jakarta.servlet.MultipartConfigElement;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -54,6 +56,6 @@ class Uploads {
         return length >= 0 && length <= LARGEST + AROUND_THE_FILE
                 ? null
                 : new ErrorPages.Failure(
-                        413, "too_large", Told.of(Words.of("remedy", "too_large", LARGEST / 1_000_000 + " MB")));
+                        413, "too_large", Told.of(say("remedy.too_large", LARGEST / 1_000_000 + " MB")));
     }
 }

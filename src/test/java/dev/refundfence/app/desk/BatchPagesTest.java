@@ -1,5 +1,6 @@
 package dev.refundfence.app.desk;
 
+import static dev.refundfence.app.desk.Messages.say;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.activity.BatchProviders;
@@ -43,7 +44,7 @@ class BatchPagesTest {
     void the_preview_follows_the_check_and_says_whether_the_balance_covers_the_batch() {
         assertThat(ann.open(page).text()).contains("0 of 2 lines checked");
         check();
-        assertThat(ann.open(page).text()).contains("1 refund for €15.00", "look in the provider's dashboard");
+        assertThat(ann.open(page).text()).contains("1 refund for €15.00", "look in the provider’s dashboard");
         assertThat(ann.open("/desk/batch/lines?id=" + id).text())
                 .contains("€15.00 Will be paid", "3 pay-typo Refused operation_key is missing");
 
@@ -114,8 +115,8 @@ class BatchPagesTest {
         for (Batch.Pause pause : Batch.Pause.values()) {
             set("pause = '" + pause.word() + "', note = 'ledger'");
 
-            assertThat(Words.has("batch_step", pause.word())).as(pause.word()).isTrue();
-            assertThat(bob.open(page).text()).contains(Words.pause(batch()), Words.of("batch_step", pause.word()));
+            assertThat(Messages.exists("batch_step." + pause.word())).as(pause.word()).isTrue();
+            assertThat(bob.open(page).text()).contains(Words.pause(batch()), say("batch_step." + pause.word()));
             assertThat(bob.open("/desk").text()).contains(payment + ".csv is paused", Words.pause(batch()));
         }
     }

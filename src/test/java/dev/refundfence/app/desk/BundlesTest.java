@@ -1,5 +1,22 @@
 package dev.refundfence.app.desk;
 
+import java.util.List;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.rules.CaseReason;
+import dev.refundfence.provider.StopReason;
+import dev.refundfence.store.review.Resolution;
+import dev.refundfence.store.review.MoneyEffect;
+import dev.refundfence.rules.Outflow;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.store.settlement.DifferenceKind;
+import dev.refundfence.store.database.OperatorActions;
+import dev.refundfence.store.batch.Batch;
+import dev.refundfence.store.batch.Batches;
+import dev.refundfence.store.batch.LineResult;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.store.batch.Verdict;
+import static dev.refundfence.app.desk.Messages.say;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.rules.Hold;
@@ -45,10 +62,11 @@ class BundlesTest {
                     .as(key)
                     .isEqualTo(all("(</?[a-z]+[^<>{]*(?:\\{\\d}[^<>{]*)*>)", english));
             assertThat(english.contains("</")).as("%s has markup", key).isEqualTo(key.endsWith(".html"));
+            assertThat(english + chinese).as("MessageFormat drops a straight apostrophe in %s", key).doesNotContain("'");
             for (Language language : Language.values()) {
-                assertThat(Words.MESSAGES.getMessage(key, new Object[] {1, 2, 3, 4, 5, 6, 7}, language.locale()))
+                assertThat(Messages.SOURCE.getMessage(key, new Object[] {1, 2, 3, 4, 5, 6, 7}, language.locale()))
                         .as(key)
-                        .doesNotContain("{", "''");
+                        .doesNotContain("{");
             }
         });
     }
@@ -62,11 +80,48 @@ class BundlesTest {
                 .isSubsetOf(ENGLISH.keySet().stream().map(BundlesTest::kind).toList());
     }
 
+    /** The first test above extends this to Chinese. */
     @Test
-    void every_cause_of_a_standstill_has_its_sentence_and_its_next_step() {
-        assertThat(Standstills.Cause.values())
-                .allSatisfy(cause -> assertThat(ENGLISH)
-                        .containsKeys("standstill." + cause.word(), "standstill_step." + cause.word()));
+    void every_constant_that_a_page_shows_has_its_messages() {
+        assertHasMessages(RefundStatus.values(), "status.", "where.", "when.");
+        assertHasMessages(ReviewReason.values(), "cause.", "about.", "advice.");
+        assertHasMessages(CaseReason.values(), "cause.", "about.", "advice.");
+        assertHasMessages(Hold.values(), "cause.held_", "about.held_", "advice.held_");
+        assertHasMessages(StopReason.values(), "stop.");
+        assertHasMessages(Resolution.values(), "choice.", "money.", "books.");
+        assertHasMessages(MoneyEffect.values(), "effect.");
+        assertHasMessages(Outflow.Kind.values(), "kind.");
+        assertHasMessages(Outflow.State.values(), "state.");
+        assertHasMessages(Outflow.Source.values(), "source.");
+        assertHasMessages(Dispute.Status.values(), "dispute.");
+        assertHasMessages(DifferenceKind.values(), "difference.", "explanation.");
+        assertHasMessages(OperatorActions.Kind.values(), "action.");
+        assertHasMessages(Standstills.Cause.values(), "standstill.", "standstill_step.");
+        assertHasMessages(Batch.Pause.values(), "batch_step.");
+        assertHasMessages(allBut(Batches.Obstacle.APPROVAL_REQUIRED), "obstacle.");
+        assertHasMessages(Verdict.values(), "verdict.");
+        assertHasMessages(LineResult.Outcome.values(), "line_outcome.");
+        assertHasMessages(allBut(Batch.State.UPLOADING), "batch_state.");
+        assertHasMessages(allBut(Batch.Pause.LOW_BALANCE), "batch_pause.");
+        assertHasMessages(allBut(RefundState.READY, RefundState.RUNNING), "badge.");
+        for (Class<?> outcome : ProviderOutcome.class.getPermittedSubclasses()) {
+            String word = outcome.getSimpleName().replaceAll("\\B(\\p{Lu})", "_$1");
+            assertThat(ENGLISH).containsKey("outcome." + word.toLowerCase(Locale.ROOT));
+        }
+    }
+
+    private static void assertHasMessages(Enum<?>[] constants, String... prefixes) {
+        for (Enum<?> constant : constants) {
+            for (String prefix : prefixes) {
+                assertThat(prefix + constant.name().toLowerCase(Locale.ROOT)).matches(ENGLISH::containsKey, "has a message");
+            }
+        }
+    }
+
+    private static Enum<?>[] allBut(Enum<?>... others) {
+        return Stream.of(others[0].getDeclaringClass().getEnumConstants())
+                .filter(constant -> !List.of(others).contains(constant))
+                .toArray(Enum<?>[]::new);
     }
 
     /** A key is named as a whole, or it is a kind that is looked up with a code which the application has. */
@@ -106,7 +161,7 @@ class BundlesTest {
         assertThat(all("\\s(?:aria-label|title|placeholder|alt)=\"([^\"]+)", markup))
                 .as("in attributes")
                 .isEmpty();
-        assertThat(all("(\\p{L}+)", shown.replaceAll(EXPRESSION + "|#\\{" + KEY, " ")))
+        assertThat(all("(\\p{L}+)", shown.replaceAll(EXPRESSION + "|#\\{" + KEY + "|#\\{\\|\\w+\\.", " ")))
                 .as("beside expressions")
                 .isEmpty();
         assertThat(all("'(\\p{Lu}\\p{Ll}[^']*)'", markup)).as("in expressions").isEmpty();
@@ -124,7 +179,7 @@ class BundlesTest {
         assertThat(all("th:utext=\"([^\"]*)\"", TEMPLATES))
                 .allMatch(value -> value.matches("(?s)#\\{[a-z_.]+\\.html(\\(.*\\))?}"));
         assertThat(TEMPLATES).doesNotContain("[(");
-        assertThat(Words.say("refund.of_payment.html", "\"><b>", "<i>"))
+        assertThat(say("refund.of_payment.html", "\"><b>", "<i>"))
                 .isEqualTo("of payment <a href=\"&quot;&gt;&lt;b&gt;\">&lt;i&gt;</a>");
     }
 
@@ -158,8 +213,8 @@ class BundlesTest {
     }
 
     private static Set<String> kindsOfCodes() {
-        Set<String> kinds = all("@words\\.word\\('(\\w+)'", TEMPLATES);
-        kinds.addAll(all("(?:Words\\.|[^.\\w])of\\(\\s*\"(\\w+)\",", CODE));
+        Set<String> kinds = all("#\\{\\|(\\w+)\\.", TEMPLATES);
+        kinds.addAll(all("\"([a-z_]+)\\.\"\\s*\\+", CODE));
         return kinds;
     }
 

@@ -29,13 +29,13 @@ class DecisionPagesTest {
     void while_a_payment_is_disputed_its_returned_refund_says_so_and_offers_no_other_way_to_pay() {
         long refund = store.returned(store.closedAsSucceeded().jobId());
         store.rows.sendsWereBegun(refund, "2 HOUR");
-        assertThat(ann.open(desk.page("refund", refund)).text()).contains("The customer does not have it", TRANSFER);
+        assertThat(ann.open(desk.page("refund", refund)).text()).contains("You do not have it", TRANSFER);
 
         desk.dispute(refund, Dispute.Status.OPEN);
 
         assertThat(ann.open(desk.page("refund", refund)).text())
-                .contains("The payment is disputed, so the customer probably has the money")
-                .doesNotContain("does not have it", "may be closed", TRANSFER, "Ask for a new refund");
+                .contains("The payment is disputed, so the customer may have the money")
+                .doesNotContain("do not have it", "may be closed", TRANSFER, "Ask for a new refund");
         Page form = ann.open(desk.page("decide", refund));
         assertThat(form.offered()).isEmpty();
         assertThat(form.text()).contains("Not possible now Pay it another way The payment is disputed");
@@ -47,7 +47,7 @@ class DecisionPagesTest {
     @Test
     void when_the_provider_says_that_the_payment_is_refunded_the_customer_probably_has_the_money() {
         long refund = desk.failed();
-        assertThat(ann.open(desk.page("refund", refund)).text()).contains("Nothing is in doubt", TRANSFER);
+        assertThat(ann.open(desk.page("refund", refund)).text()).contains("was not paid, because", TRANSFER);
 
         new EvidenceInbox(store.transactions)
                 .store(
@@ -56,7 +56,7 @@ class DecisionPagesTest {
 
         assertThat(ann.open(desk.page("refund", refund)).text())
                 .contains("The customer probably has the money", "Not confirmed, but counts")
-                .doesNotContain("Nothing is in doubt", TRANSFER, "Ask for a new refund");
+                .doesNotContain("was not paid, because", TRANSFER, "Ask for a new refund");
         assertThat(ann.open(desk.paymentPage(refund)).text()).contains("Not explained yet €100.00 Left €0.00");
     }
 

@@ -52,7 +52,7 @@ class LanguageTest {
         assertThat(page.send(CHOOSE, "language", "en", "back", refund).text())
                 .contains("What you can tell the customer");
         assertThat(page.send(CHOOSE, "language", "en", "back", "//evil.example").text())
-                .contains("Needs me");
+                .contains("Inbox");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.refundfence.app.desk;
 
+import static dev.refundfence.app.desk.Messages.say;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.desk.DeskClient.Page;
@@ -281,7 +282,7 @@ class OperatorCommandsTest {
                             "payment_disputed",
                             "may_be_paid",
                             "outflow_counts")
-                    .forEach(code -> codes.put(Words.of("refusal", code), code));
+                    .forEach(code -> codes.put(say("refusal." + code), code));
             String text = page.text();
             return codes.keySet().stream()
                     .filter(text::contains)

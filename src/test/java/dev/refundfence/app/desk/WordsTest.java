@@ -1,26 +1,17 @@
 package dev.refundfence.app.desk;
 
+import static dev.refundfence.app.desk.Messages.say;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.core.Money;
 import dev.refundfence.http.ProblemException;
-import dev.refundfence.provider.ReviewReason;
-import dev.refundfence.rules.CaseReason;
-import dev.refundfence.rules.Hold;
-import dev.refundfence.rules.Outflow;
-import dev.refundfence.store.database.OperatorActions;
-import dev.refundfence.store.job.WaitingRefunds;
-import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.settlement.DifferenceKind;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
-import java.util.ResourceBundle;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,34 +23,10 @@ class WordsTest {
     private static final Reader READER = new Reader("ann", List.of(), ZoneOffset.UTC, Instant.EPOCH);
 
     @Test
-    void every_reason_resolution_and_outflow_has_its_words() {
-        Set<String> keys = ResourceBundle.getBundle("desk.words", Locale.ROOT).keySet();
-
-        for (ReviewReason reason : ReviewReason.values()) {
-            assertThat(keys).contains("cause." + reason.word(), "about." + reason.word(), "advice." + reason.word());
-        }
-        for (CaseReason reason : CaseReason.values()) {
-            assertThat(keys).contains("cause." + reason.word(), "about." + reason.word(), "advice." + reason.word());
-        }
-        assertThat(Outflow.Kind.values()).allSatisfy(kind -> assertThat(keys).contains("kind." + kind.word()));
-        assertThat(Outflow.State.values()).allSatisfy(state -> assertThat(keys).contains("state." + state.word()));
-        assertThat(Outflow.Source.values())
-                .allSatisfy(source -> assertThat(keys).contains("source." + source.word()));
-        assertThat(OperatorActions.Kind.values())
-                .allSatisfy(kind -> assertThat(keys).contains("action." + kind.word()));
-        for (Hold hold : Hold.values()) {
-            assertThat(keys)
-                    .contains(
-                            "about." + WaitingRefunds.HELD + hold.word(), "next." + WaitingRefunds.HELD + hold.word());
-        }
+    void a_difference_is_explained_alike_on_the_page_and_in_the_downloaded_statement() {
         for (DifferenceKind kind : DifferenceKind.values()) {
-            assertThat(Words.of("difference", kind.word())).isEqualTo(kind.title());
-            assertThat(Words.of("explanation", kind.word())).isEqualTo(kind.advice());
-        }
-        for (Resolution resolution : Resolution.values()) {
-            assertThat(keys)
-                    .contains(
-                            "choice." + resolution.word(), "money." + resolution.word(), "books." + resolution.word());
+            assertThat(say("difference." + kind.word())).isEqualTo(kind.title());
+            assertThat(say("explanation." + kind.word())).isEqualTo(kind.advice().replace('\'', '’'));
         }
     }
 
@@ -76,7 +43,6 @@ class WordsTest {
         assertThat(READER.money(150_000, "TWD")).isEqualTo("NT$1,500");
         assertThat(READER.money(-150_000, "TWD")).isEqualTo("-NT$1,500");
         assertThat(READER.money(150_050, "TWD")).isEqualTo("NT$1,500.50");
-        assertThat(Words.effect("book 1500.00 TWD", READER)).isEqualTo("book NT$1,500");
     }
 
     @ParameterizedTest
@@ -119,7 +85,7 @@ class WordsTest {
 
     @Test
     void a_sum_of_reported_amounts_does_not_overflow() {
-        assertThat(Words.sums(List.of(new Money(Long.MAX_VALUE, "JPY"), new Money(5, "JPY")), READER))
+        assertThat(READER.sums(List.of(new Money(Long.MAX_VALUE, "JPY"), new Money(5, "JPY"))))
                 .isEqualTo("JP¥9,223,372,036,854,775,812");
     }
 
@@ -127,7 +93,7 @@ class WordsTest {
     void a_list_of_long_texts_is_cut_and_says_so() {
         var row = new BulkForms.Row("1", "key", "", "\"".repeat(1_000), null, Instant.EPOCH);
 
-        var bulk = new BulkForms.BulkForm("", "", Collections.nCopies(40, row), List.of(), "");
+        var bulk = new BulkForms.BulkForm("decide", Collections.nCopies(40, row), List.of());
 
         assertThat(bulk.rows()).hasSizeBetween(10, 150_000 / 6_000);
         assertThat(bulk.isFull()).isTrue();

@@ -44,7 +44,7 @@ class DeskClosingIT {
                 + line(refund("closing2"), "-51.00")
                 + line("re_9Zk4", "-20.00");
         try (var ann = DeskBrowser.at(STACK.applicationUrl())) {
-            ann.logIn(STACK.operators().first()).follow("Closing the day");
+            ann.logIn(STACK.operators().first()).follow("Reconciliation");
 
             bring(ann, report).assertAccessible().picture("closing");
 
@@ -60,10 +60,10 @@ class DeskClosingIT {
             assertThat(ann.text())
                     .contains("2 differences are explained.", "Nothing is open.", "Explained by operator ticket 4711");
             assertThat(ann.download("Download the statement")).contains("Nothing is open.");
-            assertThat(ann.follow("Closing the day").assertAccessible().text()).contains("payout.csv Stripe");
+            assertThat(ann.follow("Reconciliation").assertAccessible().text()).contains("payout.csv Stripe");
             assertThat(ann.open("/desk/refund?scope=" + SCOPE + "&key=closing2").text())
                     .contains("A settlement file has €51.00 for this refund");
-            assertThat(ann.follow("Who did what").text()).contains("payout.csv", "ticket 4711");
+            assertThat(ann.follow("Audit log").text()).contains("payout.csv", "ticket 4711");
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.refundfence.app.run;
 
+import dev.refundfence.standin.StandIn;
 import static dev.refundfence.app.run.DeskScene.decide;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -91,8 +92,42 @@ class DeskDayIT {
         assertThat(asked.innerText())
                 .endsWith(at.plus(Duration.ofHours(8)).toString().substring(11, 16));
         assertThat(asked.getAttribute("title")).endsWith(at.toString().substring(11, 19) + " UTC");
-        assertThat(ann.page.getByText("provider's dashboard").getAttribute("href"))
+        assertThat(ann.page.getByText("provider’s dashboard").getAttribute("href"))
                 .isEqualTo("https://dashboard.stripe.com/test/payments/pi_return20377");
+    }
+
+    @Test
+    @Order(2)
+    void a_refund_whose_request_is_lost_is_called_neither_paid_nor_unpaid() {
+        // The pause stops the resend, so the outcome stays unknown while the page is read.
+        scene.stripe.injectFaults(DeskScene.atStripe("return-20391"), StandIn.Fault.REQUEST_IS_LOST);
+        scene.stripe.beforeRefunding(payment -> scene.shop.allowSendsTo("stripe", false));
+        try {
+            scene.ask("return-20391", AMOUNT, "Never arrived");
+            scene.shop.awaitAttempt("return-20391", "send unknown");
+
+            assertThat(ann.open(scene.page("refund", "return-20391"))
+                            .assertAccessible()
+                            .picture("refund-unknown")
+                            .text())
+                    .contains("€89.90 Outcome unknown", "We cannot confirm yet", "do not pay the customer")
+                    .doesNotContain("not been paid", "was refunded");
+        } finally {
+            scene.stripe.beforeRefunding(payment -> {});
+            scene.shop.allowSendsTo("stripe", true);
+        }
+        scene.shop.awaitState("return-20391", "succeeded");
+    }
+
+    @Test
+    @Order(2)
+    void a_refund_in_review_tells_the_customer_what_the_provider_has_paid() {
+        assertThat(ann.open(scene.page("refund", "return-20418"))
+                        .assertAccessible()
+                        .picture("refund-review")
+                        .text())
+                .contains("Refunded, being checked", "it has refunded €249.01", "Next step: Ask the provider again")
+                .doesNotContainIgnoringCase("not confirmed");
     }
 
     @Test
@@ -107,7 +142,7 @@ class DeskDayIT {
         decide(
                 bob.open(scene.page("decide", "return-20431"))
                         .choose("It was paid")
-                        .type("Provider's refund id", "re_3Qx7")
+                        .type("Provider’s refund id", "re_3Qx7")
                         .type("Amount paid", "64.50"),
                 "It was paid",
                 "Save");
@@ -215,7 +250,7 @@ class DeskDayIT {
         scene.ask("return-30001", new Money(90_000, "CHF"), "Never arrived");
 
         assertThat(bob.open("/desk").follow("return-30001").text())
-                .contains("CHF 900.00 Held", "A second person checks it");
+                .contains("CHF 900.00 Waiting for approval", "A second person checks it");
         assertThat(bob.page.getByText("Check and approve").getAttribute("href"))
                 .isEqualTo(scene.page("approval", "return-30001"));
     }

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.http.MediaType;
 import org.springframework.web.client.RestClient;
 
-/** Find, a payment and who did what, in a real browser whose zone is Taipei's. */
+/** Find, a payment and the audit log, in a real browser whose zone is Taipei's. */
 @EndToEndTest
 @Tag("slow")
 class DeskFindIT {
@@ -230,7 +230,7 @@ class DeskFindIT {
                 .retrieve()
                 .toBodilessEntity();
 
-        viewer.open("/desk").follow("Who did what").assertAccessible();
+        viewer.open("/desk").follow("Audit log").assertAccessible();
         assertThat(viewer.text()).contains("viewer Logged in");
         viewer.type("Operation key", "return-7733")
                 .select("Action", "Restarted a workflow")

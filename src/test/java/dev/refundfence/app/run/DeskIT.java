@@ -52,11 +52,11 @@ class DeskIT {
         pageWith(ann, "desk-paid").assertAccessible().follow("desk-paid");
         assertThat(ann.text())
                 .contains("€15.00", "Provider reports another amount", "€15.01", SCRIPT)
-                .doesNotContain("has not been paid so far");
+                .doesNotContain("has not been paid yet");
 
         ann.follow("Decide")
                 .choose("It was paid")
-                .type("Provider's refund id", "re_desk")
+                .type("Provider’s refund id", "re_desk")
                 .type("Amount paid", "1,500")
                 .type("Evidence", SCRIPT)
                 .type("Reason", SCRIPT)
@@ -224,7 +224,7 @@ class DeskIT {
                         .assertAccessible()
                         .picture("payment")
                         .text())
-                .contains("Booked as paid, but not paid: €15.00", "Does not count");
+                .contains("Booked as paid, but now in doubt: €15.00", "Does not count");
     }
 
     @Test
@@ -236,7 +236,7 @@ class DeskIT {
                     .press("Pause Stripe");
             scene.ask("desk-paused", AMOUNT, "too small");
             assertThat(bob.open(scene.page("refund", "desk-paused")).text())
-                    .contains("It has not been paid yet", "are paused");
+                    .contains("has not been paid yet", "We have paused sending");
 
             ann.open("/desk").follow("Sends to Stripe are paused").assertAccessible();
             assertThat(ann.text())
@@ -269,7 +269,7 @@ class DeskIT {
         }
 
         assertThat(pageWith(bob, "desk-held").follow("desk-held").text())
-                .contains("€15.00 Held", "so we hold the refund")
+                .contains("€15.00 Payment disputed", "so we hold the refund")
                 .doesNotContain("Decide");
 
         scene.dispute("desk-held", false);
@@ -301,7 +301,7 @@ class DeskIT {
         try (DeskBrowser viewer = DeskBrowser.withoutJavaScript(scene.stack.applicationUrl())) {
             viewer.logIn(SharedStack.VIEWER).open(scene.page("refund", "desk-viewed"));
             assertThat(viewer.text())
-                    .contains("Our balance is too low", "has not been paid so far")
+                    .contains("Our balance is too low", "has not been paid yet")
                     .doesNotContain("Decide");
             String token = viewer.page.locator("[name=_csrf]").first().inputValue();
 

@@ -130,10 +130,10 @@ class DeskLookUpIT {
         assertThat(ann.open(scene.page("refund", "old-1")).text())
                 .contains(
                         "We did not send this refund",
-                        "€30.00 was refunded on 4 Mar 2020",
+                        "€30.00 was refunded to you earlier", "That refund was made on 4 Mar 2020",
                         "declared an earlier refund")
                 .doesNotContain("We sent", "asked for", "Asked for", "Temporal", "local:");
-        assertThat(ann.open(scene.page("refund", "old-2")).text()).contains("€10.00 was refunded earlier");
+        assertThat(ann.open(scene.page("refund", "old-2")).text()).contains("€10.00 was refunded to you earlier");
         assertThat(ann.follow("lamp-4").text())
                 .contains("Given back €0.00", "by others €45.00 Left €55.00", "cannot be updated from Adyen")
                 .doesNotContain("Update from", "local:");

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class LowBalanceIT {
 
     private static final String WAITS = "manual_review insufficient_balance";
-    private static final String FOR_SUPPORT = "until we have added money to our account at the provider";
+    private static final String FOR_SUPPORT = "once we have funded our account at the payment provider";
 
     @AutoClose
     private static final Shop SHOP = Shop.at(SharedStack.STACK, SCOPE);

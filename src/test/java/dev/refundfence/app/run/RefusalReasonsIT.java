@@ -42,7 +42,7 @@ class RefusalReasonsIT {
         scene.age("2 HOUR");
 
         assertThat(scene.page(desk))
-                .doesNotContain("Nothing is in doubt", TRANSFER)
+                .doesNotContain("was not paid, because", TRANSFER)
                 .contains(reason, "the customer may have this money already");
         assertThat(OPERATORS.propose(SCOPE, name, "paid_another_way", "").text("code"))
                 .isEqualTo("may_be_paid");
@@ -62,7 +62,7 @@ class RefusalReasonsIT {
         RefusalScene scene = refusedByAdyen("late", reason);
         scene.age("2 HOUR");
 
-        assertThat(scene.page(desk)).contains(reason, "Nothing is in doubt", TRANSFER);
+        assertThat(scene.page(desk)).contains(reason, "was not paid, because", TRANSFER);
     }
 
     @Test

@@ -1,0 +1,167 @@
+package dev.refundfence.app.desk;
+
+import dev.refundfence.core.Worded;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.StopReason;
+import dev.refundfence.rules.CaseReason;
+import dev.refundfence.rules.Cause;
+import dev.refundfence.rules.Hold;
+import dev.refundfence.rules.Outflow;
+import dev.refundfence.store.batch.Batch;
+
+/**
+ * Where a refund's money is. The page's headline, both answers to the customer and the next step come from this one value, so they cannot
+ * contradict each other. The message about a review reason only says why a person is needed, and never whether the refund was paid.
+ *
+ * <p>The stored state is not enough. Example: two refunds are in review because the provider has captured less than the shop has registered.
+ * One was stopped before its first send, and is {@link #IN_REVIEW_UNPAID}. The other was stopped after a send whose reply was lost, and is
+ * {@link #IN_REVIEW_UNKNOWN}.
+ */
+enum RefundStatus implements Worded {
+    // Open, and certainly not paid.
+    SCHEDULED("busy", "next.wait"),
+    DELAYED("busy", "next.retry"),
+    PAUSED("warn", "next.resume"),
+    AWAITING_CAPTURE("busy", "next.wait"),
+    AWAITING_OTHER_REFUND("busy", "next.wait"),
+    AWAITING_APPROVAL("warn", "advice.held_approval"),
+    AWAITING_FUNDS("warn", "advice.insufficient_balance"),
+    CANCELLING("", "next.wait"),
+    IN_REVIEW_UNPAID("warn", "next.decide"),
+
+    // The provider has it, or may have it.
+    PENDING("busy", "next.wait"),
+    AWAITING_BANK_DETAILS("warn", "next.remind"),
+    OUTCOME_UNKNOWN("busy", "next.wait"),
+    IN_REVIEW_PENDING("warn", "next.decide"),
+    IN_REVIEW_UNKNOWN("warn", "next.decide"),
+    REPORTED_PAID("warn", "next.wait"),
+
+    // This refund has not paid the customer, but other money may.
+    DISPUTED("warn", "next.dispute"),
+    CHARGED_BACK("warn", "next.check_other_money"),
+    MAYBE_PAID_OTHERWISE("warn", "next.check_other_money"),
+    TRANSFER_UNCONFIRMED("warn", "advice.transfer_unapproved"),
+
+    // Closed.
+    REFUNDED("good", "next.none"),
+    REFUNDED_EARLIER("good", "next.none"),
+    TRANSFERRED("good", "next.none"),
+    ALREADY_PAID("good", "next.none"),
+    MAYBE_PAID_TWICE("bad", "advice.paid_twice"),
+    FAILED("bad", "next.pay_anew"),
+    RETURNED("bad", "advice.returned"),
+    CANCELLED("", "next.none");
+
+    /** The badge's class in the style sheet. */
+    public final String tone;
+
+    /** The key of what staff do next, unless a review reason or a hold has more exact advice. */
+    final String nextStep;
+
+    RefundStatus(String tone, String nextStep) {
+        this.tone = tone;
+        this.nextStep = nextStep;
+    }
+
+    static RefundStatus of(Story story) {
+        if (story.hasOpenCase(CaseReason.PAID_TWICE)) {
+            return MAYBE_PAID_TWICE;
+        }
+        return switch (story.state()) {
+            case READY, RUNNING, MANUAL_REVIEW -> ofOpen(story);
+            case SUCCEEDED -> ofPaid(story, story.isDeclared() ? REFUNDED_EARLIER : REFUNDED);
+            case FAILED -> ofEnded(story, FAILED);
+            case RETURNED -> ofEnded(story, RETURNED);
+            case CANCELLED -> ofEnded(story, CANCELLED);
+        };
+    }
+
+    /** Our records say that the customer has the money. An open case says otherwise. */
+    private static RefundStatus ofPaid(Story story, RefundStatus recorded) {
+        if (story.hasOpenCase(CaseReason.NOT_PAID_AFTER_ALL) || story.hasOpenCase(CaseReason.HINT_UNPROVEN)) {
+            return IN_REVIEW_UNKNOWN;
+        }
+        boolean differs = story.hasOpenCase(CaseReason.BOOKING_DIFFERS)
+                || story.hasOpenCase(CaseReason.SUCCEEDED_AFTER_FAILED);
+        return differs && story.isPaidByProvider() ? REPORTED_PAID : recorded;
+    }
+
+    private static RefundStatus ofEnded(Story story, RefundStatus recorded) {
+        if (Cause.PAID_ANOTHER_WAY.word().equals(story.refund().failureCode())) {
+            return ofPaid(story, story.passed(Cause.ALREADY_PAID) ? ALREADY_PAID : TRANSFERRED);
+        }
+        if (story.isPaidByProvider()) {
+            return REPORTED_PAID;
+        }
+        if (story.hasOwn(Outflow.Kind.REFUND)) {
+            return IN_REVIEW_UNKNOWN;
+        }
+        if (story.hasOwn(Outflow.Kind.TRANSFER)) {
+            return TRANSFER_UNCONFIRMED;
+        }
+        return recorded == CANCELLED ? CANCELLED : unlessOtherMoney(story, recorded);
+    }
+
+    private static RefundStatus ofOpen(Story story) {
+        if (story.isPaidByProvider()) {
+            return REPORTED_PAID;
+        }
+        if (story.hasOwn(Outflow.Kind.TRANSFER) || story.isInReviewFor(ReviewReason.TRANSFER_UNAPPROVED)) {
+            return TRANSFER_UNCONFIRMED;
+        }
+        // The provider has refused the refund for now, or keeps it in a queue. Neither has paid it.
+        if (story.waitsForTopUp() && !story.mayHaveLostSend()) {
+            return unlessOtherMoney(story, AWAITING_FUNDS);
+        }
+        if (story.isPending() && story.isInReview()) {
+            return IN_REVIEW_PENDING;
+        }
+        if (story.isPending()) {
+            return story.bankDetailsWait() == null ? PENDING : AWAITING_BANK_DETAILS;
+        }
+        if (story.mayBePaid()) {
+            return story.isInReview() ? IN_REVIEW_UNKNOWN : OUTCOME_UNKNOWN;
+        }
+        if (story.details().cancelRequested() || story.batchState() == Batch.State.CANCELLED) {
+            return CANCELLING;
+        }
+        return unlessOtherMoney(story, story.isInReview() ? IN_REVIEW_UNPAID : ofUnsent(story));
+    }
+
+    private static RefundStatus ofUnsent(Story story) {
+        String hold = story.details().hold();
+        if (hold != null) {
+            return switch (Worded.parse(Hold.class, hold)) {
+                case APPROVAL -> AWAITING_APPROVAL;
+                case DISPUTED -> DISPUTED;
+                case TURN -> AWAITING_OTHER_REFUND;
+                case WEBHOOK_GAP -> DELAYED;
+            };
+        }
+        if (story.isPaused() || story.batchState() == Batch.State.PAUSED) {
+            return PAUSED;
+        }
+        String stop = story.details().stopReason();
+        return switch (stop == null ? null : StopReason.of(stop)) {
+            case null -> SCHEDULED;
+            // A pause has ended, or this is an ordinary step before a send.
+            case PAUSED, DAILY_BATCH, PAYMENT_UNREAD -> SCHEDULED;
+            case NOT_APPROVED -> AWAITING_APPROVAL;
+            case DISPUTED -> DISPUTED;
+            case NOT_CAPTURED -> AWAITING_CAPTURE;
+            case TURN_TAKEN, OTHER_REFUND_PENDING -> AWAITING_OTHER_REFUND;
+            default -> DELAYED;
+        };
+    }
+
+    private static RefundStatus unlessOtherMoney(Story story, RefundStatus unpaid) {
+        if (story.standing().disputed()) {
+            return DISPUTED;
+        }
+        if (story.confirmedSuspects().stream().anyMatch(other -> other.outflow().kind() == Outflow.Kind.DISPUTE)) {
+            return CHARGED_BACK;
+        }
+        return story.doubt() == null ? unpaid : MAYBE_PAID_OTHERWISE;
+    }
+}

@@ -1,0 +1,168 @@
+package dev.refundfence.app.desk;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.StopReason;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.rules.CaseReason;
+import dev.refundfence.rules.Cause;
+import dev.refundfence.rules.Hold;
+import dev.refundfence.rules.Outflow;
+import dev.refundfence.rules.OutflowStatus;
+import dev.refundfence.rules.PaymentBooks.Entry;
+import dev.refundfence.store.batch.Batch;
+import dev.refundfence.store.job.Waits;
+import dev.refundfence.store.query.QueuePlaces.Place;
+import dev.refundfence.store.query.RefundDetails;
+import dev.refundfence.store.query.RefundDetails.Claim;
+import dev.refundfence.store.query.RefundDetails.Observation;
+import dev.refundfence.store.query.RefundDetails.Transition;
+import dev.refundfence.store.review.Reviews.OpenReview;
+import dev.refundfence.store.review.Standing;
+import dev.refundfence.store.review.OtherMoney;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Builds the view model of a refund of €15.00 without a database. */
+final class SampleRefund {
+
+    static final String PROVIDER_KEY = "abcdefgh23456789";
+    static final Instant NOW = Instant.EPOCH;
+    static final Reader USER = new Reader("ann", List.of("reviewer"), ZoneOffset.UTC, NOW);
+
+    boolean isPaused;
+    boolean isDisputed;
+    boolean mayHaveLostSend;
+    Batch.State batchState;
+    Place place;
+    String failureCode;
+    StopReason stopReason;
+    String inboxReason;
+
+    private final RefundState state;
+    private final List<Claim> claims = new ArrayList<>();
+    private final List<Observation> evidence = new ArrayList<>();
+    private final List<Transition> transitions = new ArrayList<>();
+    private final List<Entry> outflows = new ArrayList<>();
+    private final List<Entry> suspects = new ArrayList<>();
+    private final List<Standing.StoredCase> cases = new ArrayList<>();
+    private String providerRefundId;
+    private String reviewReason;
+    private Hold hold;
+
+    SampleRefund(RefundState state) {
+        this.state = state;
+        this.inboxReason = state == RefundState.RETURNED ? "returned" : null;
+    }
+
+    static SampleRefund inReview(ReviewReason reason) {
+        var refund = new SampleRefund(RefundState.MANUAL_REVIEW);
+        refund.reviewReason = reason.word();
+        refund.inboxReason = reason.word();
+        return refund.after(Cause.REVIEW, reason.word() + ": a_raw_code");
+    }
+
+    static SampleRefund held(Hold hold) {
+        var refund = new SampleRefund(RefundState.READY);
+        refund.hold = hold;
+        refund.isDisputed = hold == Hold.DISPUTED;
+        refund.inboxReason = hold == Hold.DISPUTED || hold == Hold.APPROVAL ? Waits.cause(hold) : null;
+        return refund;
+    }
+
+    static SampleRefund failed(String code) {
+        return new SampleRefund(RefundState.FAILED)
+                .with(refund -> refund.failureCode = code)
+                .after(Cause.FAILED, code);
+    }
+
+    SampleRefund with(Consumer<SampleRefund> change) {
+        change.accept(this);
+        return this;
+    }
+
+    SampleRefund after(Cause cause, String reason) {
+        transitions.add(new Transition(null, state.word(), 1, cause.word(), "worker", reason, NOW));
+        return this;
+    }
+
+    /** {@code total}: what a provider without keys showed as refunded; null at other providers. */
+    SampleRefund called(String kind, String outcome, Long total) {
+        claims.add(new Claim(claims.size() + 1, kind, NOW, NOW, outcome, NOW, null, "worker", total, ""));
+        return this;
+    }
+
+    SampleRefund sent(String outcome) {
+        return called("send", outcome, null);
+    }
+
+    SampleRefund observed(String kind, String outcome, String detail, long minor) {
+        boolean verified = !kind.equals("event");
+        providerRefundId = outcome.matches("pending|succeeded") ? "re1" : providerRefundId;
+        evidence.add(new Observation(
+                1, kind, 1L, outcome, detail, null, "re1", null, minor, "EUR", verified, false, NOW, "{}"));
+        return this;
+    }
+
+    /** The provider has accepted the send with this outcome and amount. */
+    SampleRefund answered(String outcome, long minor) {
+        var proven = outcome.equals("pending") ? ReportedRefund.Status.PENDING : ReportedRefund.Status.SUCCEEDED;
+        outflows.add(outflow(Outflow.Kind.REFUND, Outflow.State.CONFIRMED, proven, minor, "key"));
+        return sent(outcome).observed("send", outcome, "a_raw_code", minor);
+    }
+
+    SampleRefund withUnconfirmed(Outflow.Kind kind) {
+        outflows.add(outflow(kind, Outflow.State.REPORTED, null, 1500, "key"));
+        return this;
+    }
+
+    SampleRefund withOtherMoney(Outflow.Kind kind, long minor) {
+        suspects.add(outflow(kind, Outflow.State.CONFIRMED, null, minor, null));
+        return this;
+    }
+
+    SampleRefund withCase(CaseReason reason) {
+        cases.add(new Standing.StoredCase(1, reason, "key", null, 1500, NOW, false));
+        inboxReason = reason.word();
+        return this;
+    }
+
+    private static Entry outflow(Outflow.Kind kind, Outflow.State state, ReportedRefund.Status proven, long minor, String pays) {
+        var status = new OutflowStatus(state, proven, false, null);
+        var amount = new Money(minor, "EUR");
+        return new Entry(
+                new Outflow(1, kind, "re1", null, false, amount, status, Outflow.Source.EVENT, false, null, NOW, NOW),
+                minor,
+                pays);
+    }
+
+    Story view() {
+        var refund = new RefundDetails.Refund(
+                "key", "shop", "pay", "stripe", 1500, null, null, "EUR", state.word(), "send", claims.size(),
+                state.isClosed() ? null : "a_raw_code", reviewReason, failureCode, PROVIDER_KEY, providerRefundId, null, null,
+                state == RefundState.READY && hold == null ? NOW.plusSeconds(600) : null, NOW, NOW, null, null);
+        var details = new RefundDetails(
+                refund, claims, evidence, transitions, List.of(), hold == null ? null : hold.word(),
+                stopReason == null ? null : stopReason.word(), false, null);
+        var standing = new Standing(
+                "v", List.of(), outflows, suspects, List.of(), OtherMoney.NONE, isDisputed, List.of(), cases, null, null);
+        var work = inboxReason == null
+                ? null
+                : new OpenReview(1, "shop", "key", "pay", "stripe", 1500, "EUR", state.word(), inboxReason, 1, NOW, 0, null);
+        var background = new Story.Background(null, null, null);
+        var events = Timeline.of(details, standing, background, List.of(), USER);
+        return new Story(details, standing, background, work, isPaused, batchState, place, mayHaveLostSend, List.of(), events);
+    }
+
+    RefundStatus status() {
+        return RefundStatus.of(view());
+    }
+
+    Summary summary() {
+        return Summary.of(view(), USER);
+    }
+}
