@@ -27,15 +27,20 @@ import io.temporal.api.common.v1.WorkflowExecution;
 import io.temporal.api.workflowservice.v1.DeleteWorkflowExecutionRequest;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
+import java.io.File;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The application behind a router, and a Stripe that forgets each key at once. Each refund has a payment of the same name, which would
@@ -49,7 +54,7 @@ final class FailoverScene implements AutoCloseable {
     final StandInStripe stripe = new StandInStripe();
     final Router router;
 
-    /** Two nodes behind {@link #balancer}. */
+    /** Two nodes behind {@link #balancer}. Both are null {@link #withDevelopmentTemporal}. */
     final TemporalCluster temporal;
 
     final Router balancer;
@@ -60,10 +65,19 @@ final class FailoverScene implements AutoCloseable {
     private MysqlNode primary;
 
     FailoverScene(MysqlNode primary, String... grants) throws IOException {
+        this(primary, TemporalCluster.start(Progress.to(System.out), 2), grants);
+    }
+
+    /** On the stack's own Temporal server, which needs no Go and loses its data when it is killed. */
+    static FailoverScene withDevelopmentTemporal(MysqlNode primary) throws IOException {
+        return new FailoverScene(primary, null, new String[0]);
+    }
+
+    private FailoverScene(MysqlNode primary, TemporalCluster temporal, String[] grants) throws IOException {
         this.primary = primary;
         router = new Router(primary.port(), Duration.ZERO);
-        temporal = TemporalCluster.start(Progress.to(System.out), 2);
-        balancer = new Router(temporal.port(0), Duration.ZERO);
+        this.temporal = temporal;
+        balancer = temporal == null ? null : new Router(temporal.port(0), Duration.ZERO);
         schema = primary.createSchema("refunds", router.port());
         schema.migrate(DatabaseStart::migrate);
         primary.run(grants);
@@ -71,7 +85,7 @@ final class FailoverScene implements AutoCloseable {
         stack = Stack.start(
                 Progress.to(System.out),
                 StripeAccount.at(stripe, StackPlan.passing(Folders.temporary("refunds-failover")))
-                        .with("TEMPORAL_ADDRESS", "127.0.0.1:" + balancer.port())
+                        .with(balancer == null ? Map.of() : Map.of("TEMPORAL_ADDRESS", "127.0.0.1:" + balancer.port()))
                         .with("REFUNDS_DB_URL", schema.url())
                         .with("REFUNDS_DB_USER", schema.user())
                         .with("REFUNDS_DB_PASSWORD", schema.password())
@@ -94,17 +108,44 @@ final class FailoverScene implements AutoCloseable {
         router.routeTo(server.port());
     }
 
+    /**
+     * An operator's shell with the variables of docs/how-to/deploy.md and operate.md. This JVM's {@code java} comes first
+     * on its PATH, and then these folders.
+     */
+    Guide guide(Path folder, Path... programs) {
+        String path = Stream.concat(Stream.of(Path.of(System.getProperty("java.home"), "bin")), Stream.of(programs))
+                .map(directory -> directory + File.pathSeparator)
+                .collect(Collectors.joining());
+        return new Guide(
+                folder,
+                Map.of(
+                        "PATH", path + System.getenv("PATH"),
+                        "JAVA_TOOL_OPTIONS", stack.applicationVariables().get("JAVA_TOOL_OPTIONS"),
+                        "REFUNDS_DB_URL", schema.url(),
+                        "REFUNDS_DB_USER", schema.user(),
+                        "REFUNDS_DB_PASSWORD", schema.password(),
+                        "REFUNDS_DB_MIGRATION_USER", schema.migrationUser(),
+                        "REFUNDS_DB_MIGRATION_PASSWORD", schema.migrationPassword(),
+                        "REFUNDS_URL", stack.applicationUrl(),
+                        "REFUNDS_OPERATOR", stack.operators().first().name(),
+                        "REFUNDS_OPERATOR_PASSWORD", stack.operators().first().secret()));
+    }
+
     /** Captures and registers the payments, and returns their names. */
     List<String> payments(String prefix, int count) {
         List<String> names = IntStream.range(0, count).mapToObj(i -> prefix + i).toList();
         for (String name : names) {
             stripe.capture("pi_" + name, 3 * AMOUNT, "eur");
-            await("the registration of " + name, () -> {
-                http.register(new NewPayment(name, "stripe", "pi_" + name, new Money(3 * AMOUNT, "EUR")));
-                return true;
-            });
+            register(name);
         }
         return names;
+    }
+
+    void register(String name) {
+        await("the registration of " + name, () -> {
+            http.register(new NewPayment(name, "stripe", "pi_" + name, new Money(3 * AMOUNT, "EUR")));
+            return true;
+        });
     }
 
     /** Repeats the request until it is accepted, as a shop does. */
@@ -226,7 +267,9 @@ final class FailoverScene implements AutoCloseable {
         stack.close();
         router.close();
         stripe.close();
-        balancer.close();
-        temporal.close();
+        if (temporal != null) {
+            balancer.close();
+            temporal.close();
+        }
     }
 }

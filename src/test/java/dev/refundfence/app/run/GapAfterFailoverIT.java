@@ -98,7 +98,7 @@ class GapAfterFailoverIT {
         assertThat(purchase.state("comes-back")).isEqualTo("returned");
     }
 
-    /** The runbook has the callers repeat their requests since the loss, with the same keys. */
+    /** docs/how-to/restore.md has the callers repeat their requests since the loss, with the same keys. */
     @Test
     void a_refused_request_that_is_repeated_is_not_paid_beside_its_replacement() throws InterruptedException {
         Purchase purchase = Purchase.at("adyen");

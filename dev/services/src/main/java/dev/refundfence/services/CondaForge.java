@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 /** Programs from conda-forge, installed once under {@code .cache/conda-forge}. */
 public enum CondaForge {
     MYSQL("mysql-server", "mysqld"),
+    /** {@code mysql} and {@code mysqlbinlog} are in the same folder. */
+    MYSQL_CLIENT("mysql-client", "mysqldump"),
     HELM("kubernetes-helm", "helm"),
     TEMPORAL("temporalio-cli", "temporal");
 
