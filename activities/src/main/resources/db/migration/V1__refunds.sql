@@ -7,6 +7,8 @@
 -- ./refunds verify checks what they would.
 -- The application's user may neither update nor delete the rows of a table that is called append-only here
 -- (db/grants/afterMigrate.sql).
+-- A table with content_since has text that may be personal. The column says when that text was stored, and is null once a
+-- procedure of db/procedures has erased the text (docs/how-to/retention.md). Nothing else changes an append-only row.
 -- jOOQ generates its classes from this file, and skips what is marked for it to ignore.
 
 
@@ -17,7 +19,7 @@
 CREATE TABLE refund_jobs (
     id                 BIGINT       NOT NULL AUTO_INCREMENT,
 
-    -- The order, which never changes. request_hash tells a repeated request from a reused key.
+    -- The order. Only an erasure changes it, by removing reason and metadata. request_hash tells a repeated request from a reused key.
     scope              VARCHAR(64)  NOT NULL,
     operation_key      VARCHAR(128) NOT NULL,
     request_hash       CHAR(64)     NOT NULL,
@@ -103,6 +105,7 @@ CREATE TABLE refund_jobs (
     -- What a batch's progress counts: waits_for while the refund is open, and then its state. Null for a single refund.
     batch_status       VARCHAR(72) /* [jooq ignore start] */ GENERATED ALWAYS AS (
         IF(batch_id IS NULL, NULL, IF(closed_at IS NULL, waits_for, state))) STORED /* [jooq ignore stop] */,
+    content_since      DATETIME(6)  NULL DEFAULT (UTC_TIMESTAMP(6)),
     CONSTRAINT pk_refund_jobs PRIMARY KEY (id),
     CONSTRAINT uk_refund_jobs_scope_operation_key UNIQUE (scope, operation_key),
     CONSTRAINT uk_refund_jobs_provider_key UNIQUE (provider_key, provider, provider_account),
@@ -140,6 +143,7 @@ CREATE INDEX ix_refund_jobs_provider_state ON refund_jobs (provider, state, crea
 CREATE INDEX ix_refund_jobs_waiting ON refund_jobs (waits_for, provider, waiting_since, id);
 CREATE INDEX ix_refund_jobs_find_by_provider_id ON refund_jobs (provider_refund_id, scope);
 CREATE INDEX ix_refund_jobs_amount ON refund_jobs (amount_minor, created_at);
+CREATE INDEX ix_refund_jobs_content ON refund_jobs (content_since);
 
 -- Every claim that was ever granted, with its one call to the provider.
 CREATE TABLE refund_attempts (
@@ -419,6 +423,7 @@ CREATE TABLE batches (
     changed_at      DATETIME(6)  NOT NULL,
     -- Null while the runner has work to do for it.
     ended_at        DATETIME(6)  NULL,
+    content_since   DATETIME(6)  NULL DEFAULT (UTC_TIMESTAMP(6)),
     CONSTRAINT pk_batches PRIMARY KEY (id),
     CONSTRAINT uk_batches_content UNIQUE (scope, sha256),
     CONSTRAINT ck_batches_state CHECK (state IN
@@ -430,6 +435,7 @@ CREATE TABLE batches (
 
 CREATE INDEX ix_batches_open ON batches (ended_at, state);
 CREATE INDEX ix_batches_scope ON batches (scope, id);
+CREATE INDEX ix_batches_content ON batches (content_since);
 
 -- A line as it was uploaded. line counts from 1 without gaps; file_line is the number that a spreadsheet shows.
 -- Only the lines of an upload that did not become a batch are deleted.
@@ -445,10 +451,12 @@ CREATE TABLE batch_lines (
     request       MEDIUMTEXT   NULL,
     fault_code    VARCHAR(32)  NULL,
     fault         VARCHAR(500) NULL,
+    content_since DATETIME(6)  NULL DEFAULT (UTC_TIMESTAMP(6)),
     CONSTRAINT pk_batch_lines PRIMARY KEY (batch_id, line)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 CREATE INDEX ix_batch_lines_key ON batch_lines (batch_id, operation_key, fingerprint, line);
+CREATE INDEX ix_batch_lines_content ON batch_lines (content_since);
 
 -- What the check made of a line. The acceptance can still refuse the line, but never changes its payment or its amount.
 CREATE TABLE batch_verdicts (
@@ -512,6 +520,7 @@ CREATE TABLE provider_observations (
     verified            BOOLEAN      NOT NULL,
     payload             MEDIUMTEXT   NOT NULL,
     received_at         DATETIME(6)  NOT NULL,
+    content_since       DATETIME(6)  NULL DEFAULT (UTC_TIMESTAMP(6)),
     CONSTRAINT pk_provider_observations PRIMARY KEY (id),
     CONSTRAINT uk_provider_observations_dedup UNIQUE (provider, dedup_key),
     CONSTRAINT ck_provider_observations_kind CHECK (kind IN ('send', 'lookup', 'event', 'settlement'))
@@ -522,8 +531,9 @@ CREATE INDEX ix_provider_observations_job ON provider_observations (job_id, id);
 CREATE INDEX ix_provider_observations_provider_key ON provider_observations (provider, provider_account, provider_key);
 CREATE INDEX ix_provider_observations_refund_id ON provider_observations (provider, provider_account, provider_refund_id);
 CREATE INDEX ix_provider_observations_bank_reference ON provider_observations (bank_reference);
+CREATE INDEX ix_provider_observations_content ON provider_observations (content_since);
 
--- The refund that an orphan was matched to later. The observation itself never changes. Append-only.
+-- The refund that an orphan was matched to later. The observation's own job_id stays null. Append-only.
 CREATE TABLE observation_matches (
     observation_id BIGINT      NOT NULL,
     job_id         BIGINT      NOT NULL,
@@ -601,9 +611,12 @@ CREATE TABLE settlement_explanations (
     explained_by       VARCHAR(128) NOT NULL,
     reason             VARCHAR(500) NOT NULL,
     at                 DATETIME(6)  NOT NULL,
+    content_since      DATETIME(6)  NULL DEFAULT (UTC_TIMESTAMP(6)),
     CONSTRAINT pk_settlement_explanations PRIMARY KEY (id),
     CONSTRAINT uk_settlement_explanations_once UNIQUE (provider, provider_account, provider_refund_id, digest)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+CREATE INDEX ix_settlement_explanations_content ON settlement_explanations (content_since);
 
 
 -- What operators did ------------------------------------------------------------------------------------------------
@@ -648,6 +661,7 @@ CREATE TABLE review_resolutions (
     applied_at         DATETIME(6)   NULL,
     -- For an approved 'send': the id of the payment's newest other refund that the approver was shown, or 0.
     newest_shown       BIGINT        NULL,
+    content_since      DATETIME(6)   NULL DEFAULT (UTC_TIMESTAMP(6)),
     CONSTRAINT pk_review_resolutions PRIMARY KEY (id),
     CONSTRAINT ck_review_resolutions_subject CHECK ((provider IS NULL) = (scope IS NOT NULL AND payment_id IS NOT NULL)),
     CONSTRAINT ck_review_resolutions_status CHECK (status IN ('waiting', 'requested', 'applied', 'rejected', 'outdated')),
@@ -658,12 +672,12 @@ CREATE TABLE review_resolutions (
 CREATE INDEX ix_review_resolutions_job ON review_resolutions (job_id, id);
 CREATE INDEX ix_review_resolutions_payment ON review_resolutions (scope, payment_id, job_id);
 CREATE INDEX ix_review_resolutions_status ON review_resolutions (status);
+CREATE INDEX ix_review_resolutions_content ON review_resolutions (content_since);
 
--- Orphans that a person has explained. Append-only.
+-- Orphans that a person has explained. The explanation is in operator_actions. Append-only.
 CREATE TABLE dismissed_orphans (
     observation_id BIGINT       NOT NULL,
     dismissed_by   VARCHAR(128) NOT NULL,
-    reason         VARCHAR(500) NOT NULL,
     at             DATETIME(6)  NOT NULL,
     CONSTRAINT pk_dismissed_orphans PRIMARY KEY (observation_id)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
@@ -683,6 +697,7 @@ CREATE TABLE operator_actions (
     reason        VARCHAR(1000) NULL,
     evidence      VARCHAR(1000) NULL,
     at            DATETIME(6)   NOT NULL,
+    content_since DATETIME(6)   NULL DEFAULT (UTC_TIMESTAMP(6)),
     CONSTRAINT pk_operator_actions PRIMARY KEY (id)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
@@ -690,6 +705,8 @@ CREATE INDEX ix_operator_actions_at ON operator_actions (at);
 CREATE INDEX ix_operator_actions_operator ON operator_actions (operator, at);
 CREATE INDEX ix_operator_actions_action ON operator_actions (action, at);
 CREATE INDEX ix_operator_actions_refund ON operator_actions (operation_key, at);
+CREATE INDEX ix_operator_actions_payment ON operator_actions (payment_id);
+CREATE INDEX ix_operator_actions_content ON operator_actions (content_since);
 
 -- Who is logged in at the desk. The id is a hash of the browser's cookie and the operator's configured password,
 -- so this table can neither be used to log in nor be forged.

@@ -57,8 +57,8 @@ record ManyRows(StoreFixture store) {
                 payload, received_at)
             SELECT provider, provider_account, operation_key, 'event', CONCAT('foreign-', id), 'succeeded', FALSE, '{}', created_at
             @jobs AND state = 'succeeded'""", """
-            INSERT IGNORE INTO dismissed_orphans (observation_id, dismissed_by, reason, at)
-            SELECT id, 'ann', 'another shop', received_at FROM provider_observations WHERE job_id IS NULL""", """
+            INSERT IGNORE INTO dismissed_orphans (observation_id, dismissed_by, at)
+            SELECT id, 'ann', received_at FROM provider_observations WHERE job_id IS NULL""", """
             INSERT INTO cases (scope, payment_id, job_id, reason, amount_minor, digest, opened_at)
             SELECT scope, payment_id, id, 'paid_twice', amount_minor, request_hash, created_at
             @jobs AND failure_code = 'paid_another_way'""", """

@@ -1,5 +1,6 @@
 package dev.refundfence.store;
 
+import dev.refundfence.store.operations.PersonalContent;
 import static dev.refundfence.store.StoreFixture.SHOP;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -175,6 +176,7 @@ class ScaleTest {
                         .admitDueWork());
 
         tasks.put("event relay", () -> outbox.take(SHOP, PAGE, Duration.ofHours(1)));
+        tasks.put("expiry", new PersonalContent(transactions, Duration.ofDays(540))::expireNext);
         tasks.put("event pruning", () -> outbox.prune(Duration.ofDays(30)));
         return tasks;
     }

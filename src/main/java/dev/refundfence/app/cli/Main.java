@@ -38,6 +38,7 @@ import picocli.CommandLine.Spec;
             CheckCommand.Parent.class,
             Unwedge.class,
             Verify.class,
+            Erase.class,
             GenerateCompletion.class,
             HelpCommand.class
         },

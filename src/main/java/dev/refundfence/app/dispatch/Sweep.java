@@ -1,5 +1,6 @@
 package dev.refundfence.app.dispatch;
 
+import dev.refundfence.store.operations.PersonalContent;
 import dev.refundfence.core.Money;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundState;
@@ -37,20 +38,22 @@ final class Sweep {
     private final LowBalances lowBalances;
     private final OrphanMatcher orphans;
     private final RefundSearch refunds;
+    private final PersonalContent content;
     private final WorkflowClient client;
 
     private volatile @Nullable PageCursor lastReview;
 
-    Sweep(Transactions transactions, WorkflowClient client) {
+    Sweep(Transactions transactions, PersonalContent content, WorkflowClient client) {
         this.holds = new Holds(transactions);
         this.lowBalances = new LowBalances(transactions);
         this.orphans = new OrphanMatcher(transactions);
         this.refunds = new RefundSearch(transactions);
 
+        this.content = content;
         this.client = client;
     }
 
-    /** Lifts holds after a failover, releases refunds after a top-up and matches orphans. The dispatcher takes what becomes due. */
+    /** Lifts holds after a failover, releases refunds after a top-up, matches orphans, and erases expired text. */
     @Scheduled(fixedDelayString = "${refunds.sweep-every:5s}", initialDelayString = "${refunds.sweep-every:5s}")
     void pass() {
         try {
@@ -64,6 +67,7 @@ final class Sweep {
             if (matched > 0) {
                 LOG.info("matched {} pieces of evidence that came before their refund was known", matched);
             }
+            content.expireNext();
         } catch (DatabaseFailedException | CommitUnknownException e) {
             LOG.warn("this sweep pass failed, the next one will retry: {}", e.getMessage());
         }

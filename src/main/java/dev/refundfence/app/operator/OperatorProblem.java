@@ -98,6 +98,12 @@ public enum OperatorProblem implements ProblemCode {
      * happened, and choose another resolution.
      */
     KEY_TOO_OLD(409, "Key too old"),
+    /**
+     * A refund or a person still needs the payment's personal content. Finish what is open, and erase it then (see
+     * docs/how-to/retention.md).
+     */
+    PAYMENT_IN_USE(409, "Payment in use"),
+
     /** The provider's refund of that id belongs to another refund or payment. Check the id. */
     PROVIDER_REFUND_ID_TAKEN(409, "Provider refund id taken"),
     /** The refund's provider is removed or disabled. Configure it again. */

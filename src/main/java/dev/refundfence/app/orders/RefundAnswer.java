@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param movedCurrency The currency of what moved, if it is not the one that was asked for.
  * @param currency The currency that was asked for.
  * @param reason The text of the first request.
- * @param metadata The labels of the first request.
+ * @param metadata The labels of the first request. Like the reason, they are absent once they have expired or were erased.
  * @param bulk Whether the first request marked it as one of many.
  * @param batchId The batch whose line it is.
  * @param state Where it stands (see docs/reference/state-machine.md).

@@ -112,6 +112,7 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
                                 HttpMethod.POST,
                                 "/operator/v1/batches/*/start",
                                 "/operator/v1/low-balances/*/topped-up",
+                                "/operator/v1/payments/*/*/erase",
                                 "/operator/v1/resolutions/*/approve")
                         .hasAuthority("approver")
                         .requestMatchers(

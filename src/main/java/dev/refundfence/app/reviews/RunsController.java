@@ -78,7 +78,8 @@ class RunsController {
         var about = OperatorActions.About.refund(key, amount);
         actions.record(new Action(operator.getName(), OperatorActions.Kind.UNWEDGE, about, null, why));
         try {
-            boolean ended = terminate(key, operator.getName() + ": " + why);
+            // Without the reason, which may be personal and could not be erased from Temporal.
+            boolean ended = terminate(key, "replaced by " + operator.getName());
             RefundStarts.wake(client, refund);
             LOG.info("The run of {} was replaced", key);
             return new Unwedged(operationKey, ended);

@@ -26,10 +26,13 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param lease How long a claim holds a refund before another worker may take it over. It is longer for a provider
  *     whose time-outs need that: its longest look-up, or its read and its send, plus 5s.
- * @param sweepEvery The pause after each pass of the sweep, which lifts left-over holds, follows up top-ups, and matches early evidence.
+ * @param sweepEvery The pause after each pass of the sweep, which lifts left-over holds, follows up top-ups, matches early evidence,
+ *     and erases expired text.
  * @param admissionTimeout How long a refund that the dispatcher has admitted waits for its claim. Then it is admitted
  *     again, and a stuck workflow run is replaced. Keep it above Temporal's workflow task time-out of 10s.
  *     Lost runs of reviews are looked for at this interval too.
+ * @param retention How long text that may be personal is kept: reasons, metadata, providers' replies, operators' notes and the lines of
+ *     uploaded files (see docs/how-to/retention.md). Give all instances the same value.
  * @param db the database
  * @param clients the callers that may request refunds, over HTTP or through Temporal, by scope
  * @param signatureWindow How far a signature's time may differ from ours, in either direction.
@@ -53,6 +56,11 @@ public record RefundsProperties(
         @DefaultValue("15s") @DurationMin(nanos = 1, message = LONGER)
         Duration admissionTimeout,
 
+        @DefaultValue("540d")
+        @DurationMin(days = 1, message = RETENTION)
+        @DurationMax(days = 36_500, message = RETENTION)
+        Duration retention,
+
         @DefaultValue @Valid Db db,
         @DefaultValue Map<String, @Valid Client> clients,
 
@@ -71,6 +79,7 @@ public record RefundsProperties(
         @DefaultValue Approval approval) {
 
     private static final String LONGER = "must be longer than zero, for example 30s";
+    private static final String RETENTION = "must be 1d to 36500d";
 
     /** Gives each provider the defaults that follow from its name. */
     public RefundsProperties {
@@ -83,7 +92,7 @@ public record RefundsProperties(
      *
      * @param url Required. The JDBC address, {@code jdbc:mysql://host:3306/schema}, for MariaDB too. It names one host,
      *     which always leads to the primary.
-     * @param user Required. The application's database user, who cannot change the append-only tables.
+     * @param user Required. The application's database user, who cannot rewrite the append-only tables.
      * @param password That user's password.
      * @param migrationPassword Must be empty in the process that serves. Only {@code ./refunds migrate} may have it.
      * @param requestTimeout how long an HTTP request waits for the database before it gets a 503, and behind its

@@ -1,5 +1,6 @@
 package dev.refundfence.app.startup;
 
+import dev.refundfence.store.operations.PersonalContent;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.activity.BatchProviders;
 import dev.refundfence.activity.PaymentReader;
@@ -197,6 +198,11 @@ class StoreConfiguration {
     @Bean
     DeskSessions deskSessions(RequestPools pools) {
         return new DeskSessions(new Transactions(pools.reads()), new Transactions(pools.writes()));
+    }
+
+    @Bean
+    PersonalContent personalContent(Transactions transactions, RefundsProperties properties) {
+        return new PersonalContent(transactions, properties.retention());
     }
 
     @Bean

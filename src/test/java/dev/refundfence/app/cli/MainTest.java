@@ -39,6 +39,7 @@ class MainTest {
                 "webhook-gap",
                 "unwedge",
                 "verify",
+                "erase",
                 "generate-completion"
             })
     void every_command_explains_itself(String command) {

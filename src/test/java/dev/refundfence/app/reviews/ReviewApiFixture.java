@@ -1,5 +1,6 @@
 package dev.refundfence.app.reviews;
 
+import dev.refundfence.store.operations.PersonalContent;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.activity.Providers;
 import dev.refundfence.activity.RefundRequests;
@@ -139,6 +140,7 @@ final class ReviewApiFixture implements AutoCloseable {
         RefundRequestsController.class,
         RefundRequestService.class,
         PaymentReviewController.class,
+        ErasureController.class,
         EventsController.class,
         ProvidersController.class,
         LowBalancesController.class,
@@ -164,6 +166,7 @@ final class ReviewApiFixture implements AutoCloseable {
                     RefundQueries refunds = new RefundQueries(transactions);
                     beans.registerBean(Bulkhead.class, () -> new Bulkhead(Duration.ofSeconds(2)));
                     beans.registerBean(SsoAccounts.class, () -> new SsoAccounts(transactions, transactions, ""));
+                    beans.registerBean(PersonalContent.class, () -> new PersonalContent(transactions, Duration.ofDays(540)));
                     beans.registerBean(Reviews.class, () -> new Reviews(transactions));
                     beans.registerBean(WorkList.class, () -> new WorkList(transactions));
                     beans.registerBean(WebhookGaps.class, () -> new WebhookGaps(transactions, STAFF));

@@ -110,6 +110,7 @@ final class SharedStack {
                                         "costs",
                                         "rules",
                                         "past",
+                                        "retention",
                                         "mover",
                                         "thief"))
                         .with("REFUNDS_OPERATORS_2_NAME", VIEWER.name())

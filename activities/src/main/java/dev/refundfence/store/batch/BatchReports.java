@@ -1,5 +1,6 @@
 package dev.refundfence.store.batch;
 
+import java.util.Objects;
 import static dev.refundfence.schema.Tables.BATCHES;
 import static dev.refundfence.schema.Tables.BATCH_VERDICTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
@@ -294,7 +295,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
         return new LineResult(
                 checked.getLine(),
                 line.uploaded().getFileLine(),
-                List.of(BatchRows.parse(line.uploaded().getCells(), String[].class)),
+                cells(batch, line),
                 line.key(),
                 checked.getPaymentId(),
                 checked.getAmountMinor() == null ? null : line.amount(),
@@ -304,6 +305,16 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
                 message,
                 refund == null ? null : RefundState.of(refund.getState()),
                 refund == null ? null : refund.getProviderRefundId());
+    }
+
+    /** An erased line keeps its columns, and of their values only the operation key. */
+    private static List<String> cells(BatchesRecord batch, CheckedLine line) {
+        if (line.uploaded().getContentSince() != null) {
+            return List.of(BatchRows.parse(line.uploaded().getCells(), String[].class));
+        }
+        return Stream.of(BatchRows.parse(batch.getHeader(), String[].class))
+                .map(column -> column.equals("operation_key") ? Objects.requireNonNullElse(line.key(), "") : "")
+                .toList();
     }
 
     private static LineResult.Outcome outcome(Verdict unpayable) {

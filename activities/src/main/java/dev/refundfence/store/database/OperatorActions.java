@@ -30,6 +30,8 @@ public final class OperatorActions {
         REGISTER_PAYMENT,
         /** Had a registered payment read at its provider. */
         READ_PAYMENT,
+        /** Erased a payment's personal content. */
+        ERASE_PAYMENT,
         /** Took a returned refund off the work list. */
         HANDLE_RETURN,
         /** Decided a review alone. */

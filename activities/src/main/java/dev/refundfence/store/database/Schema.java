@@ -16,10 +16,11 @@ import org.flywaydb.core.api.MigrationInfoService;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the tables and grants the application's user its privileges. */
+/** Creates the tables and procedures, and grants the application's user its privileges. */
 public final class Schema {
 
     private static final String MIGRATIONS = "classpath:db/migration";
+    private static final String PROCEDURES = "classpath:db/procedures";
     private static final String GRANTS = "classpath:db/grants";
 
     private Schema() {}
@@ -34,7 +35,7 @@ public final class Schema {
      * @param hosts those of that user's accounts, as in {@code 'user'@'host'}
      */
     public static void migrate(DatabaseLogin migrating, @Nullable String applicationUser, List<String> hosts) {
-        List<String> locations = new ArrayList<>(List.of(MIGRATIONS));
+        List<String> locations = new ArrayList<>(List.of(MIGRATIONS, PROCEDURES));
         FluentConfiguration flyway = flyway(migrating);
         if (applicationUser != null && !applicationUser.equals(migrating.user())) {
             locations.add(GRANTS);

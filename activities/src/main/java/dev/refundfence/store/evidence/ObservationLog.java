@@ -17,8 +17,8 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The append-only log of evidence. The application's database user cannot update or delete its rows. All methods run in
- * the caller's transaction.
+ * The append-only log of evidence. The application's database user cannot update or delete its rows, but only erase their text.
+ * All methods run in the caller's transaction.
  */
 public final class ObservationLog {
 

@@ -89,7 +89,7 @@ public record RefundDetails(
             @Nullable Long refundedMinor,
             @Nullable String paymentRead) {}
 
-    /** A row of {@code provider_observations}. {@code payload} is cut after {@link Reviews#LONGEST_PAYLOAD} characters. {@code detail} is the provider's code or our own summary, and {@code reason} the provider's own sentence, which may be hostile or personal; null if there is none. */
+    /** A row of {@code provider_observations}. {@code payload} is cut after {@link Reviews#LONGEST_PAYLOAD} characters, and is {@code [erased]} after an erasure. {@code detail} is the provider's code or our own summary, and {@code reason} the provider's own sentence, which may be hostile or personal; null if there is none. */
     public record Observation(
             long id,
             String kind,

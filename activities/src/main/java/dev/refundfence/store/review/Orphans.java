@@ -136,7 +136,6 @@ public final class Orphans {
             int inserted = sql.insertInto(DISMISSED_ORPHANS)
                     .set(DISMISSED_ORPHANS.OBSERVATION_ID, orphan.value1())
                     .set(DISMISSED_ORPHANS.DISMISSED_BY, operator)
-                    .set(DISMISSED_ORPHANS.REASON, reason)
                     .set(DISMISSED_ORPHANS.AT, DatabaseClock.NOW)
                     .onDuplicateKeyIgnore()
                     .execute();

@@ -117,7 +117,6 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
     private void decide(LockedRefund refund, String actor) {
         RefundJobsRecord row = refund.row;
         Cause cause = Worded.parse(Cause.class, proposed.resolution().word());
-        String reason = proposed.row().getReason();
         switch (proposed.resolution()) {
             case CONFIRM_SUCCEEDED -> book(refund);
             case CONFIRM_NOTHING_MOVED -> {
@@ -159,12 +158,11 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
                 }
                 row.setNextAction((cause == Cause.LOOK_UP_AGAIN ? NextAction.RECONCILE : NextAction.SEND).word());
                 row.setNextRunAt(refund.now());
-                // Callers see this column, so the operator's text goes only into the transition.
                 row.setPendingReason("reviewed: " + cause.word());
-                reason = row.getNextAction() + ": " + reason;
             }
         }
-        Transitions.apply(refund, cause, actor, reason);
+        // The operator's note may be personal, so it stays in the resolution's row, where it can be erased.
+        Transitions.apply(refund, cause, actor, "resolution " + proposed.row().getId());
     }
 
     private void book(LockedRefund refund) {

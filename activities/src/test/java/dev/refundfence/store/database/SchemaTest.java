@@ -55,6 +55,18 @@ class SchemaTest {
                 "UPDATE refund_jobs SET amount_minor = 1",
                 "UPDATE refund_jobs SET payment_id = 'x'",
                 "UPDATE review_resolutions SET moved_minor = 1",
+                "UPDATE refund_jobs SET reason = 'forged'",
+                "UPDATE refund_jobs SET metadata = '{}'",
+                "UPDATE refund_jobs SET content_since = NULL",
+                "UPDATE provider_observations SET payload = 'forged'",
+                "UPDATE provider_observations SET amount_minor = 1",
+                "UPDATE review_resolutions SET evidence = 'forged'",
+                "UPDATE operator_actions SET reason = 'forged'",
+                "DELETE FROM operator_actions",
+                "UPDATE settlement_explanations SET reason = 'forged'",
+                "UPDATE batch_lines SET cells = 'forged'",
+                "DROP PROCEDURE erase_provider_observations",
+                "CREATE PROCEDURE forge() UPDATE provider_observations SET payload = 'forged'",
                 "DROP TABLE refund_transitions",
                 "UPDATE flyway_schema_history SET success = 0"
             })

@@ -1,0 +1,254 @@
+package dev.refundfence.store.operations;
+
+import static dev.refundfence.schema.Tables.BATCHES;
+import static dev.refundfence.schema.Tables.BATCH_LINES;
+import static dev.refundfence.schema.Tables.BATCH_VERDICTS;
+import static dev.refundfence.schema.Tables.CASES;
+import static dev.refundfence.schema.Tables.OBSERVATION_MATCHES;
+import static dev.refundfence.schema.Tables.OPERATOR_ACTIONS;
+import static dev.refundfence.schema.Tables.OUTFLOWS;
+import static dev.refundfence.schema.Tables.PAYMENTS;
+import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
+import static dev.refundfence.schema.Tables.REFUND_JOBS;
+import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
+import static dev.refundfence.schema.Tables.SETTLEMENT_EXPLANATIONS;
+
+import dev.refundfence.schema.tables.RefundJobs;
+import dev.refundfence.schema.tables.ReviewResolutions;
+import dev.refundfence.sql.TransactionResult;
+import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.OperatorActions;
+import dev.refundfence.store.database.OperatorActions.About;
+import dev.refundfence.store.database.OperatorActions.Action;
+import dev.refundfence.store.database.OperatorActions.Kind;
+import dev.refundfence.store.database.PlainSql;
+import dev.refundfence.store.database.RollingScan;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.job.WaitingRefunds;
+import dev.refundfence.store.payment.LockedPayment;
+import dev.refundfence.store.review.Orphans;
+import dev.refundfence.store.review.Resolutions;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.Record;
+import org.jooq.SortField;
+import org.jooq.Table;
+import org.jooq.impl.DSL;
+
+/**
+ * Erases text that may be personal: when the text is older than the retention period, or for one payment on request. Amounts, ids, keys
+ * and states stay, and no rule reads erased text. This class chooses the rows; the procedures in {@code db/procedures} name the columns.
+ * See docs/how-to/retention.md. Thread-safe.
+ */
+public final class PersonalContent {
+
+    private static final RefundJobs REFUND = REFUND_JOBS.as("any_refund");
+    private static final ReviewResolutions PROPOSAL = REVIEW_RESOLUTIONS.as("proposal");
+
+    // Applies to all rows of the payment. Example: a second refund of 30.00 is in review as a possible duplicate. The
+    // operator needs the reason of the first refund, although that one has succeeded long ago.
+    private static final Condition PAYMENT_IS_IN_USE = DSL.or(
+            // Every open refund reserves its amount.
+            PAYMENTS.RESERVED_MINOR.gt(0L),
+            PAYMENTS.DISPUTE_OPEN.isTrue(),
+            exists(List.of(CASES), isPayment(CASES.SCOPE, CASES.PAYMENT_ID), CASES.ACCEPTED.isFalse()),
+            exists(
+                    List.of(REFUND.forceIndex("ix_refund_jobs_payment")),
+                    isPayment(REFUND.SCOPE, REFUND.PAYMENT_ID),
+                    REFUND.SUMMED.eq(false),
+                    REFUND.WAITS_FOR.eq(WaitingRefunds.RETURNED)),
+            // A proposal from before its refund's last claim can never be approved, and no list shows it.
+            exists(
+                    List.of(PROPOSAL.leftJoin(REFUND).on(REFUND.ID.eq(PROPOSAL.JOB_ID))),
+                    isPayment(PROPOSAL.SCOPE, PROPOSAL.PAYMENT_ID),
+                    PROPOSAL.STATUS.eq(Resolutions.WAITING),
+                    PROPOSAL.ATTEMPT.isNotDistinctFrom(REFUND.ATTEMPT)));
+
+    private static final Condition IS_REFUNDS_PAYMENT = isPayment(REFUND_JOBS.SCOPE, REFUND_JOBS.PAYMENT_ID);
+
+    private static final List<Place> PLACES = List.of(
+            new Place(REFUND_JOBS, REFUND_JOBS.CLOSED_AT.isNull(), List.of(link(List.of(), IS_REFUNDS_PAYMENT))),
+            new Place(
+                    PROVIDER_OBSERVATIONS,
+                    Orphans.IS_OPEN,
+                    List.of(
+                            link(List.of(REFUND_JOBS), IS_REFUNDS_PAYMENT, REFUND_JOBS.ID.eq(PROVIDER_OBSERVATIONS.JOB_ID)),
+                            link(
+                                    List.of(REFUND_JOBS, OBSERVATION_MATCHES),
+                                    IS_REFUNDS_PAYMENT,
+                                    REFUND_JOBS.ID.eq(OBSERVATION_MATCHES.JOB_ID),
+                                    OBSERVATION_MATCHES.OBSERVATION_ID.eq(PROVIDER_OBSERVATIONS.ID)),
+                            link(
+                                    List.of(OUTFLOWS),
+                                    isPayment(OUTFLOWS.SCOPE, OUTFLOWS.PAYMENT_ID),
+                                    OUTFLOWS.PROVIDER.eq(PROVIDER_OBSERVATIONS.PROVIDER),
+                                    OUTFLOWS.PROVIDER_ACCOUNT.eq(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT),
+                                    OUTFLOWS.REFERENCE.eq(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID)))),
+            new Place(
+                    REVIEW_RESOLUTIONS,
+                    REVIEW_RESOLUTIONS.PROVIDER.isNotNull().and(REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.WAITING)),
+                    List.of(link(List.of(), isPayment(REVIEW_RESOLUTIONS.SCOPE, REVIEW_RESOLUTIONS.PAYMENT_ID)))),
+            new Place(
+                    OPERATOR_ACTIONS,
+                    DSL.falseCondition(),
+                    List.of(
+                            // A repeated erasure must not erase the reason of the first.
+                            link(
+                                    List.of(),
+                                    isPayment(OPERATOR_ACTIONS.SCOPE, OPERATOR_ACTIONS.PAYMENT_ID),
+                                    OPERATOR_ACTIONS.ACTION.ne(Kind.ERASE_PAYMENT.word())),
+                            link(
+                                    List.of(REFUND_JOBS),
+                                    IS_REFUNDS_PAYMENT,
+                                    REFUND_JOBS.SCOPE.eq(OPERATOR_ACTIONS.SCOPE),
+                                    REFUND_JOBS.OPERATION_KEY.eq(OPERATOR_ACTIONS.OPERATION_KEY)))),
+            new Place(
+                    BATCH_LINES,
+                    exists(
+                            List.of(BATCHES),
+                            BATCHES.ID.eq(BATCH_LINES.BATCH_ID),
+                            BATCHES.ENDED_AT.isNull(),
+                            BATCHES.ACCEPTED_LINES.lt(BATCH_LINES.LINE)),
+                    List.of(link(
+                            List.of(BATCHES, BATCH_VERDICTS),
+                            isPayment(BATCHES.SCOPE, BATCH_VERDICTS.PAYMENT_ID),
+                            BATCHES.ID.eq(BATCH_VERDICTS.BATCH_ID),
+                            BATCH_VERDICTS.BATCH_ID.eq(BATCH_LINES.BATCH_ID),
+                            BATCH_VERDICTS.LINE.eq(BATCH_LINES.LINE)))),
+            new Place(BATCHES, BATCHES.ENDED_AT.isNull(), List.of()),
+            new Place(SETTLEMENT_EXPLANATIONS, DSL.falseCondition(), List.of()));
+
+    private final Transactions transactions;
+    private final List<RollingScan> expired;
+
+    /** {@code retention}: how long text is kept after it was stored, by the database's clock. */
+    public PersonalContent(Transactions transactions, Duration retention) {
+        this.transactions = transactions;
+        this.expired = PLACES.stream().map(place -> place.olderThan(retention)).toList();
+    }
+
+    /** The result of {@link #erase}. */
+    public sealed interface Answer {
+
+        /** {@code rows}: how many rows still had their text; 0 for a repeated erasure. */
+        record Erased(int rows) implements Answer {}
+
+        /** Nothing was erased, because a refund or a person still needs the text. */
+        record InUse() implements Answer {}
+
+        /** The caller has no such payment. */
+        record UnknownPayment() implements Answer {}
+    }
+
+    /** Erases all text about the payment and writes the audit log, in one transaction. Safe to repeat. */
+    public Answer erase(String scope, String paymentId, String operator, String reason) {
+        Condition isThisPayment = isPayment(DSL.val(scope), DSL.val(paymentId));
+        return transactions.run(sql -> {
+            // The lock keeps new refunds and proposals out until the commit.
+            if (LockedPayment.lock(sql, scope, paymentId) == null) {
+                return TransactionResult.rollBack(new Answer.UnknownPayment());
+            }
+            if (sql.fetchExists(PAYMENTS, isThisPayment, PAYMENT_IS_IN_USE)) {
+                return TransactionResult.rollBack(new Answer.InUse());
+            }
+            int rows = 0;
+            for (Place place : PLACES) {
+                for (Link link : place.links()) {
+                    if (!place.find(sql, link, isThisPayment.and(place.isInUse())).isEmpty()) {
+                        return TransactionResult.rollBack(new Answer.InUse());
+                    }
+                    rows += place.erase(sql, place.find(sql, link, isThisPayment));
+                }
+            }
+            var about = new About(scope, null, paymentId, null);
+            OperatorActions.record(sql, new Action(operator, Kind.ERASE_PAYMENT, about, null, reason));
+            return TransactionResult.commit(new Answer.Erased(rows));
+        });
+    }
+
+    /**
+     * One step of the expiry, which examines at most {@link RollingScan#WINDOW} rows of each table. It reads neither young rows nor erased
+     * ones, and passes over those that are in use. Returns how many rows it has erased.
+     */
+    public int expireNext() {
+        int rows = 0;
+        for (int i = 0; i < PLACES.size(); i++) {
+            Place place = PLACES.get(i);
+            RollingScan scan = expired.get(i);
+            List<Record> due = transactions.read(sql -> scan.next(sql, place.isUnused(), RollingScan.WINDOW));
+            rows += due.isEmpty() ? 0 : transactions.writeBookkeeping(sql -> place.erase(sql, due));
+        }
+        return rows;
+    }
+
+    /** A join from a row to {@code payments}, through the tables {@code via}. */
+    private record Link(List<Table<?>> via, Condition on) {}
+
+    /**
+     * A table that has the column {@code content_since}, an index on it, and a procedure {@code erase_TABLE}.
+     *
+     * @param isInUse selects the rows whose text is still needed, whatever their payment's state
+     * @param links the ways in which a row can belong to a payment. A row without a payment only expires
+     */
+    private record Place(Table<?> table, Condition isInUse, List<Link> links) {
+
+        private Field<Instant> since() {
+            return Objects.requireNonNull(table.field(REFUND_JOBS.CONTENT_SINCE));
+        }
+
+        private List<? extends Field<?>> key() {
+            return Objects.requireNonNull(table.getPrimaryKey()).getFields();
+        }
+
+        RollingScan olderThan(Duration retention) {
+            List<SortField<?>> order = new ArrayList<>(List.of(since().asc()));
+            key().forEach(column -> order.add(column.asc()));
+            return new RollingScan(
+                    table.forceIndex("ix_" + table.getName() + "_content"),
+                    since().lt(DatabaseClock.in(retention.negated())),
+                    order);
+        }
+
+        Condition isUnused() {
+            return links.stream()
+                    .map(link -> exists(link.via(), link.on(), PAYMENT_IS_IN_USE))
+                    .reduce(isInUse, Condition::or)
+                    .not();
+        }
+
+        /** The keys of the linked rows that still have their text. */
+        List<Record> find(DSLContext sql, Link link, Condition which) {
+            return sql.select(key())
+                    .hint("STRAIGHT_JOIN")
+                    .from(Stream.concat(link.via().stream(), Stream.of(table)).toList())
+                    .where(link.on(), which, since().isNotNull())
+                    .fetch();
+        }
+
+        int erase(DSLContext sql, List<Record> rows) {
+            String call = "CALL erase_" + table.getName() + "(" + PlainSql.parameters(key().size()) + ")";
+            rows.forEach(row -> PlainSql.execute(sql, call, key().stream().map(row::get).toArray()));
+            return rows.size();
+        }
+    }
+
+    private static Link link(List<Table<?>> via, Condition... on) {
+        return new Link(Stream.concat(Stream.of(PAYMENTS), via.stream()).toList(), DSL.and(on));
+    }
+
+    private static Condition isPayment(Field<String> scope, Field<String> paymentId) {
+        return PAYMENTS.SCOPE.eq(scope).and(PAYMENTS.PAYMENT_ID.eq(paymentId));
+    }
+
+    // As a count, so that the server looks each row up. For EXISTS it may first read the whole table.
+    private static Condition exists(List<Table<?>> tables, Condition... which) {
+        return DSL.field(DSL.selectCount().from(tables).where(which)).gt(DSL.inline(0));
+    }
+}

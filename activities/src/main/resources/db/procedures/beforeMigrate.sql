@@ -1,0 +1,35 @@
+-- Each procedure erases the text of one row that may be personal (docs/how-to/retention.md). PersonalContent chooses the rows.
+--
+-- A procedure runs with the rights of the migration user, who creates it. So the application's user needs no UPDATE on these
+-- columns: it can erase a provider's reply, but cannot replace the reply with another, or change an amount.
+--
+-- This file runs before every migration, because a dump leaves procedures out by default.
+-- An existing procedure is not replaced. To change one, give it a new name; the previous build then keeps working.
+
+-- A resend needs reason, metadata and sent_request, so an open refund is left alone. A closed refund is never sent again.
+-- The only transition that holds an operator's note is the rejection of a refund that awaited its approval.
+CREATE PROCEDURE IF NOT EXISTS erase_refund_jobs(row_id BIGINT)
+    UPDATE refund_jobs LEFT JOIN refund_transitions rejection
+        ON rejection.job_id = refund_jobs.id AND rejection.cause = 'cancelled' AND refund_jobs.failure_code = 'rejected'
+    SET refund_jobs.reason = NULL, metadata = NULL, sent_request = NULL, rejection.reason = '[erased]', content_since = NULL
+    WHERE refund_jobs.id = row_id AND closed_at IS NOT NULL;
+
+CREATE PROCEDURE IF NOT EXISTS erase_provider_observations(row_id BIGINT)
+    UPDATE provider_observations SET payload = '[erased]', reason = NULL, content_since = NULL WHERE id = row_id;
+
+CREATE PROCEDURE IF NOT EXISTS erase_review_resolutions(row_id BIGINT)
+    UPDATE review_resolutions SET reason = '[erased]', evidence = '[erased]', content_since = NULL WHERE id = row_id;
+
+CREATE PROCEDURE IF NOT EXISTS erase_operator_actions(row_id BIGINT)
+    UPDATE operator_actions
+    SET reason = IF(reason IS NULL, NULL, '[erased]'), evidence = IF(evidence IS NULL, NULL, '[erased]'), content_since = NULL
+    WHERE id = row_id;
+
+CREATE PROCEDURE IF NOT EXISTS erase_settlement_explanations(row_id BIGINT)
+    UPDATE settlement_explanations SET reason = '[erased]', content_since = NULL WHERE id = row_id;
+
+CREATE PROCEDURE IF NOT EXISTS erase_batches(row_id BIGINT)
+    UPDATE batches SET note = NULL, content_since = NULL WHERE id = row_id;
+
+CREATE PROCEDURE IF NOT EXISTS erase_batch_lines(row_batch_id BIGINT, row_line INT)
+    UPDATE batch_lines SET cells = '[]', request = NULL, content_since = NULL WHERE batch_id = row_batch_id AND line = row_line;

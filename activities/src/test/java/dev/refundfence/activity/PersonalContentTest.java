@@ -1,0 +1,338 @@
+package dev.refundfence.activity;
+
+import static dev.refundfence.activity.BatchFixture.ANN;
+import static dev.refundfence.store.StoreFixture.ACCOUNT;
+import static dev.refundfence.store.StoreFixture.LEDGER;
+import static dev.refundfence.store.StoreFixture.SHOP;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.rules.CallResult;
+import dev.refundfence.schema.DefaultSchema;
+import dev.refundfence.store.Reports;
+import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.batch.BatchLine;
+import dev.refundfence.store.database.RollingScan;
+import dev.refundfence.store.inbox.EvidenceInbox;
+import dev.refundfence.store.operations.BookAudit;
+import dev.refundfence.store.operations.PersonalContent;
+import dev.refundfence.store.operations.PersonalContent.Answer;
+import dev.refundfence.store.query.AuditLog;
+import dev.refundfence.store.query.WorkList;
+import dev.refundfence.store.review.Approver;
+import dev.refundfence.store.review.Proposal;
+import dev.refundfence.store.review.Resolution;
+import dev.refundfence.store.review.ReviewFixture;
+import dev.refundfence.store.review.Reviews;
+import dev.refundfence.store.review.Subject;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The tests write a name into every text that a caller, a provider or an operator supplies, and then search all columns for it. */
+@Tag("service")
+class PersonalContentTest {
+    private static final String NAME = "Jane Doe";
+    private static final Set<String> OF_A_PAYMENT = Set.of(
+            "batch_lines.request",
+            "operator_actions.evidence",
+            "operator_actions.reason",
+            "provider_observations.payload",
+            "provider_observations.reason",
+            "refund_jobs.metadata",
+            "refund_jobs.reason",
+            "refund_jobs.sent_request",
+            "refund_transitions.reason",
+            "review_resolutions.evidence",
+            "review_resolutions.reason");
+
+    @AutoClose
+    private final BatchFixture batches = new BatchFixture();
+
+    private final StoreFixture store = batches.store;
+    private final ReviewFixture desk = new ReviewFixture(store);
+
+    /** With no retention period, so that every row has expired. */
+    private final PersonalContent content = new PersonalContent(store.transactions, Duration.ZERO);
+
+    @Test
+    void erasure_leaves_the_name_nowhere_and_changes_nothing_but_text() {
+        List<String> payments = closedPaymentsWithTheName();
+        Map<String, List<Object>> before = columns();
+        assertThat(columnsWithTheName()).isEqualTo(OF_A_PAYMENT);
+
+        payments.forEach(payment -> assertThat(erase(payment)).isInstanceOf(Answer.Erased.class));
+
+        assertThat(columnsWithTheName()).isEmpty();
+        assertThat(new BookAudit(store.transactions).differences()).isEmpty();
+        Map<String, List<Object>> after = columns();
+        assertThat(before.keySet())
+                .filteredOn(column -> !OF_A_PAYMENT.contains(column)
+                        && !column.matches(".*content_since|batch_lines.cells|heartbeats.*"))
+                .allSatisfy(column -> assertThat(after.get(column)).as(column).containsAll(before.get(column)));
+    }
+
+    @Test
+    void erasure_spares_other_payments_and_is_in_the_audit_log_even_when_repeated() {
+        RefundRequest erased = paid();
+        RefundRequest other = paid();
+
+        assertThat(erase(erased.paymentId())).isEqualTo(new Answer.Erased(2));
+        assertThat(erase(erased.paymentId())).isEqualTo(new Answer.Erased(0));
+        assertThat(erase("no-such-payment")).isEqualTo(new Answer.UnknownPayment());
+
+        assertThat(store.rows.job(store.rows.jobId(other.key())).getReason()).isEqualTo(NAME);
+        assertThat(new AuditLog(store.transactions)
+                        .page(new AuditLog.Filter(null, "erase_payment", null, null, null), null, 10))
+                .extracting(entry -> entry.operator() + " " + entry.paymentId() + " " + entry.reason())
+                .hasSize(2)
+                .containsOnly("bob " + erased.paymentId() + " ticket 4711");
+    }
+
+    @Test
+    void expiry_erases_old_text_also_where_it_belongs_to_no_payment() {
+        closedPaymentsWithTheName();
+        new Reviews(store.transactions).dismissOrphans(List.of(observation("NULL")), "ann", NAME);
+        batches.batches.cancel(batches.checked(ANN, List.of(line("cancelled", "no-such-payment"))), ANN, NAME);
+        batches.runWithoutSends();
+        store.rows.execute("INSERT INTO settlement_explanations (provider, provider_account, provider_refund_id, difference,"
+                + " digest, explained_by, reason, at) VALUES ('ledger', 'default', 're_1', 'unknown', '', 'ann', '"
+                + NAME + "', UTC_TIMESTAMP(6))");
+
+        assertThat(new PersonalContent(store.transactions, Duration.ofDays(1)).expireNext()).isZero();
+        assertThat(columnsWithTheName()).contains("batches.note", "settlement_explanations.reason");
+
+        assertThat(content.expireNext()).isPositive();
+        assertThat(columnsWithTheName()).isEmpty();
+        assertThat(content.expireNext()).isZero();
+    }
+
+    @Test
+    void open_refund_keeps_its_request_for_the_resend_and_its_payments_other_text() {
+        RefundRequest first = paid();
+        Fence open = sending(request(first.paymentId(), 700));
+
+        assertIsKept(first.paymentId());
+
+        // Not even a direct call of the procedure erases an open refund.
+        store.rows.execute("CALL erase_refund_jobs(" + open.jobId() + ")");
+        assertThat(store.rows.job(open.jobId()).getSentRequest()).isEqualTo("reason=" + NAME);
+    }
+
+    @Test
+    void returned_refund_keeps_its_text_until_it_is_handled() {
+        RefundRequest refund = paid();
+        long job = store.returned(store.rows.jobId(refund.key()));
+
+        assertIsKept(refund.paymentId());
+
+        new WorkList(store.transactions).markHandled(List.of(job), "ann", NAME);
+        content.expireNext();
+        assertThat(columnsWithTheName()).isEmpty();
+    }
+
+    @Test
+    void open_dispute_keeps_the_text() {
+        String payment = paid().paymentId();
+        desk.dispute(payment, Dispute.Status.OPEN);
+
+        assertIsKept(payment);
+    }
+
+    @Test
+    void open_case_keeps_the_text() {
+        String payment = paid().paymentId();
+        desk.outside(payment, 10_000, true);
+        assertThat(store.rows.openCases(payment)).isNotEmpty();
+
+        assertIsKept(payment);
+    }
+
+    @Test
+    void waiting_proposal_keeps_the_text() {
+        String payment = paid().paymentId();
+        desk.waiting(desk.proposal(
+                payment, Resolution.RECORD_TRANSFER, new Proposal.Details(null, 700L, null, null, null, null)));
+
+        assertIsKept(payment);
+    }
+
+    @Test
+    void line_keeps_its_text_until_its_batch_has_accepted_it_and_then_its_key() {
+        String payment = store.payment();
+        long batch = batches.approved(List.of(line("k-1", payment)));
+
+        assertIsKept(payment);
+
+        batches.runAndSend();
+        assertThat(erase(payment)).isInstanceOf(Answer.Erased.class);
+        assertThat(batches.payouts("k-1")).isOne();
+        assertThat(batches.lines(batch).getFirst().cells()).containsExactly("k-1");
+    }
+
+    @Test
+    void unexplained_orphans_are_kept_and_do_not_stop_the_expiry_of_younger_rows() {
+        store.rows.execute("INSERT INTO provider_observations (provider, provider_account, dedup_key, kind, outcome, verified,"
+                + " payload, received_at) WITH RECURSIVE number (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM number WHERE n < "
+                + RollingScan.WINDOW + ") SELECT 'ledger', 'default', n, 'event', 'unknown', FALSE, 'orphan', UTC_TIMESTAMP(6)"
+                + " FROM number");
+        paid();
+
+        content.expireNext();
+        assertThat(columnsWithTheName()).containsExactly("provider_observations.payload");
+        content.expireNext();
+
+        assertThat(columnsWithTheName()).isEmpty();
+        assertThat(columns().get("provider_observations.payload")).filteredOn("orphan"::equals).hasSize(RollingScan.WINDOW);
+    }
+
+    private void assertIsKept(String payment) {
+        long before = names();
+
+        assertThat(erase(payment)).isEqualTo(new Answer.InUse());
+        content.expireNext();
+
+        assertThat(names()).isPositive().isEqualTo(before);
+    }
+
+    private Answer erase(String payment) {
+        return content.erase(SHOP.value(), payment, "bob", "ticket 4711");
+    }
+
+    /** One payment for each way in which text reaches the database. */
+    private List<String> closedPaymentsWithTheName() {
+        String inBatch = store.payment();
+        batches.approved(List.of(line("k-1", inBatch)));
+        batches.runAndSend();
+
+        RefundRequest paid = paid();
+        long job = store.rows.jobId(paid.key());
+        observation("" + job);
+        store.rows.execute("INSERT INTO observation_matches VALUES (" + observation("NULL") + ", " + job + ", UTC_TIMESTAMP(6))");
+
+        long reviewed = desk.inReview();
+        desk.apply(new Proposal(
+                new Subject.OfRefund(store.rows.key(reviewed)),
+                store.standing(reviewed).version(),
+                Resolution.CONFIRM_SUCCEEDED,
+                Proposal.Details.booking("pr-" + reviewed, null),
+                new Proposal.Grounds(NAME, NAME),
+                "ann"));
+
+        RefundRequest rejected = request(store.payment(), 900);
+        store.acceptances.accept(rejected, "ann");
+        var approver = new Approver(store.transactions);
+        approver.reject(approver.look(rejected.key()), NAME, "bob");
+
+        String refundedOutside = store.payment();
+        var outside = new ReportedRefund(
+                "outside-1", List.of("debit-" + refundedOutside), new Money(500, "EUR"), ReportedRefund.Status.SUCCEEDED);
+        new EvidenceInbox(store.transactions)
+                .store(
+                        Reports.webhooks(LEDGER, ACCOUNT, true),
+                        new ProviderEvent(
+                                "event-1",
+                                new ProviderEvent.About(null, "outside-1"),
+                                order -> outside.outcome(),
+                                new Reply("succeeded", outside.amount(), NAME),
+                                outside));
+
+        String transferred = store.payment();
+        store.resolutions.reject(
+                desk.waiting(desk.proposal(
+                        transferred, Resolution.RECORD_TRANSFER, new Proposal.Details(null, 700L, null, null, null, null))),
+                NAME,
+                "bob");
+
+        return List.of(inBatch, paid.paymentId(), desk.paymentOf(reviewed), rejected.paymentId(), refundedOutside, transferred);
+    }
+
+    /** A refund of 15.00 EUR that has succeeded, with the name in its request and in the provider's reply. */
+    private RefundRequest paid() {
+        RefundRequest request = request(store.payment(), 1_500);
+        Fence fence = sending(request);
+        store.calls.store(new CallResult(
+                request.key(), fence, NextAction.SEND, StoreFixture.succeeded(fence), new Reply("200", request.amount(), NAME)));
+        store.writes.write(fence);
+        return request;
+    }
+
+    private Fence sending(RefundRequest request) {
+        Fence fence = store.claimed(((AcceptAnswer.Accepted) store.acceptances.accept(request)).refund().jobId());
+        store.calls.begin(fence, NextAction.SEND, PaymentRead.NONE, 0, order -> "reason=" + NAME);
+        return fence;
+    }
+
+    private static RefundRequest request(String payment, long minor) {
+        RefundRequest plain = StoreFixture.request(payment, minor);
+        return new RefundRequest(
+                plain.key(), payment, plain.amount(), new RefundRequest.Extras(NAME, Map.of("customer", NAME), false));
+    }
+
+    private static BatchLine.Request line(String key, String payment) {
+        return new BatchLine.Request(new OperationKey(key), payment, 1_500L, "EUR", null, NAME, Map.of());
+    }
+
+    /** Stores a webhook that was not understood, and returns its id. {@code jobId}: as SQL. */
+    private long observation(String jobId) {
+        return store.transactions.write(sql -> {
+            sql.execute(
+                    "INSERT INTO provider_observations (provider, provider_account, dedup_key, kind, job_id, outcome, verified,"
+                            + " payload, reason, received_at) VALUES ('ledger', 'default', ?, 'event', " + jobId
+                            + ", 'unknown', FALSE, ?, ?, UTC_TIMESTAMP(6))",
+                    UUID.randomUUID().toString(),
+                    NAME,
+                    NAME);
+            return sql.lastID().longValue();
+        });
+    }
+
+    private Set<String> columnsWithTheName() {
+        Set<String> found = new TreeSet<>();
+        columns().forEach((column, values) -> {
+            if (values.toString().contains(NAME)) {
+                found.add(column);
+            }
+        });
+        return found;
+    }
+
+    private long names() {
+        return columns().values().stream()
+                .flatMap(List::stream)
+                .filter(value -> String.valueOf(value).contains(NAME))
+                .count();
+    }
+
+    /** The values of every column of every table, by {@code table.column}. */
+    private Map<String, List<Object>> columns() {
+        Map<String, List<Object>> columns = new HashMap<>();
+        return store.transactions.read(sql -> {
+            DefaultSchema.DEFAULT_SCHEMA.getTables().forEach(table -> {
+                var rows = sql.fetch(table);
+                table.fieldStream()
+                        .forEach(field -> columns.put(
+                                table.getName() + "." + field.getName(), new ArrayList<>(rows.getValues(field))));
+            });
+            return columns;
+        });
+    }
+}

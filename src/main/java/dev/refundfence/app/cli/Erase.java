@@ -1,0 +1,32 @@
+package dev.refundfence.app.cli;
+
+import dev.refundfence.app.cli.call.Call;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+
+/** Erases a payment's personal content through the operator API. */
+@Command(
+        name = "erase",
+        mixinStandardHelpOptions = true,
+        description = "Erases a payment's personal content for good. Amounts, ids and keys stay. Needs the role approver.")
+final class Erase extends PrintingCommand {
+
+    @Parameters(paramLabel = "PAYMENT", description = "The caller's id of the payment.")
+    private String paymentId;
+
+    @Option(names = "--scope", required = true, description = "The payment's caller.")
+    private String scope;
+
+    @Option(names = "--reason", required = true, description = "For the audit log. Name a ticket, not the person.")
+    private String reason;
+
+    @Override
+    public Integer call() {
+        JsonNode answer = OperatorClient.ofEnvironment()
+                .post("/payments/" + Call.part(scope) + "/" + Call.part(paymentId) + "/erase", Map.of("reason", reason));
+        return print(answer, () -> out().println("  rows erased: " + answer.path("erased_rows").asInt()));
+    }
+}
