@@ -62,6 +62,8 @@
                     <property><key>sort</key><value>flyway</value></property>
                     <property><key>defaultNameCase</key><value>lower</value></property>
                   </properties>
+                  <!-- Only Spring Session uses its tables. -->
+                  <excludes>spring_session.*</excludes>
                   <!-- The schema name comes from the JDBC URL. -->
                   <outputSchemaToDefault>true</outputSchemaToDefault>
                   <forcedTypes>

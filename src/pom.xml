@@ -52,6 +52,9 @@
     <dependency><groupId>io.swagger.core.v3</groupId><artifactId>swagger-models-jakarta</artifactId></dependency>
     <!-- Authenticates operators. -->
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-security</artifactId></dependency>
+    <!-- Keeps the desk's sessions in the database. Boot's starter would apply them to every path and use the workers' pool. -->
+    <dependency><groupId>org.springframework.session</groupId><artifactId>spring-session-core</artifactId></dependency>
+    <dependency><groupId>org.springframework.session</groupId><artifactId>spring-session-jdbc</artifactId></dependency>
     <!-- Renders the desk's pages. -->
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-thymeleaf</artifactId></dependency>
     <!-- Part of that starter. The desk filters the pages' text and fixes their content type. -->
@@ -82,6 +85,7 @@
     <dependency><groupId>org.springframework.security</groupId><artifactId>spring-security-oauth2-client</artifactId></dependency>
     <dependency><groupId>org.springframework.security</groupId><artifactId>spring-security-oauth2-core</artifactId></dependency>
     <dependency><groupId>org.springframework.security</groupId><artifactId>spring-security-oauth2-jose</artifactId></dependency>
+    <dependency><groupId>org.springframework.security</groupId><artifactId>spring-security-oauth2-resource-server</artifactId></dependency>
     <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId><version>${nimbus.version}</version></dependency>
     <!-- Traces, which Temporal's starter continues through workflows and activities. -->
     <dependency>
@@ -127,8 +131,6 @@
     <dependency><groupId>org.springframework.security</groupId><artifactId>spring-security-oauth2-authorization-server</artifactId><scope>test</scope></dependency>
     <!-- Reads the traces that the application exports. -->
     <dependency><groupId>io.opentelemetry.proto</groupId><artifactId>opentelemetry-proto</artifactId><version>1.11.0-alpha</version><scope>test</scope></dependency>
-    <!-- SQL queries in tests. -->
-    <dependency><groupId>org.springframework</groupId><artifactId>spring-jdbc</artifactId><scope>test</scope></dependency>
     <!-- The fake passes the same suite as the real clients. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-client-testkit</artifactId><scope>test</scope></dependency>
     <!-- Tests the dependencies between packages. -->

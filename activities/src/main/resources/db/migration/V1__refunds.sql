@@ -708,27 +708,38 @@ CREATE INDEX ix_operator_actions_refund ON operator_actions (operation_key, at);
 CREATE INDEX ix_operator_actions_payment ON operator_actions (payment_id);
 CREATE INDEX ix_operator_actions_content ON operator_actions (content_since);
 
--- Who is logged in at the desk. The id is a hash of the browser's cookie and the operator's configured password,
--- so this table can neither be used to log in nor be forged.
-CREATE TABLE desk_sessions (
-    id           CHAR(64)     NOT NULL,
-    operator     VARCHAR(128) NOT NULL,
-    started_at   DATETIME(6)  NOT NULL,
-    last_used_at DATETIME(6)  NOT NULL,
-    -- After a single sign-on: the issuer's last word and its refresh token, encrypted with a key that is made from the cookie.
-    sign_on      TEXT         NULL,
-    CONSTRAINT pk_desk_sessions PRIMARY KEY (id)
+-- The desk's sessions, in the tables of Spring Session JDBC. Times are milliseconds since 1970.
+-- The cookie and the attributes are encrypted with a key that the database does not have, so these rows let nobody log in.
+CREATE TABLE SPRING_SESSION (
+    PRIMARY_ID            CHAR(36)     NOT NULL,
+    SESSION_ID            CHAR(36)     NOT NULL,
+    CREATION_TIME         BIGINT       NOT NULL,
+    LAST_ACCESS_TIME      BIGINT       NOT NULL,
+    MAX_INACTIVE_INTERVAL INT          NOT NULL,
+    EXPIRY_TIME           BIGINT       NOT NULL,
+    PRINCIPAL_NAME        VARCHAR(100) NULL,
+    CONSTRAINT pk_spring_session PRIMARY KEY (PRIMARY_ID),
+    CONSTRAINT uk_spring_session_id UNIQUE (SESSION_ID)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
-CREATE INDEX ix_desk_sessions_started ON desk_sessions (started_at);
+CREATE INDEX ix_spring_session_expiry ON SPRING_SESSION (EXPIRY_TIME);
 
--- The newest token that was seen of each account of the single sign-on: whose account it is, and its roles, separated by commas.
+CREATE TABLE SPRING_SESSION_ATTRIBUTES (
+    SESSION_PRIMARY_ID CHAR(36)     NOT NULL,
+    ATTRIBUTE_NAME     VARCHAR(200) NOT NULL,
+    ATTRIBUTE_BYTES    BLOB         NOT NULL,
+    CONSTRAINT pk_spring_session_attributes PRIMARY KEY (SESSION_PRIMARY_ID, ATTRIBUTE_NAME),
+    CONSTRAINT fk_spring_session_attributes FOREIGN KEY (SESSION_PRIMARY_ID) REFERENCES SPRING_SESSION (PRIMARY_ID) ON DELETE CASCADE
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+-- The newest token that was seen of each account of the single sign-on: whose account it is, and its roles and
+-- callers, separated by commas: "reviewer,caller:shop".
 -- issuer and subject are SHA-256 hashes. The person never changes.
 CREATE TABLE sso_accounts (
     issuer    CHAR(64)     NOT NULL,
     subject   CHAR(64)     NOT NULL,
     person    VARCHAR(128) NOT NULL,
-    roles     VARCHAR(64)  NOT NULL,
+    roles     TEXT         NOT NULL,
     issued_at DATETIME(6)  NOT NULL,
     CONSTRAINT pk_sso_accounts PRIMARY KEY (issuer, subject)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;

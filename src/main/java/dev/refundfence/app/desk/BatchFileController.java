@@ -8,6 +8,7 @@ import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.store.batch.Batch;
 import dev.refundfence.store.batch.BatchUploads.Uploaded;
 import dev.refundfence.store.batch.Batches;
+import dev.refundfence.store.database.VisibleCallers;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -44,7 +45,7 @@ class BatchFileController {
 
     @GetMapping("/desk/batches/new")
     String form(Model model) {
-        model.addAttribute("scopes", scopes);
+        model.addAttribute("scopes", scopes.stream().filter(VisibleCallers::include).toList());
         return "batch-upload";
     }
 

@@ -1,11 +1,7 @@
 package dev.refundfence.app.desk;
 
-import dev.refundfence.app.limits.Bulkhead;
-import dev.refundfence.app.operator.SingleSignOn;
-import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.store.operations.BacklogCounts;
-import dev.refundfence.store.operations.DeskSessions;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,7 +23,6 @@ import org.springframework.web.context.request.NativeWebRequest;
 import org.springframework.web.method.support.HandlerMethodArgumentResolver;
 import org.springframework.web.method.support.ModelAndViewContainer;
 import org.springframework.web.servlet.LocaleResolver;
-import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.ResourceHandlerRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 import org.springframework.web.servlet.i18n.AcceptHeaderLocaleResolver;
@@ -39,17 +34,6 @@ import org.thymeleaf.spring6.view.ThymeleafViewResolver;
 class DeskConfiguration implements WebMvcConfigurer {
 
     private static final String HTMX = "classpath:/META-INF/resources/webjars/htmx.org/2.0.10/dist/";
-
-    @Bean
-    Sessions sessions(DeskSessions store, RefundsProperties properties, SingleSignOn sso, Bulkhead bulkhead) {
-        return new Sessions(
-                store,
-                properties.operators(),
-                properties.desk().idleTimeout(),
-                sso,
-                properties.sso().clientSecret(),
-                bulkhead);
-    }
 
     @Bean
     static MessageSource messageSource() {
@@ -72,11 +56,6 @@ class DeskConfiguration implements WebMvcConfigurer {
     @Bean
     InitializingBean pagesAreHtml(ObjectProvider<ThymeleafViewResolver> views) {
         return () -> views.ifAvailable(resolver -> resolver.setForceContentType(true));
-    }
-
-    @Override
-    public void addInterceptors(InterceptorRegistry registry) {
-        registry.addInterceptor(new Notices()).addPathPatterns("/desk/**");
     }
 
     // By content, because a reproducible build gives the files of every release the same date.

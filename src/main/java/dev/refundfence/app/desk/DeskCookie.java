@@ -12,9 +12,7 @@ import org.springframework.http.ResponseCookie;
 /** The desk's cookies. Browsers send them only to {@code /desk}, and not with another site's forms. */
 enum DeskCookie {
     SESSION("desk-session"),
-    NOTICE("desk-notice"),
-    /** Ties the return from a single sign-on to the browser that began it. */
-    SIGN_ON("desk-sign-on"),
+
     /** Also set by desk.js, from the browser's own zone. */
     ZONE("desk-zone"),
     /** Set only when the operator chooses one. */

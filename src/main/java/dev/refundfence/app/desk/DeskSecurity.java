@@ -2,8 +2,8 @@ package dev.refundfence.app.desk;
 
 import static dev.refundfence.app.desk.Messages.say;
 
-import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.operator.Login;
+import dev.refundfence.app.operator.SingleSignOn;
 import dev.refundfence.app.reviews.RequestRules;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.http.Problem;
@@ -12,6 +12,8 @@ import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.ServletResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -23,7 +25,6 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
@@ -32,19 +33,22 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.MediaType;
 import org.springframework.security.access.AccessDeniedException;
-import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.config.annotation.web.configurers.AbstractHttpConfigurer;
 import org.springframework.security.config.annotation.web.configurers.AuthorizeHttpRequestsConfigurer;
-import org.springframework.security.core.authority.AuthorityUtils;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.core.context.SecurityContextImpl;
+import org.springframework.security.oauth2.client.registration.ClientRegistration;
+import org.springframework.security.oauth2.jwt.JwtDecoderFactory;
 import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.security.web.access.WebInvocationPrivilegeEvaluator;
 import org.springframework.security.web.csrf.CookieCsrfTokenRepository;
 import org.springframework.security.web.csrf.CsrfException;
 import org.springframework.security.web.csrf.CsrfFilter;
+import org.springframework.security.web.header.HeaderWriterFilter;
 import org.springframework.security.web.header.writers.ReferrerPolicyHeaderWriter.ReferrerPolicy;
+import org.springframework.session.web.http.SessionRepositoryFilter;
+import org.springframework.web.filter.CorsFilter;
 
 /** Who may do what under {@code /desk}, and the headers that confine its pages. The roles are those of the operator API. */
 @Configuration(proxyBeanMethods = false)
@@ -61,21 +65,21 @@ class DeskSecurity {
     // In bytes.
     private static final int LARGEST_LOGIN = 8_192;
 
-    private final Sessions sessions;
+    private final DeskSessions sessions;
+    private final DeskLogins logins;
     private final ErrorPages errors;
-    private final Bulkhead bulkhead;
     private final WebInvocationPrivilegeEvaluator privileges;
     private final boolean allowPlainHttp;
 
     DeskSecurity(
-            Sessions sessions,
+            DeskSessions sessions,
+            DeskLogins logins,
             ErrorPages errors,
-            Bulkhead bulkhead,
             @Lazy WebInvocationPrivilegeEvaluator privileges,
             RefundsProperties properties) {
         this.sessions = sessions;
         this.errors = errors;
-        this.bulkhead = bulkhead;
+        this.logins = logins;
         this.privileges = privileges;
         this.allowPlainHttp = properties.review().allowPlainHttp();
     }
@@ -83,7 +87,7 @@ class DeskSecurity {
     /** A form that is not listed here is refused. */
     private static void roles(
             AuthorizeHttpRequestsConfigurer<HttpSecurity>.AuthorizationManagerRequestMatcherRegistry paths) {
-        paths.requestMatchers("/desk/login", "/desk/login/*", "/desk/logout", "/desk/static/*")
+        paths.requestMatchers("/desk/login/**", "/desk/logout", "/desk/static/*")
                 .permitAll();
         paths.requestMatchers(HttpMethod.GET, "/desk/**").authenticated();
         paths.requestMatchers(HttpMethod.POST, "/desk/zone", "/desk/many/results")
@@ -117,26 +121,29 @@ class DeskSecurity {
     }
 
     @Bean
-    SecurityFilterChain deskFilters(HttpSecurity http, @Value("${server.servlet.context-path:}") String subPath) {
+    JwtDecoderFactory<ClientRegistration> idTokenDecoders(SingleSignOn sso) {
+        return registration -> sso.idTokens();
+    }
+
+    @Bean
+    SecurityFilterChain deskFilters(HttpSecurity http) {
         CookieCsrfTokenRepository tokens = new CookieCsrfTokenRepository();
         tokens.setCookieName("desk-csrf");
-        tokens.setCookieCustomizer(
-                cookie -> cookie.path(subPath.replaceFirst("/$", "") + "/desk").sameSite("Lax"));
+        tokens.setCookieCustomizer(cookie -> cookie.sameSite("Lax"));
+        var sessionFilter = new SessionRepositoryFilter<>(sessions);
+        sessionFilter.setHttpSessionIdResolver(sessions);
+        logins.configure(http);
         return http.securityMatcher("/desk/**")
+                // DeskLogins starts a new session at each login, and the login's address carries the page to return to.
                 .sessionManagement(AbstractHttpConfigurer::disable)
                 .requestCache(AbstractHttpConfigurer::disable)
-                .logout(AbstractHttpConfigurer::disable)
                 .headers(headers -> headers.contentSecurityPolicy(policy -> policy.policyDirectives(POLICY))
                         .referrerPolicy(referrer -> referrer.policy(ReferrerPolicy.SAME_ORIGIN)))
                 .csrf(csrf -> csrf.csrfTokenRepository(tokens))
-                .addFilterBefore(
-                        (request, response, chain) -> {
-                            if (admit((HttpServletRequest) request, (HttpServletResponse) response)
-                                    && admitBody((HttpServletRequest) request, (HttpServletResponse) response)) {
-                                serve((HttpServletRequest) request, (HttpServletResponse) response, chain);
-                            }
-                        },
-                        CsrfFilter.class)
+                // These three run in this order.
+                .addFilterAfter(this::admit, HeaderWriterFilter.class)
+                .addFilterAfter(sessionFilter, CorsFilter.class)
+                .addFilterBefore(this::identify, CsrfFilter.class)
                 .authorizeHttpRequests(DeskSecurity::roles)
                 .exceptionHandling(refusals -> refusals.authenticationEntryPoint(
                                 (request, response, refused) -> askForLogin(request, response))
@@ -149,85 +156,69 @@ class DeskSecurity {
         return request.getHeader("HX-Request") != null;
     }
 
-    /** Identifies the reader. Returns false if the request is refused and answered. */
-    private boolean admit(HttpServletRequest request, HttpServletResponse response) throws ServletException {
+    static boolean isStatic(HttpServletRequest request) {
+        return request.getServletPath().startsWith("/desk/static/");
+    }
+
+    /** Refuses what needs no session to be refused, and shows the failures of later filters and of templates as pages. */
+    private void admit(ServletRequest received, ServletResponse sent, FilterChain chain)
+            throws IOException, ServletException {
+        HttpServletRequest request = (HttpServletRequest) received;
+        HttpServletResponse response = (HttpServletResponse) sent;
         request.setAttribute(Reader.ATTRIBUTE, new Reader("", List.of(), zone(request), Instant.now()));
         request.setAttribute(
                 "ownAddress", request.getMethod().equals("GET") ? request.getServletPath() + query(request) : "/desk");
-        // For the pages that this filter writes itself. Spring resets it when the request ends.
+        // For the pages that filters write. Spring resets it when the request ends.
         LocaleContextHolder.setLocale(Language.of(request).locale());
-        if (request.getServletPath().startsWith("/desk/static/")) {
-            return true;
+        ErrorPages.Failure failure = isStatic(request) ? null : refusal(request);
+        try {
+            if (failure == null) {
+                chain.doFilter(request, response);
+            }
+        } catch (DatabaseFailedException | CommitUnknownException e) {
+            LOG.warn("A session could not be checked: {}", e.getMessage());
+            failure = ErrorPages.ofDatabase(e);
+        } catch (ProblemException refused) {
+            Problem problem = refused.problem();
+            failure = new ErrorPages.Failure(problem.status(), problem.code(), Told.of(problem));
+        } catch (ServletException e) {
+            if (response.isCommitted()) {
+                throw e;
+            }
+            LOG.error("Unexpected exception at {} {}", request.getMethod(), request.getRequestURI(), e);
+            failure = ErrorPages.OUR_FAULT;
         }
+        if (failure != null && !response.isCommitted()) {
+            errors.write(request, response, failure);
+        }
+    }
+
+    private ErrorPages.@Nullable Failure refusal(HttpServletRequest request) {
         if (!allowPlainHttp && RequestRules.encrypted(request) != null) {
-            errors.write(request, response, ErrorPages.NOT_ENCRYPTED);
-            return false;
+            return ErrorPages.NOT_ENCRYPTED;
         }
         // Links from other sites, such as a ticket, must work. A site on another port could set the CSRF cookie.
         // A download is costly and is recorded under the reader's name.
         boolean isPage =
                 request.getMethod().equals("GET") && !request.getServletPath().matches("(?s).*\\.(csv|txt)\\b.*");
         if (!isPage && RequestRules.sameOrigin(request) != null) {
-            errors.write(request, response, ErrorPages.OTHER_SITE);
-            return false;
+            return ErrorPages.OTHER_SITE;
         }
-        if (DeskCookie.SESSION.all(request).size() > 1
-                && !request.getServletPath().equals("/desk/logout")) {
-            errors.write(request, response, ErrorPages.TWO_SESSIONS);
-            return false;
-        }
-        try {
-            Login operator = operator(request);
-            if (operator != null) {
-                request.setAttribute(
-                        Reader.ATTRIBUTE, new Reader(operator.name(), operator.roles(), zone(request), Instant.now()));
-                SecurityContextHolder.setContext(
-                        new SecurityContextImpl(UsernamePasswordAuthenticationToken.authenticated(
-                                operator.name(), null, AuthorityUtils.createAuthorityList(operator.roles()))));
-            }
-            return true;
-        } catch (DatabaseFailedException | CommitUnknownException failure) {
-            LOG.warn("A session could not be checked: {}", failure.getMessage());
-            errors.write(request, response, ErrorPages.ofDatabase(failure));
-            return false;
-        } catch (ProblemException full) {
-            Problem problem = full.problem();
-            errors.write(request, response, new ErrorPages.Failure(problem.status(), problem.code(), Told.of(problem)));
-            return false;
-        }
+        boolean hasTwoSessions = DeskCookie.SESSION.all(request).size() > 1;
+        return hasTwoSessions && !request.getServletPath().equals("/desk/logout") ? ErrorPages.TWO_SESSIONS : null;
     }
 
-    /** Null without a current session. The query that checks it already counts against its owner's share. */
-    private @Nullable Login operator(HttpServletRequest request) {
-        // Logging out and in must work while the issuer of a single sign-on is away.
-        if (request.getServletPath().startsWith("/desk/log")) {
-            return null;
-        }
-        String cookie = DeskCookie.SESSION.read(request);
-        Login owner = sessions.owner(cookie);
-        if (owner == null) {
-            return null;
-        }
-        Bulkhead.Permit permit = bulkhead.admit(Bulkhead.Principal.operator(owner.name()), request);
-        Login operator = sessions.check(cookie, !isPolling(request));
-        if (operator == null) {
-            // Else the cookie of an ended session could occupy the share, with login forms that never end.
-            permit.close();
-        }
-        return operator;
-    }
-
-    // A template fails after its controller has returned, where no exception handler applies.
-    private void serve(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+    private void identify(ServletRequest received, ServletResponse response, FilterChain chain)
             throws IOException, ServletException {
-        try {
+        HttpServletRequest request = (HttpServletRequest) received;
+        Login operator = logins.operator(request);
+        if (operator != null) {
+            request.setAttribute(
+                    Reader.ATTRIBUTE, new Reader(operator.name(), operator.roles(), zone(request), Instant.now()));
+            SecurityContextHolder.setContext(new SecurityContextImpl(operator.toAuthentication()));
+        }
+        if (admitBody(request, (HttpServletResponse) response)) {
             chain.doFilter(request, response);
-        } catch (ServletException failure) {
-            if (response.isCommitted()) {
-                throw failure;
-            }
-            LOG.error("Unexpected exception at {} {}", request.getMethod(), request.getRequestURI(), failure);
-            errors.write(request, response, ErrorPages.OUR_FAULT);
         }
     }
 

@@ -2,42 +2,31 @@ package dev.refundfence.app.desk;
 
 import static dev.refundfence.app.desk.Messages.say;
 
-import dev.refundfence.app.operator.Logins;
-import dev.refundfence.app.reviews.RequestRules;
 import dev.refundfence.app.settings.RefundsProperties;
-import dev.refundfence.app.settings.RefundsProperties.Operator;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.ZoneId;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpStatus;
-import org.springframework.security.authentication.BadCredentialsException;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
-import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** Logging in and out, and the reader's time zone and language. */
+/** The login page, and the reader's time zone and language. {@link DeskLogins} handles the login itself. */
 @Controller
 class LoginController {
 
-    private final Logins logins;
-    private final Sessions sessions;
 
     private final RefundsProperties properties;
 
-    LoginController(Logins logins, Sessions sessions, RefundsProperties properties) {
+    LoginController(RefundsProperties properties) {
         this.properties = properties;
-        this.logins = logins;
-        this.sessions = sessions;
     }
 
     /** Returns the address if it is a page of the desk, else the first page, so that no link can redirect elsewhere. */
@@ -68,6 +57,8 @@ class LoginController {
             case "ended" -> new Notice(true, say("login.ended"));
             case "unsaved" -> Notice.refusal(say("login.unsaved"));
             case "out" -> new Notice(true, say("login.out"));
+            case "wrong" -> Notice.refusal(say("login.wrong"));
+            case "too_many" -> Notice.refusal(say("login.too_many"));
             default -> null;
         };
     }
@@ -81,37 +72,6 @@ class LoginController {
             HttpServletResponse response) {
         Language.tagged(language).ifPresent(chosen -> DeskCookie.LANGUAGE.write(request, response, chosen.tag()));
         return "redirect:" + ownPage(back);
-    }
-
-    @PostMapping("/desk/login")
-    ModelAndView logIn(
-            @RequestParam String name,
-            @RequestParam String password,
-            @RequestParam(defaultValue = "") String next,
-            HttpServletRequest request,
-            HttpServletResponse response) {
-        try {
-            Operator operator = logins.check(name.strip(), password, RequestRules.sender(request));
-            sessions.end(DeskCookie.SESSION.read(request));
-            DeskCookie.SESSION.write(request, response, sessions.start(operator));
-            return new ModelAndView("redirect:" + ownPage(next));
-        } catch (BadCredentialsException wrong) {
-            return again(name, next, HttpStatus.FORBIDDEN, say("login.wrong"));
-        } catch (Logins.TooManyException tooMany) {
-            return again(name, next, HttpStatus.TOO_MANY_REQUESTS, say("login.too_many"));
-        }
-    }
-
-    private static ModelAndView again(String name, String next, HttpStatus status, String why) {
-        return new ModelAndView(
-                "login", Map.of("name", name, "next", ownPage(next), Notice.ATTRIBUTE, Notice.refusal(why)), status);
-    }
-
-    @PostMapping("/desk/logout")
-    String logOut(HttpServletRequest request, HttpServletResponse response) {
-        DeskCookie.SESSION.all(request).forEach(sessions::end);
-        DeskCookie.SESSION.write(request, response, "");
-        return "redirect:/desk/login?why=out";
     }
 
     @GetMapping("/desk/zone")

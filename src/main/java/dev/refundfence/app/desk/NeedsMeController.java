@@ -1,6 +1,5 @@
 package dev.refundfence.app.desk;
 
-import java.util.Map;
 import static dev.refundfence.app.desk.Messages.say;
 
 import dev.refundfence.store.batch.Batch;
@@ -14,6 +13,7 @@ import dev.refundfence.store.review.Reviews;
 import dev.refundfence.store.review.Reviews.OpenReview;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -66,7 +66,9 @@ class NeedsMeController {
                 .map(OpenReview::awaitingApproval)
                 .filter(Objects::nonNull)
                 .toList();
-        BacklogCounts.Alerts alerts = backlog.alerts();
+        // These counts are about all callers.
+        BacklogCounts.Alerts alerts =
+                reader.isLimited() ? new BacklogCounts.Alerts(Map.of(), 0, 0, List.of()) : backlog.alerts();
         Map<String, List<LowBalance>> lowBalances = alerts.lowBalances().stream()
                 .collect(Collectors.groupingBy(LowBalance::provider, TreeMap::new, Collectors.toList()));
 

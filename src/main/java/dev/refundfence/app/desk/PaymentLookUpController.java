@@ -7,6 +7,7 @@ import dev.refundfence.activity.Registrations;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.refund.PaymentRequest;
 import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.store.database.VisibleCallers;
 import dev.refundfence.store.intake.RegisterAnswer;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments.StoredPayment;
@@ -14,7 +15,6 @@ import dev.refundfence.workflow.contract.PaymentOrder;
 import dev.refundfence.workflow.contract.PaymentOrders;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -103,7 +103,7 @@ class PaymentLookUpController {
                 .addAttribute(
                         "unreadable",
                         Words.providers(canBeAsked.getOrDefault(false, List.of())))
-                .addAttribute("scopes", new TreeSet<>(properties.clients().keySet()));
+                .addAttribute("scopes", properties.clients().keySet().stream().filter(VisibleCallers::include).sorted().toList());
         return "look-up";
     }
 }

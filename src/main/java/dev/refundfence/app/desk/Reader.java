@@ -1,11 +1,9 @@
 package dev.refundfence.app.desk;
 
-import dev.refundfence.core.Money;
-import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import static dev.refundfence.app.desk.Messages.say;
 
+import dev.refundfence.app.operator.CallerLimits;
+import dev.refundfence.core.Money;
 import dev.refundfence.store.review.Reviews.OpenReview;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -19,6 +17,9 @@ import java.time.format.DateTimeFormatter;
 import java.util.Currency;
 import java.util.List;
 import java.util.Locale;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * The operator who reads a page, and the formats for them. Templates call the public methods.
@@ -43,6 +44,11 @@ record Reader(String name, List<String> roles, ZoneId zone, Instant now) {
 
     public boolean isLoggedIn() {
         return !name.isEmpty();
+    }
+
+    /** Whether the operator may see only some callers, and so no page about the whole installation. */
+    public boolean isLimited() {
+        return CallerLimits.isLimited();
     }
 
     public boolean has(String role) {

@@ -2,16 +2,43 @@ package dev.refundfence.app.operator;
 
 import dev.refundfence.app.settings.RefundsProperties.Operator;
 import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
+import org.springframework.security.core.authority.AuthorityUtils;
 
 /**
  * Who has sent a request to the desk or the operator API.
  *
  * @param name the person, which is the same for all their accounts
- * @param roles those of the account that was used, as they are now
+ * @param authorities the account's present roles and callers, such as {@code reviewer} and {@code caller:shop}
  */
-public record Login(String name, List<String> roles) {
+public record Login(String name, List<String> authorities) {
+
+    static final String CALLER = "caller:";
+    static final String ALL_CALLERS = "all-callers";
 
     public static Login of(Operator account) {
-        return new Login(account.recordedName(), account.roles());
+        return new Login(
+                account.recordedName(),
+                authorities(account.roles(), account.callers().isEmpty() ? null : account.callers()));
+    }
+
+    /** {@code callers}: null for all. Without a role there are no authorities. */
+    static List<String> authorities(List<String> roles, @Nullable List<String> callers) {
+        Stream<String> visible =
+                callers == null ? Stream.of(ALL_CALLERS) : callers.stream().map(caller -> CALLER + caller);
+        return roles.isEmpty() ? roles : Stream.concat(roles.stream(), visible).toList();
+    }
+
+    public List<String> roles() {
+        return authorities.stream()
+                .filter(authority -> !authority.startsWith(CALLER) && !authority.equals(ALL_CALLERS))
+                .toList();
+    }
+
+    public UsernamePasswordAuthenticationToken toAuthentication() {
+        return UsernamePasswordAuthenticationToken.authenticated(
+                name, null, AuthorityUtils.createAuthorityList(authorities));
     }
 }

@@ -18,12 +18,14 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.security.authentication.AuthenticationProvider;
 import org.springframework.security.authentication.BadCredentialsException;
+import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
+import org.springframework.security.core.Authentication;
 import org.springframework.security.core.AuthenticationException;
 
 /**
@@ -31,7 +33,7 @@ import org.springframework.security.core.AuthenticationException;
  * a time on their own thread, and failed logins are limited by address and by name. The limits are per instance.
  * Thread-safe.
  */
-public final class Logins implements AutoCloseable {
+public final class Logins implements AuthenticationProvider, AutoCloseable {
 
     /** Failed logins per minute. */
     static final int PER_ADDRESS = 20;
@@ -131,13 +133,26 @@ public final class Logins implements AutoCloseable {
         return operator;
     }
 
-    /** Runs another kind of login within the address's limit. It counts as failed if it throws. Throws {@link TooManyException} as {@link #check} does. */
-    public <T> T withinLimit(String address, Supplier<T> login) {
-        Bucket byAddress = bucket(network(address), PER_ADDRESS);
-        take(byAddress);
-        T result = login.get();
-        byAddress.addTokens(1);
-        return result;
+    /** The details of {@code login} must be the sender's address. Throws as {@link #check} does. */
+    @Override
+    public Authentication authenticate(Authentication login) {
+        String password = String.valueOf(login.getCredentials());
+        return Login.of(check(login.getName(), password, String.valueOf(login.getDetails())))
+                .toAuthentication();
+    }
+
+    @Override
+    public boolean supports(Class<?> type) {
+        return type == UsernamePasswordAuthenticationToken.class;
+    }
+
+    /** Counts a single sign-on as a failed login until {@link #signOnSucceeded}. Returns false if the address's limit is reached. */
+    public boolean beginSignOn(String address) {
+        return bucket(network(address), PER_ADDRESS).tryConsume(1);
+    }
+
+    public void signOnSucceeded(String address) {
+        bucket(network(address), PER_ADDRESS).addTokens(1);
     }
 
     private boolean matchesOnHashingThread(@Nullable Operator operator, String password) {

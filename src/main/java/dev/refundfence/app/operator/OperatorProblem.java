@@ -19,7 +19,7 @@ public enum OperatorProblem implements ProblemCode {
     TOO_MANY_LOGINS(429, "Too many logins"),
     /** The operator is unknown, or the password or token is wrong. Check them. */
     CREDENTIALS_INVALID(401, "Credentials invalid"),
-    /** The account lacks the role for this. Ask somebody who has it (see docs/how-to/reviews.md). */
+    /** The account lacks the role for this, or is limited to other callers. Ask somebody who may (see docs/how-to/reviews.md). */
     ROLE_MISSING(403, "Role missing"),
     /** You proposed this, or asked for this refund, yourself. Another person must approve it. */
     OWN_RESOLUTION(403, "Own resolution"),

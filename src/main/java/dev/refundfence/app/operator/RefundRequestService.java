@@ -3,6 +3,7 @@ package dev.refundfence.app.operator;
 import dev.refundfence.activity.RefundRequests;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.store.database.VisibleCallers;
 import dev.refundfence.workflow.contract.RefundOrder;
 import dev.refundfence.workflow.contract.RefundOrders;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,9 @@ public final class RefundRequestService {
 
     /** Asks for a refund through the callers' intake. It waits for another operator's approval. A dry run stores nothing. */
     public LineResult request(Line line, boolean dryRun, String operator) {
+        if (!VisibleCallers.include(line.scope())) {
+            throw CallerLimits.refusal();
+        }
         var order = new RefundOrder(
                 line.scope(),
                 line.operationKey(),

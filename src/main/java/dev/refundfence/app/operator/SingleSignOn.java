@@ -3,16 +3,17 @@ package dev.refundfence.app.operator;
 import com.nimbusds.jose.jwk.source.RateLimitReachedException;
 import dev.refundfence.app.settings.RefundsProperties.Operator;
 import dev.refundfence.app.settings.SsoProperties;
-import dev.refundfence.core.Sha256;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.store.operations.SsoAccounts;
 import dev.refundfence.store.operations.SsoAccounts.Claims;
+import java.io.Serializable;
 import java.net.MalformedURLException;
+import java.net.http.HttpClient;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Base64;
+import java.time.temporal.ChronoUnit;
 import java.util.Collection;
-import java.util.HexFormat;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -21,179 +22,226 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.security.oauth2.client.authentication.OAuth2LoginAuthenticationToken;
+import org.springframework.http.client.JdkClientHttpRequestFactory;
+import org.springframework.http.converter.FormHttpMessageConverter;
+import org.springframework.security.config.annotation.web.builders.HttpSecurity;
+import org.springframework.security.config.annotation.web.configurers.oauth2.client.OAuth2LoginConfigurer;
+import org.springframework.security.oauth2.client.OAuth2AuthorizedClient;
 import org.springframework.security.oauth2.client.endpoint.OAuth2RefreshTokenGrantRequest;
 import org.springframework.security.oauth2.client.endpoint.RestClientAuthorizationCodeTokenResponseClient;
 import org.springframework.security.oauth2.client.endpoint.RestClientRefreshTokenTokenResponseClient;
-import org.springframework.security.oauth2.client.oidc.authentication.OidcAuthorizationCodeAuthenticationProvider;
+import org.springframework.security.oauth2.client.http.OAuth2ErrorResponseErrorHandler;
+import org.springframework.security.oauth2.client.oidc.userinfo.OidcUserRequest;
+import org.springframework.security.oauth2.client.oidc.userinfo.OidcUserService;
+import org.springframework.security.oauth2.client.registration.ClientRegistration;
+import org.springframework.security.oauth2.client.registration.ClientRegistrationRepository;
+import org.springframework.security.oauth2.client.userinfo.DefaultOAuth2UserService;
+import org.springframework.security.oauth2.client.web.DefaultOAuth2AuthorizationRequestResolver;
 import org.springframework.security.oauth2.core.OAuth2AccessToken;
 import org.springframework.security.oauth2.core.OAuth2AuthenticationException;
 import org.springframework.security.oauth2.core.OAuth2AuthorizationException;
 import org.springframework.security.oauth2.core.OAuth2ErrorCodes;
 import org.springframework.security.oauth2.core.OAuth2RefreshToken;
-import org.springframework.security.oauth2.core.endpoint.OAuth2AuthorizationExchange;
-import org.springframework.security.oauth2.core.endpoint.OAuth2AuthorizationRequest;
-import org.springframework.security.oauth2.core.endpoint.OAuth2AuthorizationResponse;
-import org.springframework.security.oauth2.core.oidc.user.DefaultOidcUser;
+import org.springframework.security.oauth2.core.http.converter.OAuth2AccessTokenResponseHttpMessageConverter;
+import org.springframework.security.oauth2.core.oidc.OidcIdToken;
 import org.springframework.security.oauth2.core.oidc.user.OidcUser;
 import org.springframework.security.oauth2.jwt.BadJwtException;
 import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
 import org.springframework.security.oauth2.jwt.JwtException;
+import org.springframework.util.StringUtils;
+import org.springframework.web.client.RestClient;
+import org.springframework.web.client.RestTemplate;
 
 /**
- * Turns an issuer's tokens into people and roles (docs/how-to/single-sign-on.md). The issuer is first asked when somebody logs in, so refunds go on
- * without it. Each refusal is a {@link ProblemException}. Thread-safe.
+ * Connects Spring Security to the issuer, and turns its tokens into people and roles (docs/how-to/single-sign-on.md). The issuer is
+ * first asked when somebody logs in, so refunds go on without it. Each refusal is a {@link ProblemException}. Thread-safe.
  */
 public final class SingleSignOn {
+
+    public static final String REGISTRATION = "sso";
+
+    /** The path that sends the browser to the issuer, if {@link #REGISTRATION} follows it. */
+    public static final String AUTHORIZATION = "/desk/login/oauth2";
+
+    /** The path to which the issuer returns the browser. */
+    public static final String CALLBACK = "/desk/login/back";
+
     private static final Logger LOG = LoggerFactory.getLogger(SingleSignOn.class);
+
     private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
     private static final Duration BETWEEN_DISCOVERIES = Duration.ofSeconds(5);
 
+    // In characters.
+    private static final int LONGEST_ERROR = 1_000;
+
     private final SsoProperties settings;
     private final SsoAccounts accounts;
+    private final RestClient http;
+    private final RestClient tokenEndpoint;
+    private final OidcUserService users = new OidcUserService();
+
     private volatile @Nullable Issuer issuer;
     private volatile long nextDiscovery = System.nanoTime();
 
-    /** What a session keeps. {@code heardAt}: when the issuer gave it, by this machine's clock. */
-    public record Grant(Claims claims, String refreshToken, Instant heardAt) {
+    /** What a session keeps. {@code scopes}: those that were granted. {@code receivedAt}: by this machine's clock. */
+    public record Grant(Claims claims, String refreshToken, Set<String> scopes, Instant receivedAt)
+            implements Serializable {
+
         /** Omits the token. */
         @Override
         public String toString() {
-            return "Grant[" + heardAt + "]";
+            return "Grant[" + receivedAt + "]";
         }
     }
 
     public SingleSignOn(SsoProperties settings, SsoAccounts accounts) {
         this.settings = settings;
         this.accounts = accounts;
-    }
-
-    /** Where to send the browser. {@code secret} is random, and only that browser keeps it. {@code back}: where the issuer returns it. */
-    public String loginAddress(String secret, String back) {
-        return request(secret, back).getAuthorizationRequestUri();
-    }
-
-    // State, nonce and PKCE's verifier all follow from the secret, so that any instance can finish the login.
-    private OAuth2AuthorizationRequest request(String secret, String back) {
-        var registration = issuer().registration();
-        String nonce = Sha256.hex("nonce " + secret);
-        String verifier = Sha256.hex("verifier " + secret);
-        return OAuth2AuthorizationRequest.authorizationCode()
-                .authorizationUri(
-                        String.valueOf(registration.getProviderDetails().getAuthorizationUri()))
-                .clientId(registration.getClientId())
-                .redirectUri(back)
-                .scopes(Set.copyOf(settings.scopes()))
-                .state(Sha256.hex("state " + secret))
-                .attributes(Map.of("nonce", nonce, "code_verifier", verifier))
-                .additionalParameters(
-                        Map.of("nonce", hash(nonce), "code_challenge", hash(verifier), "code_challenge_method", "S256"))
+        // Spring Security's own clients have no time-outs.
+        var requests = new JdkClientHttpRequestFactory(HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .connectTimeout(Issuer.TIMEOUT)
+                .build());
+        requests.setReadTimeout(Issuer.TIMEOUT);
+        http = RestClient.builder().requestFactory(requests).build();
+        tokenEndpoint = RestClient.builder()
+                .requestFactory(requests)
+                .configureMessageConverters(converters -> converters
+                        .addCustomConverter(new FormHttpMessageConverter())
+                        .addCustomConverter(new OAuth2AccessTokenResponseHttpMessageConverter()))
+                .defaultStatusHandler(new OAuth2ErrorResponseErrorHandler())
                 .build();
+        var userInfo = new DefaultOAuth2UserService();
+        userInfo.setRestOperations(new RestTemplate(requests));
+        users.setOauth2UserService(userInfo);
+        users.setRetrieveUserInfo(request -> needsUserInfo(request, settings));
     }
 
-    private static String hash(String text) {
-        return Base64.getUrlEncoder()
-                .withoutPadding()
-                .encodeToString(HexFormat.of().parseHex(Sha256.hex(text)));
+    private static boolean needsUserInfo(OidcUserRequest request, SsoProperties settings) {
+        OidcIdToken token = request.getIdToken();
+        var endpoint = request.getClientRegistration().getProviderDetails().getUserInfoEndpoint();
+        return StringUtils.hasText(endpoint.getUri())
+                && !(token.hasClaim(settings.groupsClaim()) && token.hasClaim(settings.personClaim()));
     }
 
-    /** Finishes the login that {@link #loginAddress} began with the same first two arguments. {@code code} must not be blank. */
-    public Grant logIn(String secret, String back, String code, String state) {
+    /** Points {@code oauth2Login} at the issuer. It also needs a bean that returns {@link #idTokens}. */
+    public void configure(OAuth2LoginConfigurer<HttpSecurity> login) {
+        ClientRegistrationRepository registrations =
+                id -> id.equals(REGISTRATION) ? issuer().registration() : null;
+        var resolver = new DefaultOAuth2AuthorizationRequestResolver(registrations, AUTHORIZATION);
+        resolver.setAuthorizationRequestCustomizer(
+                request -> request.additionalParameters(all -> settings.authorizationParameters().stream()
+                        .map(parameter -> parameter.split("=", 2))
+                        .forEach(parameter -> all.put(parameter[0], parameter[1]))));
         var tokens = new RestClientAuthorizationCodeTokenResponseClient();
-        tokens.setRestClient(issuer().tokenEndpoint());
-        var provider = new OidcAuthorizationCodeAuthenticationProvider(
-                tokens, request -> new DefaultOidcUser(List.of(), request.getIdToken()));
-        provider.setJwtDecoderFactory(registration -> issuer().idTokens());
-        var exchange = new OAuth2AuthorizationExchange(
-                request(secret, back),
-                OAuth2AuthorizationResponse.success(code)
-                        .redirectUri(back)
-                        .state(state)
-                        .build());
-        OAuth2LoginAuthenticationToken login;
-        try {
-            login = (OAuth2LoginAuthenticationToken) Objects.requireNonNull(
-                    provider.authenticate(new OAuth2LoginAuthenticationToken(issuer().registration(), exchange)));
-        } catch (IllegalArgumentException | ClassCastException malformed) {
-            throw unavailable("its answer is malformed");
-        } catch (OAuth2AuthenticationException e) {
-            LOG.warn("login_failed: single sign-on ended with {}", e.getError().getErrorCode());
-            throw refusal(
-                    "the single sign-on did not confirm this login; try again, and then ask your administrator to read the log");
-        }
-        OAuth2RefreshToken refresh = login.getRefreshToken();
+        tokens.setRestClient(tokenEndpoint);
+        login.clientRegistrationRepository(registrations)
+                .loginProcessingUrl(CALLBACK)
+                .authorizationEndpoint(endpoint -> endpoint.authorizationRequestResolver(resolver))
+                .tokenEndpoint(endpoint -> endpoint.accessTokenResponseClient(tokens))
+                .userInfoEndpoint(endpoint -> endpoint.oidcUserService(users));
+    }
+
+    /** Reads the issuer's discovery document if that has not been done. */
+    public ClientRegistration registration() {
+        return issuer().registration();
+    }
+
+    public JwtDecoder idTokens() {
+        return issuer().idTokens();
+    }
+
+    /** The result of a login that Spring Security has verified. */
+    public Grant grant(OidcUser user, OAuth2AuthorizedClient client) {
+        OAuth2RefreshToken refresh = client.getRefreshToken();
         if (refresh == null) {
-            throw refusal(
-                    "the single sign-on gave no refresh token, so your roles could not be checked again; your administrator"
-                            + " must allow that grant for this client, and the scope offline_access");
+            throw loggedRefusal("the issuer gave no refresh token, so your roles could not be checked again; your"
+                    + " administrator must allow that grant for this client, and ask for it in refunds.sso.scopes"
+                    + " (offline_access) or refunds.sso.authorization-parameters");
         }
-        var user = (OidcUser) Objects.requireNonNull(login.getPrincipal());
-        return new Grant(claims(user.getClaims()), refresh.getTokenValue(), Instant.now());
+        // RFC 6749, section 5.1: an answer that names no scopes grants those that were asked for.
+        Set<String> granted = client.getAccessToken().getScopes();
+        Set<String> scopes = new HashSet<>(granted.isEmpty() ? settings.scopes() : granted);
+        scopes.add("openid");
+        return new Grant(claims(user.getClaims()), refresh.getTokenValue(), scopes, Instant.now());
+    }
+
+    /** Logs why a login has failed, in the issuer's or Spring Security's words, and returns the problem to show. */
+    public static ProblemException failedLogin(RuntimeException failure) {
+        LOG.warn("login_failed: the single sign-on ended with {}", describe(failure));
+        return refusal(
+                "the single sign-on did not confirm this login; try again, and then ask your administrator to read the log");
     }
 
     /** Whether the issuer must be asked again before this grant is used. */
     public boolean isOld(Grant grant) {
-        return Duration.between(grant.heardAt(), Instant.now()).abs().compareTo(settings.maxAge()) > 0;
+        return Duration.between(grant.receivedAt(), Instant.now()).abs().compareTo(settings.maxAge()) > 0;
     }
 
-    /** Asks the issuer for the account's present roles. The problem is {@code CREDENTIALS_INVALID} if it no longer vouches for the account. */
+    /** Asks the issuer for the account's present roles. The problem is {@code CREDENTIALS_INVALID} if the session must end. */
     public Grant refresh(Grant old) {
         var tokens = new RestClientRefreshTokenTokenResponseClient();
-        tokens.setRestClient(issuer().tokenEndpoint());
+        tokens.setRestClient(tokenEndpoint);
         // The request type wants an access token, and does not send it.
         var unsent = new OAuth2AccessToken(OAuth2AccessToken.TokenType.BEARER, "none", null, null);
         try {
+            // Some issuers leave the groups out unless the scopes are named again.
             var response = tokens.getTokenResponse(new OAuth2RefreshTokenGrantRequest(
-                    issuer().registration(), unsent, new OAuth2RefreshToken(old.refreshToken(), null)));
-            if (!(response.getAdditionalParameters().get("id_token") instanceof String idToken)) {
-                LOG.warn("a session ends, because the issuer's answer to a refresh has no ID token");
-                throw refusal("the issuer gave no ID token");
-            }
-            Claims claims = claims(decode(issuer().idTokens(), idToken).getClaims());
-            if (!claims.subject().equals(old.claims().subject())) {
-                throw refusal("the issuer named another account");
+                    registration(), unsent, new OAuth2RefreshToken(old.refreshToken(), null), old.scopes()));
+            // A refresh need not return an ID token (OpenID Connect Core, 12.2). The userinfo endpoint is then asked.
+            Map<String, Object> idClaims = response.getAdditionalParameters().get("id_token") instanceof String token
+                    ? decode(idTokens(), token).getClaims()
+                    : Map.of("sub", old.claims().subject(), "iat", Instant.now().truncatedTo(ChronoUnit.SECONDS));
+            OidcUser user = users.loadUser(new OidcUserRequest(
+                    registration(), response.getAccessToken(), new OidcIdToken("verified", null, null, idClaims)));
+            Claims claims = claims(user.getClaims());
+            if (!claims.subject().equals(old.claims().subject())
+                    || !claims.person().equals(old.claims().person())) {
+                throw refusal("the issuer named another account or person");
             }
             OAuth2RefreshToken next = response.getRefreshToken();
-            return new Grant(claims, next == null ? old.refreshToken() : next.getTokenValue(), Instant.now());
-        } catch (IllegalArgumentException malformed) {
-            throw unavailable("its answer is malformed");
+            return new Grant(
+                    claims, next == null ? old.refreshToken() : next.getTokenValue(), old.scopes(), Instant.now());
         } catch (OAuth2AuthorizationException e) {
             throw e.getError().getErrorCode().equals(OAuth2ErrorCodes.INVALID_GRANT)
-                    ? refusal("the issuer has ended this login")
-                    : unavailable(e.getError().getErrorCode());
+                    ? refusal(describe(e))
+                    : unavailable(describe(e));
+        } catch (OAuth2AuthenticationException | IllegalArgumentException e) {
+            throw unavailable(describe(e));
         }
     }
 
-    /** The sender of an access token at the operator API. */
-    public Login ofAccessToken(String token) {
+    /** Verifies an access token for the operator API: signature, issuer, audience and age. */
+    public Jwt decodeAccessToken(String token) {
         if (settings.audience().isEmpty()) {
             throw refusal("no token is accepted, because refunds.sso.audience is not set; give a name and a password");
         }
         Jwt verified = decode(issuer().accessTokens(), token);
-        // It may only lack a scope, so it must not take the account's roles away.
-        if (!verified.hasClaim(settings.groupsClaim())) {
-            throw refusal("the token lacks the claim " + settings.groupsClaim() + " (refunds.sso.groups-claim)");
-        }
-        Claims claims = claims(verified.getClaims());
-        if (claims.issuedAt().plus(settings.maxAge()).isBefore(Instant.now())) {
+        Instant issued = Objects.requireNonNull(verified.getIssuedAt());
+        if (issued.plus(settings.maxAge()).isBefore(Instant.now())) {
             throw refusal("this token is older than " + settings.maxAge().toSeconds()
                     + " seconds (refunds.sso.max-age); get a new one");
         }
-        return login(claims);
+        return verified;
     }
 
-    /** The person, with the roles that no newer token has taken away. There may be none. */
+    /** The sender of a token that {@link #decodeAccessToken} has verified. */
+    public Login login(Jwt accessToken) {
+        return login(claims(accessToken.getClaims()));
+    }
+
+    /** The person, with the roles and callers that no newer token has taken away. There may be none. */
     public Login login(Claims claims) {
-        List<String> roles = accounts.rolesStillHeld(claims);
-        if (roles == null) {
+        List<String> authorities = accounts.rolesStillHeld(claims);
+        if (authorities == null) {
             throw refusal(
                     "this account has worked here as another person; your administrator must release it (docs/how-to/single-sign-on.md)");
         }
-        return new Login(claims.person(), roles);
+        return new Login(claims.person(), authorities);
     }
 
-    /** The roles of all accounts of this person, as last heard. */
+    /** The {@link Login#authorities} of all accounts of this person, as last seen. */
     public Set<String> rolesOf(String person) {
         return settings.isOn() ? accounts.rolesOf(person) : Set.of();
     }
@@ -201,39 +249,54 @@ public final class SingleSignOn {
     private Claims claims(Map<String, Object> token) {
         String claim = settings.personClaim();
         Object named = token.get(claim);
-        String person = named instanceof String || named instanceof Long ? named.toString() : "";
+        String person = named instanceof String || named instanceof Number ? named.toString() : "";
         if (!person.matches(Operator.NAME)) {
-            throw refusal("the token's claim " + claim + " names the person (refunds.sso.person-claim), and "
+            throw loggedRefusal("the token's claim " + claim + " names the person (refunds.sso.person-claim), and "
                     + Operator.NAME_RULE);
         }
         if (claim.equals("email")
                 && !String.valueOf(token.get("email_verified")).equals("true")) {
-            throw refusal("the token does not say that its e-mail address is verified (email_verified)");
+            throw loggedRefusal("the token does not say that its e-mail address is verified (email_verified)");
         }
         // A token from the future would outrank every later one.
         if (!(token.get("sub") instanceof String subject
                 && token.get("iat") instanceof Instant issued
                 && issued.isBefore(Instant.now().plus(CLOCK_SKEW)))) {
-            throw refusal("the token needs the claims sub and iat, and iat must not be in the future");
+            throw loggedRefusal("the token needs the claims sub and iat, and iat must not be in the future");
         }
-        Object groups = Objects.requireNonNullElse(token.get(settings.groupsClaim()), List.of());
+        Collection<?> groups = groups(token);
         return new Claims(
                 subject,
                 person.toLowerCase(Locale.ROOT),
-                settings.rolesOf(groups instanceof Collection<?> several ? several : List.of(groups)),
+                Login.authorities(settings.rolesOf(groups), settings.callersOf(groups)),
                 issued);
+    }
+
+    // An empty list takes the account's roles away. A missing claim says nothing about them, so it is refused.
+    private Collection<?> groups(Map<String, Object> token) {
+        String claim = settings.groupsClaim();
+        Object groups = token.get(claim);
+        if (groups != null) {
+            return groups instanceof Collection<?> several ? several : List.of(groups);
+        }
+        boolean isOverage = token.get("_claim_names") instanceof Map<?, ?> elsewhere && elsewhere.containsKey(claim);
+        throw loggedRefusal("the issuer did not send the claim " + claim + " (refunds.sso.groups-claim); "
+                + (isOverage
+                        ? "Entra ID leaves it out for people in too many groups, so your administrator must limit it to"
+                                + " the groups that are assigned to this application, or use app roles"
+                        : "your administrator must add it to the tokens, or its scope to refunds.sso.scopes"));
     }
 
     private static Jwt decode(JwtDecoder decoder, String token) {
         try {
             return decoder.decode(token);
         } catch (BadJwtException e) {
-            throw refusal("the token is malformed or has expired, or its signature, issuer or audience is wrong");
+            throw refusal("the token is refused: " + describe(e));
         } catch (JwtException e) {
             // The keys were read a moment ago, and the token's is not among them.
             throw e.getCause() instanceof RateLimitReachedException
                     ? refusal("the token's key is unknown")
-                    : unavailable("its keys cannot be read");
+                    : unavailable("its keys cannot be read: " + describe(e));
         }
     }
 
@@ -245,15 +308,28 @@ public final class SingleSignOn {
                 throw unavailable();
             }
             try {
-                known = Issuer.discover(settings);
+                known = Issuer.discover(settings, http);
             } catch (RuntimeException | MalformedURLException e) {
                 // Spring reports a missing field of the document by a plain RuntimeException.
                 nextDiscovery = System.nanoTime() + BETWEEN_DISCOVERIES.toNanos();
-                throw unavailable(e.toString());
+                throw unavailable(describe(e));
             }
             issuer = known;
         }
         return known;
+    }
+
+    /** Includes the issuer's {@code error} and {@code error_description}. A stranger may have written them. */
+    private static String describe(Exception failure) {
+        String text = failure instanceof OAuth2AuthenticationException login
+                ? login.getError().toString()
+                : Objects.requireNonNullElse(failure.getMessage(), failure.toString());
+        return StringUtils.truncate(text.replaceAll("\\p{Cntrl}", " "), LONGEST_ERROR);
+    }
+
+    private static ProblemException loggedRefusal(String why) {
+        LOG.warn("login_failed: {}", why);
+        return refusal(why);
     }
 
     private static ProblemException refusal(String why) {

@@ -1,14 +1,13 @@
 package dev.refundfence.app.reviews;
 
 import dev.refundfence.app.limits.Bulkhead;
-import dev.refundfence.app.operator.Login;
+import dev.refundfence.app.operator.CallerLimits;
 import dev.refundfence.app.operator.Logins;
 import dev.refundfence.app.operator.OperatorProblem;
 import dev.refundfence.app.operator.ProviderService;
 import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.app.operator.SingleSignOn;
 import dev.refundfence.app.settings.RefundsProperties;
-import dev.refundfence.app.settings.RefundsProperties.Operator;
 import dev.refundfence.http.Problem;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
@@ -19,10 +18,15 @@ import dev.refundfence.store.operations.SsoAccounts;
 import dev.refundfence.store.review.Resolutions;
 import io.github.bucket4j.TimeMeter;
 import jakarta.servlet.Filter;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.ServletResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -32,20 +36,14 @@ import org.springframework.context.annotation.Import;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.MediaType;
-import org.springframework.security.authentication.AuthenticationManager;
-import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.config.annotation.web.configurers.CsrfConfigurer;
 import org.springframework.security.config.http.SessionCreationPolicy;
 import org.springframework.security.core.AuthenticationException;
-import org.springframework.security.core.authority.AuthorityUtils;
-import org.springframework.security.core.context.SecurityContextHolder;
-import org.springframework.security.core.context.SecurityContextImpl;
 import org.springframework.security.crypto.bcrypt.BCrypt;
 import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.security.web.access.intercept.AuthorizationFilter;
-import org.springframework.security.web.authentication.www.BasicAuthenticationFilter;
-import org.springframework.util.StringUtils;
+import org.springframework.security.web.authentication.logout.LogoutFilter;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 import tools.jackson.databind.json.JsonMapper;
@@ -55,11 +53,10 @@ import tools.jackson.databind.json.JsonMapper;
 @Import({ProviderService.class})
 class OperatorApiConfiguration implements WebMvcConfigurer {
 
-    private static final String BEARER = "Bearer ";
-
     @Override
     public void addInterceptors(InterceptorRegistry registry) {
         registry.addInterceptor(new StrictQuery()).addPathPatterns("/operator/**");
+        registry.addInterceptor(new CallerLimits()).addPathPatterns("/operator/**", "/desk/**");
     }
 
     @Bean
@@ -67,6 +64,7 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
         return new ReviewService(resolutions, Resolutions.Manner.SINGLY);
     }
 
+    /** Spring Security asks this bean about each password, at the desk too. */
     @Bean
     Logins logins(RefundsProperties properties) {
         return new Logins(properties.operators(), BCrypt::checkpw, TimeMeter.SYSTEM_NANOTIME);
@@ -77,34 +75,24 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
         return new SingleSignOn(properties.sso(), accounts);
     }
 
-    /** The principal is the configured name, not the typed one, so records always have the same spelling. */
-    @Bean
-    AuthenticationManager operators(Logins logins) {
-        return login -> {
-            Operator operator = logins.check(
-                    login.getName(), String.valueOf(login.getCredentials()), String.valueOf(login.getDetails()));
-            return UsernamePasswordAuthenticationToken.authenticated(
-                    operator.recordedName(), null, AuthorityUtils.createAuthorityList(operator.roles()));
-        };
-    }
-
     @Bean
     SecurityFilterChain operatorSecurity(
             HttpSecurity http,
-            AuthenticationManager operators,
             RefundsProperties properties,
             Bulkhead bulkhead,
             SingleSignOn sso) {
         if (!properties.review().allowPlainHttp()) {
             // Runs before the login, so that a browser does not prompt for a password.
-            http.addFilterBefore(filter(RequestRules::encrypted), BasicAuthenticationFilter.class);
+            http.addFilterBefore(filter(RequestRules::encrypted), LogoutFilter.class);
         }
         return http.securityMatcher("/operator/v1/**")
-                .authenticationManager(operators)
-                // CSRF tokens need a session. The next two filters replace them.
+                // CSRF tokens need a session. The rules sameOrigin and changesAreNoForms replace them.
                 .csrf(CsrfConfigurer::disable)
-                .addFilterBefore(filter(RequestRules::sameOrigin), BasicAuthenticationFilter.class)
-                .addFilterAfter(filter(request -> takeToken(request, sso)), BasicAuthenticationFilter.class)
+                .addFilterBefore(filter(RequestRules::sameOrigin), LogoutFilter.class)
+                .addFilterAfter(OperatorApiConfiguration::answerProblems, LogoutFilter.class)
+                .oauth2ResourceServer(server -> server.authenticationEntryPoint(OperatorApiConfiguration::refuseLogin)
+                        .jwt(jwt -> jwt.decoder(sso::decodeAccessToken)
+                                .jwtAuthenticationConverter(token -> sso.login(token).toAuthentication())))
                 .addFilterAfter(filter(RequestRules::changesAreNoForms), AuthorizationFilter.class)
                 .addFilterAfter(withinShare(bulkhead), AuthorizationFilter.class)
                 .sessionManagement(session -> session.sessionCreationPolicy(SessionCreationPolicy.STATELESS))
@@ -139,34 +127,37 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
                         .anyRequest()
                         .denyAll())
                 .httpBasic(basic -> basic.authenticationDetailsSource(RequestRules::sender)
-                        .authenticationEntryPoint((request, response, refused) -> refuseLogin(response, refused)))
-                .exceptionHandling(refusals -> refusals.accessDeniedHandler((request, response, refused) -> write(
+                        .authenticationEntryPoint(OperatorApiConfiguration::refuseLogin))
+                .exceptionHandling(refusals -> refusals.authenticationEntryPoint(OperatorApiConfiguration::refuseLogin)
+                        .accessDeniedHandler((request, response, refused) -> write(
                         response,
                         OperatorProblem.ROLE_MISSING.with("your account lacks the role for this, one of "
                                 + List.of("viewer", "reviewer", "approver")))))
                 .build();
     }
 
-    /** Logs in the sender of a bearer token (RFC 6750), if there is one. Returns why not; null if nothing is wrong. */
-    private static @Nullable Problem takeToken(HttpServletRequest request, SingleSignOn sso) {
-        String header = String.valueOf(request.getHeader(HttpHeaders.AUTHORIZATION));
-        if (!StringUtils.startsWithIgnoreCase(header, BEARER)) {
-            return null;
-        }
+    /** The filters that check a token and the operator's share throw their refusals, where no exception handler applies. */
+    private static void answerProblems(ServletRequest request, ServletResponse sent, FilterChain chain)
+            throws IOException, ServletException {
+        HttpServletResponse response = (HttpServletResponse) sent;
         try {
-            Login login = sso.ofAccessToken(header.substring(BEARER.length()).strip());
-            SecurityContextHolder.setContext(new SecurityContextImpl(UsernamePasswordAuthenticationToken.authenticated(
-                    login.name(), null, AuthorityUtils.createAuthorityList(login.roles()))));
-            return null;
+            chain.doFilter(request, response);
         } catch (ProblemException refused) {
-            return refused.problem();
+            Duration wait = refused.retryAfter();
+            if (wait != null) {
+                response.setHeader(HttpHeaders.RETRY_AFTER, "" + wait.toSeconds());
+            }
+            write(response, refused.problem());
         } catch (DatabaseFailedException | CommitUnknownException e) {
-            return RequestProblem.DATABASE_UNAVAILABLE.with(
-                    "nothing was done, because the token's roles could not be checked; send the same request again");
+            write(
+                    response,
+                    RequestProblem.DATABASE_UNAVAILABLE.with(
+                            "nothing was done, because the token's roles could not be checked; send the same request again"));
         }
     }
 
-    private static void refuseLogin(HttpServletResponse response, AuthenticationException refused) throws IOException {
+    private static void refuseLogin(
+            HttpServletRequest request, HttpServletResponse response, AuthenticationException refused) throws IOException {
         if (refused instanceof Logins.TooManyException) {
             response.setHeader(HttpHeaders.RETRY_AFTER, "" + Logins.RETRY_AFTER.toSeconds());
             write(
@@ -185,14 +176,7 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
     private static Filter withinShare(Bulkhead bulkhead) {
         return (received, response, chain) -> {
             HttpServletRequest request = (HttpServletRequest) received;
-            try {
-                bulkhead.admit(Bulkhead.Principal.operator(request.getRemoteUser()), request);
-            } catch (ProblemException full) {
-                ((HttpServletResponse) response)
-                        .setHeader(HttpHeaders.RETRY_AFTER, "" + Bulkhead.RETRY_AFTER.toSeconds());
-                write((HttpServletResponse) response, full.problem());
-                return;
-            }
+            bulkhead.admit(Bulkhead.Principal.operator(request.getRemoteUser()), request);
             chain.doFilter(request, response);
         };
     }

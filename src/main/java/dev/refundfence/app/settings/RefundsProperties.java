@@ -248,6 +248,8 @@ public record RefundsProperties(
      *     proposals of others (see docs/how-to/reviews.md).
      * @param person Whose account it is; by default its name. Actions are recorded under this, and two accounts of one
      *     person are never four eyes. With single sign-on, each reviewer and approver needs it.
+     * @param callers The only callers whose refunds, payments and batches this account may see and change. By default,
+     *     all.
      */
     public record Operator(
             @DefaultValue("") @Pattern(regexp = NAME, message = NAME_RULE)
@@ -260,7 +262,9 @@ public record RefundsProperties(
             List<@Pattern(regexp = "viewer|reviewer|approver", message = ROLES) String> roles,
 
             @DefaultValue("") @Pattern(regexp = "|" + NAME, message = NAME_RULE)
-            String person) {
+            String person,
+
+            @DefaultValue List<String> callers) {
 
         /** Two names must fit into one column. */
         public static final String NAME = "[A-Za-z0-9._@+'-]{1,57}";

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
@@ -18,14 +19,19 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param issuer The issuer's address, exactly as its tokens name it. It must be https, except on this machine. Without
  *     it, single sign-on is off.
  * @param clientId Required with an issuer. The desk's id there.
- * @param clientSecret Required with an issuer. The desk's secret there, of at least 16 characters. Changing it ends the
- *     sessions that began at the issuer.
+ * @param clientSecret Required with an issuer. The desk's secret there, of at least 16 characters. Changing it ends all
+ *     sessions at the desk.
  * @param scopes What the desk asks for. They must bring both claims and a refresh token.
+ * @param authorizationParameters Further parameters of the authorization request, each as {@code name=value}, such as
+ *     {@code access_type=offline}.
  * @param personClaim Required with an issuer. The claim that is the same in all accounts of one person, and that nobody
  *     can choose for themselves. Its value has 1 to 57 characters of {@code A-Z a-z 0-9 . _ @ + ' -}.
  * @param groupsClaim The claim that lists an account's groups. It must not be nested in another.
  * @param roles The groups that have the role {@code viewer}, {@code reviewer} or {@code approver}. With an issuer, at
  *     least one is required.
+ * @param callers The groups that may see this caller's refunds. Once this or {@code all-callers} is set, an account sees
+ *     only the callers that its groups give it.
+ * @param allCallers The groups that may see every caller, and the pages about the whole installation.
  * @param audience The audience that an access token for the operator API must name. It must differ from the desk's id.
  *     Without it, no token is accepted.
  * @param maxAge For how long roles are believed: at the desk from the issuer's answer, and at the API from the token's
@@ -41,9 +47,16 @@ public record SsoProperties(
         @DefaultValue("") String clientId,
         @DefaultValue("") String clientSecret,
         @DefaultValue({"openid", "email", "offline_access"}) List<String> scopes,
+
+        @DefaultValue
+        List<@Pattern(regexp = PARAMETER, message = "must be name=value, and not one that the desk sets itself") String>
+                authorizationParameters,
+
         @DefaultValue("") String personClaim,
         @DefaultValue("groups") String groupsClaim,
         @DefaultValue Map<String, List<String>> roles,
+        @DefaultValue Map<String, List<String>> callers,
+        @DefaultValue List<String> allCallers,
         @DefaultValue("") String audience,
 
         @DefaultValue("10m")
@@ -52,7 +65,10 @@ public record SsoProperties(
         Duration maxAge) {
 
     private static final List<String> ROLES = List.of("viewer", "reviewer", "approver");
-    // It also signs and encrypts the desk's sessions.
+    private static final String PARAMETER =
+            "(?!(response_type|client_id|scope|state|redirect_uri|nonce|code_challenge\\w*)=)[\\w.-]+=.+";
+
+    // The key of the desk's sessions is derived from it.
     private static final int SHORTEST_SECRET = 16;
 
     public boolean isOn() {
@@ -63,6 +79,17 @@ public record SsoProperties(
     public List<String> rolesOf(Collection<?> groups) {
         return ROLES.stream()
                 .filter(role -> !Collections.disjoint(roles.getOrDefault(role, List.of()), groups))
+                .toList();
+    }
+
+    /** The callers that a member of these groups may see; null for all. */
+    public @Nullable List<String> callersOf(Collection<?> groups) {
+        if ((callers.isEmpty() && allCallers.isEmpty()) || !Collections.disjoint(allCallers, groups)) {
+            return null;
+        }
+        return callers.entrySet().stream()
+                .filter(caller -> !Collections.disjoint(caller.getValue(), groups))
+                .map(Map.Entry::getKey)
                 .toList();
     }
 

@@ -32,7 +32,6 @@ import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
 import dev.refundfence.store.job.LowBalances;
 import dev.refundfence.store.operations.DatabaseWatch;
-import dev.refundfence.store.operations.DeskSessions;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.operations.SsoAccounts;
 import dev.refundfence.store.operations.Standstills;
@@ -181,7 +180,7 @@ class StoreConfiguration {
                                 .filter(account -> account.recordedName().equalsIgnoreCase(person))
                                 .flatMap(account -> account.roles().stream()),
                         sso.rolesOf(person).stream())
-                .filter(role -> !role.equals("viewer"))
+                .filter(Set.of("reviewer", "approver")::contains)
                 .map(role -> Staff.Role.valueOf(role.toUpperCase(Locale.ROOT)))
                 .collect(Collectors.toSet());
         return new Staff(roles, properties.review().fourEyesAbove());
@@ -192,12 +191,6 @@ class StoreConfiguration {
             Transactions transactions, Providers providers, EvidenceInbox inbox, Staff staff, DailyLimits limits) {
         var reader = new PaymentReader(providers, new ProviderControls(transactions), inbox);
         return new Resolutions(transactions, contracts(providers), reader::readBeforePaying, staff, limits);
-    }
-
-    /** A session is checked in a filter, before {@link RequestPools} chooses the request's pool. */
-    @Bean
-    DeskSessions deskSessions(RequestPools pools) {
-        return new DeskSessions(new Transactions(pools.reads()), new Transactions(pools.writes()));
     }
 
     @Bean

@@ -1,9 +1,11 @@
 package dev.refundfence.app.desk;
 
+import dev.refundfence.store.operations.PersonalContent;
 import dev.refundfence.activity.Providers;
 import dev.refundfence.activity.RefundRequests;
 import dev.refundfence.activity.Registrations;
 import dev.refundfence.app.limits.Bulkhead;
+import dev.refundfence.app.limits.RequestPools;
 import dev.refundfence.app.metrics.StandstillMonitor;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.startup.Problems;
@@ -14,13 +16,14 @@ import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.store.Reports;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.batch.BatchReports;
+import dev.refundfence.store.batch.BatchUploads;
 import dev.refundfence.store.batch.Batches;
+import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.job.LowBalances;
 import dev.refundfence.store.operations.DatabaseWatch;
-import dev.refundfence.store.operations.DeskSessions;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.operations.SsoAccounts;
 import dev.refundfence.store.operations.Standstills;
@@ -34,7 +37,11 @@ import dev.refundfence.store.query.RefundSearch;
 import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.review.Resolutions;
 import dev.refundfence.store.review.Reviews;
+import dev.refundfence.store.review.WebhookGaps;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.temporal.client.WorkflowClient;
+import io.temporal.serviceclient.WorkflowServiceStubs;
+import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -49,8 +56,8 @@ import org.springframework.context.annotation.ComponentScan;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.support.GenericApplicationContext;
 
-/** The desk and the operator API on one real database and real HTTP, without Temporal or a browser. It lives as long as the JVM. */
-final class DeskFixture {
+/** The desk and the operator API on one real database and real HTTP, without Temporal or a browser. */
+final class DeskFixture implements AutoCloseable {
 
     static final String SECRET = "a-machine-made-secret-of-32-letters-or-more";
 
@@ -73,11 +80,18 @@ final class DeskFixture {
                 "io.temporal.spring.boot.autoconfigure.NonRootNamespaceAutoConfiguration"
             })
     @EnableConfigurationProperties(RefundsProperties.class)
-    @ComponentScan({"dev.refundfence.app.desk", "dev.refundfence.app.reviews", "dev.refundfence.app.operator"})
+    @ComponentScan({
+        "dev.refundfence.app.desk",
+        "dev.refundfence.app.reviews",
+        "dev.refundfence.app.operator",
+        "dev.refundfence.app.batch",
+        "dev.refundfence.app.settlement"
+    })
     @Import(Problems.class)
     static class TestApplication {}
 
-    private DeskFixture() {
+    /** {@code more}: further settings, as arguments of the command line. Operators 0 to 2 are taken. */
+    DeskFixture(String... more) {
         // Lazy, so that only the pages under test need their beans.
         List<String> settings = new ArrayList<>(List.of(
                 "--spring.main.lazy-initialization=true",
@@ -85,6 +99,7 @@ final class DeskFixture {
                 "--management.server.port=-1",
                 "--management.endpoint.health.validate-group-membership=false",
                 "--refunds.providers.ledger.account=default"));
+        settings.addAll(List.of(more));
         List<String> names = List.of("ann", "bob", "vera");
         for (String name : names) {
             String operator = "--refunds.operators[" + names.indexOf(name) + "].";
@@ -122,6 +137,11 @@ final class DeskFixture {
                 () -> new StandstillMonitor(
                         new Standstills(transactions, StoreFixture::account, () -> null), new SimpleMeterRegistry()));
         beans.registerBean(SsoAccounts.class, () -> new SsoAccounts(transactions, transactions, ""));
+        beans.registerBean(
+                RequestPools.class, () -> new RequestPools(transactions, store.login(), Duration.ofSeconds(6)));
+        beans.registerBean(PersonalContent.class, () -> new PersonalContent(transactions, Duration.ofDays(365)));
+        beans.registerBean(WebhookGaps.class, () -> new WebhookGaps(transactions, StoreFixture.STAFF));
+        beans.registerBean(WorkflowClient.class, DeskFixture::unreachableTemporal);
         beans.registerBean(DatabaseWatch.class, () -> store.watch());
         List.of(
                         Reviews.class,
@@ -131,12 +151,26 @@ final class DeskFixture {
                         PaymentQueries.class,
                         RefundSearch.class,
                         LowBalances.class,
-                        DeskSessions.class,
+                        OperatorActions.class,
+                        BatchUploads.class,
                         UndeliveredEvents.class,
                         ProviderControls.class)
                 .forEach(type -> beans.registerBean(type));
     }
 
+    private static WorkflowClient unreachableTemporal() {
+        return WorkflowClient.newInstance(WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
+                .setTarget("127.0.0.1:1")
+                .build()));
+    }
+
+    @Override
+    public void close() {
+        context.close();
+        store.close();
+    }
+
+    /** It lives as long as the JVM. */
     static synchronized DeskFixture shared() {
         if (shared == null) {
             shared = new DeskFixture();

@@ -35,9 +35,9 @@ class LoginsTest implements TimeMeter {
     @AutoClose
     private final Logins logins = new Logins(
             List.of(
-                    new Operator("Ann", "{bcrypt}$2y$10$right", List.of(), ""),
-                    new Operator("bob", "{bcrypt}$2y$13$right", List.of(), ""),
-                    new Operator("robot", "{noop}" + SECRET, List.of(), "")),
+                    new Operator("Ann", "{bcrypt}$2y$10$right", List.of(), "", List.of()),
+                    new Operator("bob", "{bcrypt}$2y$13$right", List.of(), "", List.of()),
+                    new Operator("robot", "{noop}" + SECRET, List.of(), "", List.of())),
             this::bcrypt,
             this);
 

@@ -26,23 +26,21 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.web.util.UriComponentsBuilder;
 
-/** An issuer's malformed answers end as problems. {@code ProductionIT} has an issuer that works. */
+/** An issuer's malformed answers end as problems. {@code SignOnAtTheDeskTest} and {@code ProductionIT} have issuers that work. */
 class SingleSignOnTest {
     private static final String DESCRIPTION = "/.well-known/openid-configuration";
-    private static final String BACK = "http://localhost/desk/login/back";
     private static final String UNAVAILABLE = "issuer_unavailable";
     private static final Grant OLD =
-            new Grant(new Claims("account-1", "ann", List.of(), Instant.EPOCH), "refresh", Instant.EPOCH);
+            new Grant(new Claims("account-1", "ann", List.of(), Instant.EPOCH), "refresh", Set.of(), Instant.EPOCH);
 
     private final Map<String, String> answers = new ConcurrentHashMap<>();
     private final List<String> asked = new CopyOnWriteArrayList<>();
@@ -62,9 +60,12 @@ class SingleSignOnTest {
                 "desk",
                 "s".repeat(32),
                 List.of("openid"),
+                List.of(),
                 "employee_id",
                 "groups",
                 Map.of(),
+                Map.of(),
+                List.of(),
                 "api",
                 Duration.ofMinutes(10));
         sso = new SingleSignOn(settings, null);
@@ -80,8 +81,8 @@ class SingleSignOnTest {
     void malformed_description_is_not_asked_for_again_at_once(String description) {
         answers.put(DESCRIPTION, description);
 
-        assertThatThrownBy(this::logIn).hasMessageStartingWith(UNAVAILABLE);
-        assertThatThrownBy(this::logIn).hasMessageStartingWith(UNAVAILABLE);
+        assertThatThrownBy(sso::registration).hasMessageStartingWith(UNAVAILABLE);
+        assertThatThrownBy(sso::registration).hasMessageStartingWith(UNAVAILABLE);
 
         assertThat(asked).containsExactly(DESCRIPTION);
     }
@@ -90,24 +91,22 @@ class SingleSignOnTest {
     void description_of_another_issuer_is_not_used() {
         answers.put(DESCRIPTION, description("https://other.example"));
 
-        assertThatThrownBy(() -> sso.loginAddress("secret", BACK)).hasMessageStartingWith(UNAVAILABLE);
+        assertThatThrownBy(sso::registration).hasMessageStartingWith(UNAVAILABLE);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "<html>", "{}"})
-    void unreadable_tokens_refuse_a_login_but_end_no_session(String tokens) {
+    void unreadable_tokens_end_no_session(String tokens) {
         answers.put("/token", tokens);
 
-        assertThatThrownBy(this::logIn).hasMessageStartingWith("credentials_invalid");
         assertThatThrownBy(() -> sso.refresh(OLD)).hasMessageStartingWith(UNAVAILABLE);
     }
 
     @ParameterizedTest
-    @CsvSource({"7, issuer_unavailable", "\"garbage\", credentials_invalid"})
-    void what_is_no_id_token_vouches_for_nobody(String idToken, String problemOfLogin) {
+    @ValueSource(strings = {"7", "\"garbage\""})
+    void what_is_no_id_token_vouches_for_nobody(String idToken) {
         answers.put("/token", tokens(idToken));
 
-        assertThatThrownBy(this::logIn).hasMessageStartingWith(problemOfLogin);
         assertThatThrownBy(() -> sso.refresh(OLD)).hasMessageStartingWith("credentials_invalid");
     }
 
@@ -117,7 +116,6 @@ class SingleSignOnTest {
         answers.put("/keys", new JWKSet(key.toPublicJWK()).toString());
         answers.put("/token", tokens("\"" + signed(key, "no address") + "\""));
 
-        assertThatThrownBy(this::logIn).isInstanceOf(ProblemException.class);
         assertThatThrownBy(() -> sso.refresh(OLD)).isInstanceOf(ProblemException.class);
     }
 
@@ -127,7 +125,7 @@ class SingleSignOnTest {
         answers.put("/keys", keys);
         String token = signed(newKey(), issuer);
 
-        assertThatThrownBy(() -> sso.ofAccessToken(token)).hasMessageStartingWith(UNAVAILABLE);
+        assertThatThrownBy(() -> sso.decodeAccessToken(token)).hasMessageStartingWith(UNAVAILABLE);
     }
 
     @Test
@@ -136,16 +134,8 @@ class SingleSignOnTest {
         String token = signed(newKey(), issuer);
 
         for (int n = 0; n < 4; n++) {
-            assertThatThrownBy(() -> sso.ofAccessToken(token)).hasMessageStartingWith("credentials_invalid");
+            assertThatThrownBy(() -> sso.decodeAccessToken(token)).hasMessageStartingWith("credentials_invalid");
         }
-    }
-
-    private void logIn() {
-        String state = UriComponentsBuilder.fromUriString(sso.loginAddress("secret", BACK))
-                .build()
-                .getQueryParams()
-                .getFirst("state");
-        sso.logIn("secret", BACK, "code", state);
     }
 
     private static String description(String issuer) {

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 final class SettingsPage {
 
     private static final Map<String, String> MAP_KEYS =
-            Map.of("clients", "<scope>", "providers", "<name>", "dashboards", "<provider>", "roles", "<role>");
+            Map.of("clients", "<scope>", "providers", "<name>", "dashboards", "<provider>", "roles", "<role>", "callers", "<scope>");
     private static final Map<String, String> CONSTANTS = Map.of("NO_ACCOUNT", ProviderSettings.NO_ACCOUNT);
 
     private record Setting(String key, String usual, String meaning) {}

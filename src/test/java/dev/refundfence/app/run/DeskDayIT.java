@@ -1,6 +1,5 @@
 package dev.refundfence.app.run;
 
-import dev.refundfence.standin.StandIn;
 import static dev.refundfence.app.run.DeskScene.decide;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,6 +11,7 @@ import com.microsoft.playwright.options.SelectOption;
 import dev.refundfence.core.Money;
 import dev.refundfence.services.Instance;
 import dev.refundfence.services.StackOperators.Operator;
+import dev.refundfence.standin.StandIn;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -257,14 +257,9 @@ class DeskDayIT {
 
     @Test
     @Order(5)
-    void another_instance_knows_the_session_and_applies_its_own_roles_and_passwords() {
-        Instance restarted = scene.stack.addApplication(Map.of(
-                "REFUNDS_OPERATORS_0_ROLES_0",
-                "viewer",
-                "REFUNDS_OPERATORS_0_ROLES_1",
-                "viewer",
-                "REFUNDS_OPERATORS_1_PASSWORD",
-                "{noop}" + SharedStack.SECRET + "somebody-else"));
+    void another_instance_knows_the_session_and_applies_its_own_roles() {
+        Instance restarted = scene.stack.addApplication(
+                Map.of("REFUNDS_OPERATORS_0_ROLES_0", "viewer", "REFUNDS_OPERATORS_0_ROLES_1", "viewer"));
         restarted.start();
         try {
             ann.open("/desk/providers");
@@ -283,7 +278,18 @@ class DeskDayIT {
                     .contains("Your role does not allow this");
             ann.page.navigate(restarted.url() + "/desk/providers");
             assertThat(ann.text()).contains("Stripe Sending").doesNotContain("Pause Stripe");
+        } finally {
+            restarted.stop();
+        }
+    }
 
+    @Test
+    @Order(5)
+    void a_new_password_ends_the_session() {
+        Instance restarted = scene.stack.addApplication(
+                Map.of("REFUNDS_OPERATORS_1_PASSWORD", "{noop}" + SharedStack.SECRET + "somebody-else"));
+        restarted.start();
+        try {
             bob.page.navigate(restarted.url() + "/desk");
             assertThat(bob.text()).contains("Your session has ended");
         } finally {
@@ -296,7 +302,7 @@ class DeskDayIT {
     void a_session_in_use_ends_after_twelve_hours() {
         ann.open("/desk");
         scene.sql()
-                .sql("UPDATE desk_sessions SET started_at = started_at - INTERVAL 12 HOUR")
+                .sql("UPDATE SPRING_SESSION SET CREATION_TIME = CREATION_TIME - 12 * 3600000")
                 .update();
 
         ann.page.clock().runFor(10_000);

@@ -282,7 +282,7 @@ class DeskIT {
         bob.open(scene.page("decide", "desk-ended"));
         scene.sql()
                 .sql(
-                        "UPDATE desk_sessions SET last_used_at = last_used_at - INTERVAL 61 MINUTE WHERE operator = 'second-operator'")
+                        "UPDATE SPRING_SESSION SET LAST_ACCESS_TIME = LAST_ACCESS_TIME - 61 * 60000 WHERE PRINCIPAL_NAME = 'second-operator'")
                 .update();
 
         assertThat(decide(bob, "Ask the provider again", SAVE))

@@ -7,11 +7,8 @@ import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.options.Cookie;
 import com.microsoft.playwright.options.FormData;
 import com.microsoft.playwright.options.RequestOptions;
-import dev.refundfence.core.Sha256;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackOperators.Operator;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -117,13 +114,10 @@ class DeskLoginIT {
     }
 
     @Test
-    void cookies_that_another_port_planted_show_no_notice_change_no_name_and_stop_no_logout() {
+    void cookies_that_another_port_planted_change_no_name_and_stop_no_logout() {
         try (DeskBrowser ann = DeskBrowser.withoutJavaScript(stack.applicationUrl())) {
             BrowserContext cookies = ann.page.context();
-            String notice = Base64.getUrlEncoder().encodeToString("+We have moved".getBytes(StandardCharsets.UTF_8));
-            cookies.addCookies(List.of(planted("desk-notice", notice + "." + Sha256.hex(notice + " "), "/desk")));
-            assertThat(ann.open("/desk/login").text()).doesNotContain("We have moved");
-            ann.enter(stack.operators().first());
+            ann.logIn(stack.operators().first());
             List<Cookie> own = cookies.cookies();
 
             cookies.addCookies(

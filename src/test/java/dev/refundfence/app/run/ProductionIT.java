@@ -290,9 +290,9 @@ class ProductionIT {
             mal.open("/desk").follow("Use single sign-on");
             mal.page
                     .request()
-                    .get(url + "/desk/login/sso", RequestOptions.create().setMaxRedirects(0));
+                    .get(url + "/desk/login/oauth2/sso", RequestOptions.create().setMaxRedirects(0));
 
-            assertThat(enter(mal, "mal").text()).contains("did not confirm this login");
+            assertThat(enter(mal, "mal").text()).contains("begun in another browser");
             assertThat(mal.open("/desk").text()).contains("Log in");
         }
     }

@@ -41,6 +41,7 @@ class SsoPropertiesTest {
     @CsvSource({
         "refunds.sso.issuer, http://login.example, refunds.sso.issuer must be like https",
         "refunds.sso.issuer, '', refunds.sso.issuer is not set",
+        "refunds.sso.authorization-parameters, state=1, not one that the desk sets",
         "refunds.sso.client-secret, short, at least 16",
         "refunds.sso.person-claim, '', all accounts of one person",
         "refunds.sso.audience, desk, must differ from client-id",

@@ -10,6 +10,7 @@ import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.database.VisibleCallers;
 import dev.refundfence.store.review.Staff;
 import java.util.List;
 import java.util.Optional;
@@ -74,6 +75,7 @@ public record Batches(Transactions transactions, Staff staff) {
     public Optional<Batch> find(long id) {
         return transactions
                 .read(sql -> sql.fetchOptional(BATCHES, BATCHES.ID.eq(id), IS_UPLOADED))
+                .filter(row -> VisibleCallers.include(row.getScope()))
                 .map(Batch::of);
     }
 
@@ -98,7 +100,7 @@ public record Batches(Transactions transactions, Staff staff) {
 
     private List<Batch> list(Condition which, int limit) {
         return transactions.read(sql -> sql.selectFrom(BATCHES)
-                .where(which, IS_UPLOADED)
+                .where(which, IS_UPLOADED, VisibleCallers.condition(BATCHES.SCOPE))
                 .orderBy(BATCHES.ID.desc())
                 .limit(limit)
                 .fetch(Batch::of));
@@ -221,7 +223,9 @@ public record Batches(Transactions transactions, Staff staff) {
         }
         return transactions.write(sql -> {
             BatchesRecord row = BatchRows.lock(sql, id);
-            if (row == null || (actor.operator() == null && !new Scope(row.getScope()).equals(actor.scope()))) {
+            if (row == null
+                    || !VisibleCallers.include(row.getScope())
+                    || (actor.operator() == null && !new Scope(row.getScope()).equals(actor.scope()))) {
                 return refuse(Obstacle.NOT_FOUND, "there is no batch " + id);
             }
             Answer refusal = command.apply(sql, row);

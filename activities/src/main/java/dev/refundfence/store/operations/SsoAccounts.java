@@ -6,6 +6,7 @@ import dev.refundfence.core.Sha256;
 import dev.refundfence.schema.tables.records.SsoAccountsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
+import java.io.Serializable;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -33,9 +34,10 @@ public final class SsoAccounts {
      *
      * @param subject the issuer's id of the account
      * @param person whose account it is, in lower case
+     * @param roles its roles, and the callers that it may see, such as {@code reviewer} and {@code caller:shop}
      * @param issuedAt by the issuer's clock, in whole seconds
      */
-    public record Claims(String subject, String person, List<String> roles, Instant issuedAt) {}
+    public record Claims(String subject, String person, List<String> roles, Instant issuedAt) implements Serializable {}
 
     /** Two pools, so that known tokens work while writes are blocked. */
     public SsoAccounts(Transactions reads, Transactions writes, String issuer) {

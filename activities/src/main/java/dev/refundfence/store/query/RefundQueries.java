@@ -15,6 +15,7 @@ import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.database.VisibleCallers;
 import dev.refundfence.store.evidence.ObservationLog;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.RefundHistory;
@@ -61,7 +62,10 @@ public final class RefundQueries {
     /** The refund; null if this caller has none with that key. */
     public @Nullable Ordered find(RefundKey key) {
         return transactions.read(
-                sql -> selectRefund(sql).from(REFUND_JOBS).where(Jobs.is(key)).fetchOne(RefundQueries::ordered));
+                sql -> selectRefund(sql)
+                .from(REFUND_JOBS)
+                .where(Jobs.is(key), VisibleCallers.condition(REFUND_JOBS.SCOPE))
+                .fetchOne(RefundQueries::ordered));
     }
 
     /** Selects the columns of a {@link RefundDetails.Refund} and of {@link #ordered}. */

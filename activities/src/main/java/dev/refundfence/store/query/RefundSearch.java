@@ -9,6 +9,7 @@ import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Cause;
 import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.database.VisibleCallers;
 import dev.refundfence.store.payment.Payments.StoredPayment;
 import dev.refundfence.store.query.Candidates.Window;
 import dev.refundfence.store.query.RefundQueries.Ordered;
@@ -108,6 +109,7 @@ public final class RefundSearch {
     /** The payments that have exactly this id, at their caller or at their provider. */
     public List<StoredPayment> payments(String id) {
         return transactions.read(sql -> SearchText.payments(sql, Set.of(id)).stream()
+                .filter(payment -> VisibleCallers.include(payment.getScope()))
                 .map(StoredPayment::of)
                 .toList());
     }
@@ -115,13 +117,16 @@ public final class RefundSearch {
     /** The payments that {@link RefundFilter#text} finds: by an id in any case, or by the number at its end. */
     public List<StoredPayment> paymentsLike(String text) {
         return transactions.read(sql -> SearchText.payments(sql, SearchText.ids(sql, text)).stream()
+                .filter(payment -> VisibleCallers.include(payment.getScope()))
                 .map(StoredPayment::of)
                 .toList());
     }
 
     /** The callers that have registered a payment. */
     public List<String> scopes() {
-        return transactions.read(SearchText::scopes);
+        return transactions.read(SearchText::scopes).stream()
+                .filter(VisibleCallers::include)
+                .toList();
     }
 
     /** {@code wanted} is the whole filter, so the choice of candidates changes only the speed. */
@@ -137,6 +142,7 @@ public final class RefundSearch {
                     states.isEmpty() ? DSL.noCondition() : REFUND_JOBS.STATE.in(states),
                     equalIfGiven(REFUND_JOBS.PROVIDER, filter.provider()),
                     equalIfGiven(REFUND_JOBS.SCOPE, filter.scope()),
+                    VisibleCallers.condition(REFUND_JOBS.SCOPE),
                     equalIfGiven(REFUND_JOBS.CURRENCY, filter.currency()),
                     equalIfGiven(REFUND_JOBS.PAYMENT_ID, filter.ids().paymentId()),
                     equalIfGiven(REFUND_JOBS.PROVIDER_REFUND_ID, filter.ids().providerRefundId()),

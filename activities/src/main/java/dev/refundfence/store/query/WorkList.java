@@ -13,6 +13,7 @@ import dev.refundfence.store.database.OperatorActions.Action;
 import dev.refundfence.store.database.OperatorActions.Kind;
 import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.database.VisibleCallers;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.WaitingRefunds;
 import dev.refundfence.store.job.Waits;
@@ -125,6 +126,7 @@ public final class WorkList {
         return transactions.write(sql -> {
             List<RefundJobsRecord> open = sql.selectFrom(REFUND_JOBS)
                     .where(REFUND_JOBS.ID.in(ids), REFUND_JOBS.WAITS_FOR.eq(WaitingRefunds.RETURNED))
+                    .and(VisibleCallers.condition(REFUND_JOBS.SCOPE))
                     .orderBy(REFUND_JOBS.ID)
                     .fetch();
             int handled = 0;

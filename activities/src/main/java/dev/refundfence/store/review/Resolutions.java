@@ -16,6 +16,7 @@ import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.OperatorActions.Kind;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.database.VisibleCallers;
 import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.Jobs;
@@ -110,7 +111,8 @@ public final class Resolutions {
             return new Refused(Obstacle.ROLE_MISSING, "deciding needs the role reviewer");
         }
         ResolutionAnswer answer = run(null, (sql, read) -> {
-            Locked locked = lock(sql, proposal.subject(), read);
+            Subject subject = proposal.subject();
+            Locked locked = VisibleCallers.include(subject.scope().value()) ? lock(sql, subject, read) : null;
             if (locked == null) {
                 return refuse(new Refused(Obstacle.NOT_FOUND, "there is no such refund or payment"));
             }
@@ -256,7 +258,7 @@ public final class Resolutions {
             BiFunction<Locked, ProposedResolution, TransactionResult<DecisionStep>> action) {
         return run(null, (sql, read) -> {
             ProposedResolution found = ProposedResolution.find(sql, id);
-            if (found == null) {
+            if (found == null || !VisibleCallers.include(found.row().getScope())) {
                 return refuse(new Refused(Obstacle.NOT_FOUND, "there is no resolution of this id"));
             }
             if (found.row().getProvider() != null) {

@@ -18,6 +18,7 @@ import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.database.VisibleCallers;
 import dev.refundfence.store.job.WaitingRefunds;
 import dev.refundfence.store.job.Waits;
 import dev.refundfence.store.review.Orphans.Orphan;
@@ -121,7 +122,8 @@ public final class Reviews {
                         sql,
                         group -> group.waitsFor().startsWith(WaitingRefunds.REVIEW)
                                 || besides.contains(group.waitsFor()),
-                        PageCursor.newerThan(after, REFUND_JOBS.WAITING_SINCE, REFUND_JOBS.ID),
+                        PageCursor.newerThan(after, REFUND_JOBS.WAITING_SINCE, REFUND_JOBS.ID)
+                                .and(VisibleCallers.condition(REFUND_JOBS.SCOPE)),
                         WaitingRefunds.MOST)
                 .union(DSL.select(REFUND_JOBS.ID)
                         .from(WaitingRefunds.rows(newestProposals(REVIEW_RESOLUTIONS.JOB_ID)))
@@ -161,6 +163,7 @@ public final class Reviews {
             Condition whichCases,
             Select<Record1<Long>> proposalIds) {
         Condition inReview = REFUND_JOBS.STATE.isNotDistinctFrom(RefundState.MANUAL_REVIEW.word());
+        Condition visible = VisibleCallers.condition(PAYMENTS.SCOPE);
         Table<?> chosen = proposalIds.asTable("chosen");
         Select<Record> all = listed(
                         DSL.inline(OpenReview.PROPOSED),
@@ -173,7 +176,7 @@ public final class Reviews {
                         .on(isPayment(REVIEW_RESOLUTIONS.SCOPE, REVIEW_RESOLUTIONS.PAYMENT_ID))
                         .leftJoin(REFUND_JOBS)
                         .on(REFUND_JOBS.ID.eq(REVIEW_RESOLUTIONS.JOB_ID)))
-                .where(REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.WAITING), inReview.not())
+                .where(REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.WAITING), inReview.not(), visible)
                 .and(REVIEW_RESOLUTIONS.ATTEMPT.isNotDistinctFrom(REFUND_JOBS.ATTEMPT))
                 .and(Orphans.noRow(
                         CASES,
@@ -187,7 +190,7 @@ public final class Reviews {
                             .on(isPayment(CASES.SCOPE, CASES.PAYMENT_ID))
                             .leftJoin(REFUND_JOBS)
                             .on(REFUND_JOBS.ID.eq(CASES.JOB_ID)))
-                    .where(CASES.ACCEPTED.isFalse(), CASES.REASON.eq(reason.word()), inReview.not(), whichCases)
+                    .where(CASES.ACCEPTED.isFalse(), CASES.REASON.eq(reason.word()), inReview.not(), whichCases, visible)
                     .orderBy(CASES.OPENED_AT, CASES.JOB_ID)
                     .limit(WaitingRefunds.MOST));
         }
@@ -202,7 +205,7 @@ public final class Reviews {
                         .from(WaitingRefunds.rows(refunds)
                                 .straightJoin(PAYMENTS)
                                 .on(isPayment(REFUND_JOBS.SCOPE, REFUND_JOBS.PAYMENT_ID)))
-                        .where(inReview.or(REFUND_JOBS.WAITS_FOR.in(besides))))
+                        .where(inReview.or(REFUND_JOBS.WAITS_FOR.in(besides)), visible))
                 .asTable("reviews");
     }
 
@@ -236,7 +239,7 @@ public final class Reviews {
                 .on(isPayment(REVIEW_RESOLUTIONS.SCOPE, REVIEW_RESOLUTIONS.PAYMENT_ID))
                 .leftJoin(REFUND_JOBS)
                 .on(REFUND_JOBS.ID.eq(REVIEW_RESOLUTIONS.JOB_ID))
-                .where(REVIEW_RESOLUTIONS.ID.in(ids))
+                .where(REVIEW_RESOLUTIONS.ID.in(ids), VisibleCallers.condition(PAYMENTS.SCOPE))
                 .orderBy(REVIEW_RESOLUTIONS.ID)
                 .fetchInto(ProposalSummary.class));
     }

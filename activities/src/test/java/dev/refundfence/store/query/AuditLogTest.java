@@ -11,8 +11,8 @@ import dev.refundfence.core.Money;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.store.ExpectedVersion;
 import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.database.PageCursor;
-import dev.refundfence.store.operations.DeskSessions;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.Change;
@@ -56,7 +56,8 @@ class AuditLogTest {
         redriveTwice(review.jobId());
         new WorkList(store.transactions)
                 .markHandled(List.of(store.returned(store.closedAsSucceeded().jobId())), "cy", "told her");
-        new DeskSessions(store.transactions, store.transactions).start("s1", "bob", null);
+        new OperatorActions(store.transactions)
+                .record(new OperatorActions.Action("bob", OperatorActions.Kind.LOG_IN, null, null, null));
         var watch = store.watch();
         watch.check();
         store.rows.execute("UPDATE database_identity SET server = 'restored'");

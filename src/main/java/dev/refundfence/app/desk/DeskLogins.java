@@ -1,0 +1,248 @@
+package dev.refundfence.app.desk;
+
+import dev.refundfence.app.limits.Bulkhead;
+import dev.refundfence.app.limits.RequestPools;
+import dev.refundfence.app.operator.Login;
+import dev.refundfence.app.operator.Logins;
+import dev.refundfence.app.operator.OperatorProblem;
+import dev.refundfence.app.operator.SingleSignOn;
+import dev.refundfence.app.operator.SingleSignOn.Grant;
+import dev.refundfence.app.reviews.RequestRules;
+import dev.refundfence.app.settings.RefundsProperties;
+import dev.refundfence.http.ProblemException;
+import dev.refundfence.store.database.OperatorActions;
+import dev.refundfence.store.database.Transactions;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.ServletResponse;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import jakarta.servlet.http.HttpSession;
+import java.io.IOException;
+import java.io.Serializable;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.security.config.annotation.web.builders.HttpSecurity;
+import org.springframework.security.core.Authentication;
+import org.springframework.security.core.AuthenticationException;
+import org.springframework.security.oauth2.client.OAuth2AuthorizedClient;
+import org.springframework.security.oauth2.client.web.HttpSessionOAuth2AuthorizedClientRepository;
+import org.springframework.security.oauth2.client.web.OAuth2AuthorizationRequestRedirectFilter;
+import org.springframework.security.oauth2.client.web.OAuth2AuthorizedClientRepository;
+import org.springframework.security.oauth2.core.OAuth2AuthenticationException;
+import org.springframework.security.oauth2.core.oidc.user.OidcUser;
+import org.springframework.security.web.context.RequestAttributeSecurityContextRepository;
+import org.springframework.session.FindByIndexNameSessionRepository;
+import org.springframework.stereotype.Component;
+
+/**
+ * Sets up Spring Security's form login, {@code oauth2Login} and logout. A session stores who has logged in, but no security context:
+ * the roles are looked up for each request, so that a role can be taken away. Thread-safe.
+ */
+@Component
+final class DeskLogins {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DeskLogins.class);
+
+    private static final String PAGE = "/desk/login";
+
+    // A session ends this long after the login, however much it is used.
+    private static final Duration LONGEST = Duration.ofHours(12);
+
+    // Attributes of the session.
+    private static final String LOGIN = "login";
+    private static final String NEXT = "next";
+
+    private final OAuth2AuthorizedClientRepository clients = new HttpSessionOAuth2AuthorizedClientRepository();
+    private final DeskSessions sessions;
+    private final Logins logins;
+    private final SingleSignOn sso;
+    private final Bulkhead bulkhead;
+    private final OperatorActions audit;
+    private final RefundsProperties properties;
+
+    /**
+     * @param sessionId makes the login useless if somebody copies its row to another session
+     * @param name the account's after a password, the person's after a single sign-on
+     * @param grant null after a password
+     */
+    private record StoredLogin(
+            String sessionId, String name, @Nullable Grant grant) implements Serializable {}
+
+    DeskLogins(
+            DeskSessions sessions,
+            Logins logins,
+            SingleSignOn sso,
+            Bulkhead bulkhead,
+            RequestPools pools,
+            RefundsProperties properties) {
+        this.sessions = sessions;
+        this.logins = logins;
+        this.sso = sso;
+        this.bulkhead = bulkhead;
+        this.audit = new OperatorActions(new Transactions(pools.writes()));
+        this.properties = properties;
+    }
+
+    void configure(HttpSecurity http) {
+        http.securityContext(
+                        context -> context.securityContextRepository(new RequestAttributeSecurityContextRepository()))
+                .formLogin(form -> form.loginPage(PAGE)
+                        .usernameParameter("name")
+                        .authenticationDetailsSource(RequestRules::sender)
+                        .successHandler(this::passwordAccepted)
+                        .failureHandler(DeskLogins::passwordRefused))
+                .logout(logout -> logout.logoutUrl("/desk/logout")
+                        // A site on another port may have planted a second cookie. Both sessions end.
+                        .addLogoutHandler((request, response, operator) ->
+                                sessions.resolveSessionIds(request).forEach(sessions::deleteById))
+                        .logoutSuccessUrl(PAGE + "?why=out"));
+        if (properties.sso().isOn()) {
+            http.addFilterBefore(this::aroundSignOn, OAuth2AuthorizationRequestRedirectFilter.class)
+                    .oauth2Login(login -> sso.configure(login.loginPage(PAGE)
+                            .authorizedClientRepository(clients)
+                            .successHandler(this::signOnAccepted)
+                            .failureHandler((request, response, failure) -> {
+                                throw signOnRefused(failure);
+                            })));
+        }
+    }
+
+    private void passwordAccepted(HttpServletRequest request, HttpServletResponse response, Authentication operator)
+            throws IOException {
+        start(request, operator.getName(), request.getParameter("name").trim(), null);
+        response.sendRedirect(request.getContextPath() + next(request));
+    }
+
+    private static void passwordRefused(
+            HttpServletRequest request, HttpServletResponse response, AuthenticationException refusal)
+            throws IOException {
+        String why = refusal instanceof Logins.TooManyException ? "too_many" : "wrong";
+        response.sendRedirect(
+                request.getContextPath() + PAGE + "?why=" + why + "&next=" + Reader.encode(next(request)));
+    }
+
+    private static String next(HttpServletRequest request) {
+        return LoginController.ownPage(String.valueOf(request.getParameter(NEXT)));
+    }
+
+    // Any stranger can begin a single sign-on. Each costs a stored session, and allows one request to the issuer.
+    private void aroundSignOn(ServletRequest received, ServletResponse response, FilterChain chain)
+            throws IOException, ServletException {
+        HttpServletRequest request = (HttpServletRequest) received;
+        String path = request.getServletPath();
+        if (path.equals(SingleSignOn.AUTHORIZATION + "/" + SingleSignOn.REGISTRATION)) {
+            if (!logins.beginSignOn(RequestRules.sender(request))) {
+                throw DeskProblem.DESK_TOO_MANY.because("login.too_many");
+            }
+            // If the issuer is down, Spring's filter would only answer with status 500.
+            var unused = sso.registration();
+            request.getSession().setAttribute(NEXT, next(request));
+        }
+        try {
+            chain.doFilter(request, response);
+        } catch (IllegalArgumentException | ClassCastException e) {
+            // Spring Security throws these if the issuer's answer is malformed.
+            throw path.equals(SingleSignOn.CALLBACK) ? SingleSignOn.failedLogin(e) : e;
+        }
+    }
+
+    private void signOnAccepted(HttpServletRequest request, HttpServletResponse response, Authentication account)
+            throws IOException {
+        OAuth2AuthorizedClient client = clients.loadAuthorizedClient(SingleSignOn.REGISTRATION, account, request);
+        String next = LoginController.ownPage(String.valueOf(request.getSession().getAttribute(NEXT)));
+        // Before any refusal, so that the tokens of a refused login are never stored.
+        request.getSession().invalidate();
+        Grant grant =
+                sso.grant((OidcUser) Objects.requireNonNull(account.getPrincipal()), Objects.requireNonNull(client));
+        Login login = sso.login(grant.claims());
+        if (login.roles().isEmpty()) {
+            throw DeskProblem.DESK_ROLE.because("login.sso_no_role");
+        }
+        logins.signOnSucceeded(RequestRules.sender(request));
+        start(request, login.name(), login.name(), grant);
+        response.sendRedirect(request.getContextPath() + next);
+    }
+
+    private static ProblemException signOnRefused(AuthenticationException failure) {
+        return failure instanceof OAuth2AuthenticationException refusal
+                        && refusal.getError().getErrorCode().equals("authorization_request_not_found")
+                ? DeskProblem.DESK_SIGN_ON.because("login.sso_refused")
+                : SingleSignOn.failedLogin(failure);
+    }
+
+    /** Always starts a new session, so that a cookie which was planted before the login is useless (session fixation). */
+    private void start(HttpServletRequest request, String person, String name, @Nullable Grant grant) {
+        HttpSession old = request.getSession(false);
+        if (old != null) {
+            old.invalidate();
+        }
+        audit.record(new OperatorActions.Action(person, OperatorActions.Kind.LOG_IN, null, null, null));
+        HttpSession session = request.getSession();
+        session.setAttribute(FindByIndexNameSessionRepository.PRINCIPAL_NAME_INDEX_NAME, person);
+        session.setAttribute(LOGIN, new StoredLogin(session.getId(), name, grant));
+    }
+
+    /** The operator with their present roles; null without a current session. The request now counts against their share. */
+    @Nullable
+    Login operator(HttpServletRequest request) {
+        HttpSession session = request.getSession(false);
+        // Logging out and in must work while the issuer is down.
+        if (session == null
+                || request.getServletPath().startsWith("/desk/log")
+                || !(session.getAttribute(LOGIN) instanceof StoredLogin stored)) {
+            return null;
+        }
+        Instant end = Instant.ofEpochMilli(session.getCreationTime()).plus(LONGEST);
+        Login login = null;
+        if (stored.sessionId().equals(session.getId()) && Instant.now().isBefore(end)) {
+            login = stored.grant() == null ? withPassword(stored) : signedOn(stored, request);
+        }
+        if (login == null || login.roles().isEmpty()) {
+            session.invalidate();
+            return null;
+        }
+        bulkhead.admit(Bulkhead.Principal.operator(login.name()), request);
+        return login;
+    }
+
+    private @Nullable Login withPassword(StoredLogin stored) {
+        return properties.operators().stream()
+                .filter(account -> account.name().equalsIgnoreCase(stored.name()))
+                .findAny()
+                .map(Login::of)
+                .orElse(null);
+    }
+
+    private @Nullable Login signedOn(StoredLogin stored, HttpServletRequest request) {
+        // Already here, because the check of the roles uses the database.
+        bulkhead.admit(Bulkhead.Principal.operator(stored.name()), request);
+        try {
+            StoredLogin fresh =
+                    sso.isOld(grant(stored)) ? sessions.renew(stored.sessionId(), LOGIN, this::refreshed) : stored;
+            return fresh == null ? null : sso.login(grant(fresh).claims());
+        } catch (ProblemException refused) {
+            if (refused.problem().status() != OperatorProblem.CREDENTIALS_INVALID.status()) {
+                throw refused;
+            }
+            LOG.warn("a session of the single sign-on ends: {}", refused.problem().detail());
+            return null;
+        }
+    }
+
+    // Another request may have refreshed it while this one waited for the lock.
+    private StoredLogin refreshed(StoredLogin locked) {
+        return sso.isOld(grant(locked))
+                ? new StoredLogin(locked.sessionId(), locked.name(), sso.refresh(grant(locked)))
+                : locked;
+    }
+
+    private static Grant grant(StoredLogin stored) {
+        return Objects.requireNonNull(stored.grant());
+    }
+}

@@ -1,0 +1,247 @@
+package dev.refundfence.app.desk;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.refundfence.app.limits.Bulkhead;
+import dev.refundfence.app.limits.RequestPools;
+import dev.refundfence.app.settings.RefundsProperties;
+import dev.refundfence.core.Sha256;
+import dev.refundfence.http.ProblemException;
+import dev.refundfence.sql.DatabaseFailedException;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.sql.Connection;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.core.convert.support.GenericConversionService;
+import org.springframework.core.serializer.support.DeserializingConverter;
+import org.springframework.core.serializer.support.SerializingConverter;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+import org.springframework.security.crypto.encrypt.AesGcmBytesEncryptor;
+import org.springframework.security.crypto.encrypt.BytesEncryptor;
+import org.springframework.session.Session;
+import org.springframework.session.SessionRepository;
+import org.springframework.session.jdbc.JdbcIndexedSessionRepository;
+import org.springframework.session.jdbc.MySqlJdbcIndexedSessionRepositoryCustomizer;
+import org.springframework.session.web.http.HttpSessionIdResolver;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.TransactionException;
+import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.web.context.request.RequestContextHolder;
+import org.springframework.web.context.request.ServletRequestAttributes;
+
+/**
+ * Spring Session JDBC for the desk, with two changes. Methods throw {@link DatabaseFailedException}. Thread-safe.
+ *
+ * <ul>
+ *   <li>The cookie and the attributes are encrypted (AES-GCM). So a made-up cookie costs no query, and the database's password yields
+ *       no session, no refresh token and no way to have an object deserialized.
+ *   <li>A session that has not changed is written at most once a minute, and never by a page's polling. So pages stay readable while
+ *       writes fail, and an open page keeps no session alive.
+ * </ul>
+ */
+@Component
+final class DeskSessions implements SessionRepository<Session>, HttpSessionIdResolver {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DeskSessions.class);
+
+    private static final Duration TOUCH_EVERY = Duration.ofMinutes(1);
+    private static final SerializingConverter SERIALIZER = new SerializingConverter();
+
+    // The owner of a session is unknown until it is read, so all sessions have one share of the connections.
+    private static final Bulkhead.Principal SESSIONS = new Bulkhead.Principal("the", "session store");
+
+    private final BytesEncryptor cipher;
+    private final Bulkhead bulkhead;
+    private final JdbcTemplate sql;
+    private final TransactionTemplate reads;
+    private final TransactionTemplate writes;
+    private final JdbcIndexedSessionRepository jdbc;
+
+    /** A session as this request has last read or written it. */
+    private record Snapshot(Session session, String content, Instant lastUse) {
+
+        static final String ATTRIBUTE = Snapshot.class.getName();
+
+        static Snapshot of(Session session) {
+            Map<String, @Nullable Object> attributes = new TreeMap<>();
+            session.getAttributeNames().forEach(name -> attributes.put(name, session.getAttribute(name)));
+            String content = session.getId() + HexFormat.of().formatHex(SERIALIZER.convert(attributes));
+            return new Snapshot(session, content, session.getLastAccessedTime());
+        }
+    }
+
+    DeskSessions(RequestPools pools, Bulkhead bulkhead, RefundsProperties properties) {
+        this.bulkhead = bulkhead;
+        cipher = cipher(properties);
+        var connections = new LazyConnectionDataSourceProxy(pools.writes());
+        connections.setReadOnlyDataSource(pools.reads());
+        connections.setDefaultAutoCommit(false);
+        connections.setDefaultTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
+        sql = new JdbcTemplate(connections);
+        var transactions = new DataSourceTransactionManager(connections);
+        writes = new TransactionTemplate(transactions);
+        reads = new TransactionTemplate(transactions);
+        reads.setReadOnly(true);
+
+        var attributes = new GenericConversionService();
+        attributes.addConverter(Object.class, byte[].class, value -> cipher.encrypt(SERIALIZER.convert(value)));
+        attributes.addConverter(byte[].class, Object.class, this::readAttribute);
+        jdbc = new JdbcIndexedSessionRepository(sql, writes);
+        jdbc.setConversionService(attributes);
+        jdbc.setDefaultMaxInactiveInterval(properties.desk().idleTimeout());
+        new MySqlJdbcIndexedSessionRepositoryCustomizer().customize(jdbc);
+    }
+
+    // All instances have these secrets, and the database has none of them. A change of one ends all sessions.
+    private static BytesEncryptor cipher(RefundsProperties properties) {
+        String passwords = properties.operators().stream()
+                .map(account -> account.name() + " " + account.password())
+                .sorted()
+                .collect(Collectors.joining("\n"));
+        byte[] key = HexFormat.of().parseHex(Sha256.hex(properties.sso().clientSecret() + "\n" + passwords));
+        return AesGcmBytesEncryptor.withSecretKey(new SecretKeySpec(key, "AES")).build();
+    }
+
+    private @Nullable Object readAttribute(byte[] stored) {
+        try {
+            return new DeserializingConverter(DeskSessions.class.getClassLoader()).convert(cipher.decrypt(stored));
+        } catch (RuntimeException unreadable) {
+            LOG.warn("a session's attribute is ignored, because it was altered or is of another release");
+            return null;
+        }
+    }
+
+    @Override
+    public List<String> resolveSessionIds(HttpServletRequest request) {
+        // An error page needs its style sheet while the database is down.
+        return DeskSecurity.isStatic(request)
+                ? List.of()
+                : DeskCookie.SESSION.all(request).stream().flatMap(this::sessionId).toList();
+    }
+
+    private Stream<String> sessionId(String cookie) {
+        try {
+            return Stream.of(new String(cipher.decrypt(Base64.getUrlDecoder().decode(cookie)), UTF_8));
+        } catch (RuntimeException madeUp) {
+            // The type depends on how the text is wrong.
+            return Stream.empty();
+        }
+    }
+
+    @Override
+    public void setSessionId(HttpServletRequest request, HttpServletResponse response, String id) {
+        byte[] encrypted = cipher.encrypt(id.getBytes(UTF_8));
+        DeskCookie.SESSION.write(
+                request, response, Base64.getUrlEncoder().withoutPadding().encodeToString(encrypted));
+    }
+
+    @Override
+    public void expireSession(HttpServletRequest request, HttpServletResponse response) {
+        DeskCookie.SESSION.write(request, response, "");
+    }
+
+    /** Also deletes the sessions that have expired. */
+    @Override
+    public Session createSession() {
+        write(jdbc::cleanUpExpiredSessions);
+        return repository().createSession();
+    }
+
+    @Override
+    public @Nullable Session findById(String id) {
+        // Spring Session asks again after the response. A failure of that query would hide the request's own.
+        if (request().getAttribute(Snapshot.ATTRIBUTE) instanceof Snapshot known
+                && known.session().getId().equals(id)) {
+            return known.session();
+        }
+        Session session = run(Bulkhead.Work.READ, () -> repository().findById(id));
+        if (session != null) {
+            request().setAttribute(Snapshot.ATTRIBUTE, Snapshot.of(session));
+        }
+        return session;
+    }
+
+    /** A failure is only logged, because the request has had its effect. A flash message is then lost, or the session ends sooner. */
+    @Override
+    public void save(Session session) {
+        Snapshot now = Snapshot.of(session);
+        if (request().getAttribute(Snapshot.ATTRIBUTE) instanceof Snapshot before
+                && before.content().equals(now.content())
+                && (DeskSecurity.isPolling(request())
+                        || before.lastUse().plus(TOUCH_EVERY).isAfter(now.lastUse()))) {
+            return;
+        }
+        request().setAttribute(Snapshot.ATTRIBUTE, now);
+        try {
+            write(() -> repository().save(session));
+        } catch (DatabaseFailedException | ProblemException e) {
+            LOG.warn("a session was not saved: {}", e.getMessage());
+        }
+    }
+
+    @Override
+    public void deleteById(String id) {
+        request().removeAttribute(Snapshot.ATTRIBUTE);
+        write(() -> jdbc.deleteById(id));
+    }
+
+    /**
+     * Replaces an attribute with what {@code renewal} makes of its stored value, and returns the result; null if the session has ended.
+     * Other renewals of the session wait on every instance, because an issuer may accept a refresh token only once.
+     */
+    <T> @Nullable T renew(String id, String attribute, UnaryOperator<T> renewal) {
+        return run(Bulkhead.Work.SIGN_ON, () -> {
+            sql.queryForList("SELECT PRIMARY_ID FROM SPRING_SESSION WHERE SESSION_ID = ? FOR UPDATE", id);
+            Session session = repository().findById(id);
+            if (session == null) {
+                return null;
+            }
+            T renewed = renewal.apply(session.getRequiredAttribute(attribute));
+            session.setAttribute(attribute, renewed);
+            repository().save(session);
+            return renewed;
+        });
+    }
+
+    private void write(Runnable work) {
+        run(Bulkhead.Work.WRITE, () -> {
+            work.run();
+            return null;
+        });
+    }
+
+    private <T> @Nullable T run(Bulkhead.Work kind, Supplier<@Nullable T> work) {
+        Bulkhead.Permit permit = bulkhead.acquire(SESSIONS, kind);
+        try (permit) {
+            return (kind == Bulkhead.Work.READ ? reads : writes).execute(transaction -> work.get());
+        } catch (DataAccessException | TransactionException e) {
+            throw new DatabaseFailedException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    @SuppressWarnings("unchecked") // The repository's own type of session is not public.
+    private SessionRepository<Session> repository() {
+        return (SessionRepository<Session>) (SessionRepository<?>) jdbc;
+    }
+
+    private static HttpServletRequest request() {
+        return ((ServletRequestAttributes) RequestContextHolder.currentRequestAttributes()).getRequest();
+    }
+}
