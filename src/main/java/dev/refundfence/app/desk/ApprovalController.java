@@ -1,6 +1,6 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Messages.say;
+import static dev.refundfence.app.desk.Messages.message;
 
 import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.core.Money;
@@ -88,15 +88,15 @@ class ApprovalController {
     }
 
     @GetMapping(LIST)
-    String list(@RequestParam Map<String, String> given, Reader reader, Model model) {
+    String list(@RequestParam Map<String, String> given, CurrentUser user, Model model) {
         Query query = Query.of(given, List.of("after"));
         List<OpenReview> found = work.decidable(Reviews.HELD_APPROVAL, null, query.after(), PAGE + 1);
         List<Waiting> waiting = found.stream()
                 .limit(PAGE)
-                .flatMap(item -> Stream.ofNullable(waiting(Stories.key(item.scope(), Words.name(item)))))
+                .flatMap(item -> Stream.ofNullable(waiting(RefundViews.key(item.scope(), Labels.name(item)))))
                 .toList();
         List<Waiting> others =
-                waiting.stream().filter(refund -> !isOwn(refund, reader)).toList();
+                waiting.stream().filter(refund -> !isOwn(refund, user)).toList();
         List<Waiting> plain = others.stream()
                 .filter(refund -> refund.other().equals(OtherMoney.NONE))
                 .toList();
@@ -105,7 +105,7 @@ class ApprovalController {
                 .addAttribute("plain", plain)
                 .addAttribute(
                         "sums",
-                        reader.sums(plain.stream()
+                        user.sums(plain.stream()
                                 .map(Waiting::refund)
                                 .map(refund -> new Money(refund.amountMinor(), refund.currency()))
                                 .toList()));
@@ -122,17 +122,17 @@ class ApprovalController {
     String show(
             @RequestParam String scope,
             @RequestParam String key,
-            Reader reader,
+            CurrentUser user,
             Model model,
             RedirectAttributes redirect) {
-        RefundKey refund = Stories.key(scope, key);
+        RefundKey refund = RefundViews.key(scope, key);
         Waiting waiting = waiting(refund);
         if (waiting == null) {
-            Notice.refused(redirect, say("approvals.not_waiting"));
-            return "redirect:" + reader.link(scope, key);
+            Notice.refused(redirect, message("approvals.not_waiting"));
+            return "redirect:" + user.link(scope, key);
         }
         model.addAttribute("it", waiting)
-                .addAttribute("own", isOwn(waiting, reader))
+                .addAttribute("own", isOwn(waiting, user))
                 .addAttribute(
                         "earlier",
                         refunds
@@ -173,53 +173,53 @@ class ApprovalController {
     }
 
     @PostMapping(LIST + "/approve")
-    String approve(HttpServletRequest form, Reader reader, RedirectAttributes redirect) {
+    String approve(HttpServletRequest form, CurrentUser user, RedirectAttributes redirect) {
         return decide(
-                form, true, reader, redirect, seen -> service.approve(seen.proposal(), seen.effect(), reader.name()));
+                form, true, user, redirect, seen -> service.approve(seen.proposal(), seen.effect(), user.name()));
     }
 
     @PostMapping(LIST + "/reject")
-    String reject(@RequestParam String reason, HttpServletRequest form, Reader reader, RedirectAttributes redirect) {
+    String reject(@RequestParam String reason, HttpServletRequest form, CurrentUser user, RedirectAttributes redirect) {
         return decide(
-                form, false, reader, redirect, seen -> service.reject(seen.proposal(), reason.strip(), reader.name()));
+                form, false, user, redirect, seen -> service.reject(seen.proposal(), reason.strip(), user.name()));
     }
 
     /** Each refund is decided by itself, so one refusal does not stop the others. */
     private static String decide(
             HttpServletRequest form,
             boolean approves,
-            Reader reader,
+            CurrentUser user,
             RedirectAttributes redirect,
             Consumer<Seen> decision) {
         String[] chosen = Objects.requireNonNullElse(
                 form.getParameterValues(form.getParameter("all") == null ? "refund" : "listed"), new String[0]);
         if (chosen.length == 0 || chosen.length > PAGE) {
-            Notice.refused(redirect, say(approves ? "approvals.tick_to_approve" : "approvals.tick_to_reject", PAGE));
+            Notice.refused(redirect, message(approves ? "approvals.tick_to_approve" : "approvals.tick_to_reject", PAGE));
             return "redirect:" + LIST;
         }
-        List<Told> refusals = new ArrayList<>();
+        List<Message> refusals = new ArrayList<>();
         String next = LIST;
         for (String refund : chosen) {
             Seen seen = Seen.read(refund);
             try {
 
-                next = form.getParameter("alone") == null ? LIST : reader.link(seen.scope(), seen.key());
+                next = form.getParameter("alone") == null ? LIST : user.link(seen.scope(), seen.key());
                 decision.accept(seen);
             } catch (ProblemException refused) {
-                String which = say(approves ? "approvals.not_approved" : "approvals.not_rejected", seen.key());
-                refusals.add(Told.clause(refused.problem()).after(which));
+                String which = message(approves ? "approvals.not_approved" : "approvals.not_rejected", seen.key());
+                refusals.add(Message.clause(refused.problem()).after(which));
             }
         }
         int count = chosen.length - refusals.size();
-        List<Told> parts = new ArrayList<>(refusals);
+        List<Message> parts = new ArrayList<>(refusals);
         if (count > 0) {
-            parts.addFirst(Told.of(say(approves ? "approvals.approved" : "approvals.rejected", count)));
+            parts.addFirst(Message.of(message(approves ? "approvals.approved" : "approvals.rejected", count)));
         }
         redirect.addFlashAttribute(Notice.ATTRIBUTE, new Notice(refusals.isEmpty(), parts));
         return "redirect:" + next;
     }
 
-    private static boolean isOwn(Waiting refund, Reader reader) {
-        return reader.name().equalsIgnoreCase(refund.requestedBy());
+    private static boolean isOwn(Waiting refund, CurrentUser user) {
+        return user.name().equalsIgnoreCase(refund.requestedBy());
     }
 }

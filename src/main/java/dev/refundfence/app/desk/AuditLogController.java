@@ -56,9 +56,9 @@ class AuditLogController {
     }
 
     @GetMapping(PATH)
-    String list(@RequestParam Map<String, String> parameters, Reader reader, Model model) {
+    String list(@RequestParam Map<String, String> parameters, CurrentUser user, Model model) {
         Query given = Query.of(parameters, FILTERS);
-        Days days = Days.of(given, reader.zone());
+        Days days = Days.of(given, user.zone());
         Query query = days.in(given).with("after", "");
         // One extra entry shows whether another page follows.
         List<Entry> entries = log.page(filter(query, days), given.after(), PAGE + 1);
@@ -77,12 +77,12 @@ class AuditLogController {
     }
 
     @GetMapping(PATH + ".csv")
-    void export(@RequestParam Map<String, String> parameters, Reader reader, HttpServletResponse response)
+    void export(@RequestParam Map<String, String> parameters, CurrentUser user, HttpServletResponse response)
             throws IOException {
         Query query = Query.of(parameters, FILTERS);
-        Days days = Days.of(query, reader.zone());
+        Days days = Days.of(query, user.zone());
         AuditLog.Filter filter = filter(query, days);
-        downloads.send(reader, "who-did-what", query, response, COLUMNS, csv -> {
+        downloads.send(user, "audit-log", query, response, COLUMNS, csv -> {
             List<Entry> batch = log.page(filter, null, BATCH);
             while (!batch.isEmpty()) {
                 batch.forEach(entry -> write(csv, entry, days.zone()));

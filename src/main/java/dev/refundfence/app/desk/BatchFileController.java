@@ -1,6 +1,6 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Messages.say;
+import static dev.refundfence.app.desk.Messages.message;
 
 import dev.refundfence.app.batch.BatchFiles;
 import dev.refundfence.app.batch.RefusedFileException;
@@ -53,7 +53,7 @@ class BatchFileController {
     String upload(
             @RequestParam String scope,
             HttpServletRequest request,
-            Reader reader,
+            CurrentUser user,
             Model model,
             RedirectAttributes redirect)
             throws IOException, ServletException {
@@ -62,24 +62,24 @@ class BatchFileController {
             throw DeskProblem.DESK_FORM.because("batch_upload.no_file");
         }
         try (InputStream bytes = file.getInputStream()) {
-            Uploaded uploaded = files.upload(scope, reader.name(), file.getSubmittedFileName(), bytes);
+            Uploaded uploaded = files.upload(scope, user.name(), file.getSubmittedFileName(), bytes);
             if (!uploaded.isNew()) {
-                Notice.done(redirect, say("batch_upload.same_file"));
+                Notice.done(redirect, message("batch_upload.same_file"));
             }
             return BatchPagesController.back(uploaded.batch().id());
         } catch (RefusedFileException refused) {
-            Told why = new Told(Told.gist(refused.code().word()), Told.sentence(String.valueOf(refused.getMessage())));
+            Message why = new Message(Message.gist(refused.code().word()), Message.sentence(String.valueOf(refused.getMessage())));
             model.addAttribute("scope", scope)
-                    .addAttribute(Notice.ATTRIBUTE, Notice.refusal(why.after(say("batch_upload.refused"))));
+                    .addAttribute(Notice.ATTRIBUTE, Notice.refusal(why.after(message("batch_upload.refused"))));
             return form(model);
         }
     }
 
     @GetMapping("/desk/batch.csv")
-    void result(@RequestParam long id, Reader reader, HttpServletResponse response) throws IOException {
+    void result(@RequestParam long id, CurrentUser user, HttpServletResponse response) throws IOException {
         Batch batch = batches.find(id)
                 .filter(BatchFiles::hasResult)
                 .orElseThrow(() -> DeskProblem.DESK_NOT_FOUND.because("batch.no_result"));
-        downloads.send(reader, "batch-" + id, new Query(Map.of()), response, bytes -> files.writeResult(batch, bytes));
+        downloads.send(user, "batch-" + id, new Query(Map.of()), response, bytes -> files.writeResult(batch, bytes));
     }
 }

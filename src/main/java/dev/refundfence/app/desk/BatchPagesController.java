@@ -1,6 +1,6 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Messages.say;
+import static dev.refundfence.app.desk.Messages.message;
 
 import dev.refundfence.app.operator.ProviderService;
 import dev.refundfence.app.operator.ResolutionBody;
@@ -54,14 +54,14 @@ class BatchPagesController {
         this.providers = providers;
     }
 
-    /** A batch's refunds that need a person for one cause. {@code form}: where the reader can decide them together, or null. */
+    /** A batch's refunds that need a person for one cause. {@code form}: where the user can decide them together, or null. */
     record Group(String cause, int count, @Nullable String form) {
 
-        static Group of(BatchReports.Group group, long batch, Reader reader) {
+        static Group of(BatchReports.Group group, long batch, CurrentUser user) {
             String cause = group.cause().equals(WaitingRefunds.TOP_UP)
                     ? WorkList.LOW_BALANCE
                     : group.cause().replaceFirst("^" + WaitingRefunds.REVIEW, "");
-            return new Group(cause, group.lines(), NeedsMeController.form(cause, batch, reader));
+            return new Group(cause, group.lines(), InboxController.form(cause, batch, user));
         }
     }
 
@@ -80,12 +80,12 @@ class BatchPagesController {
 
     /** The page of a batch that is being checked or paid refreshes itself, unless it is {@code still}. */
     @GetMapping("/desk/batch")
-    ModelAndView show(@RequestParam long id, @RequestParam(defaultValue = "false") boolean still, Reader reader) {
+    ModelAndView show(@RequestParam long id, @RequestParam(defaultValue = "false") boolean still, CurrentUser user) {
         Batch batch = find(id);
         if (batch.digest() != null && batch.startedAt() == null) {
             return preview(reports.preview(id));
         }
-        ModelAndView page = progress("batch", batch, reader);
+        ModelAndView page = progress("batch", batch, user);
         if (batch.endedAt() == null && !still) {
             page.addObject("refresh", "/desk/batch/progress?id=" + id + "&seen=" + stage(batch))
                     .addObject("every", LEAST_POLL_SECONDS + batch.lines() / LINES_PER_POLL_SECOND);
@@ -96,19 +96,19 @@ class BatchPagesController {
     /** The figures alone, so that a form keeps what was typed. Another stage has other forms, so then the whole page is loaded again. */
     @GetMapping("/desk/batch/progress")
     ModelAndView refresh(
-            @RequestParam long id, @RequestParam String seen, Reader reader, HttpServletResponse response) {
+            @RequestParam long id, @RequestParam String seen, CurrentUser user, HttpServletResponse response) {
         Batch batch = find(id);
         if (!stage(batch).equals(seen)) {
             response.setHeader("HX-Refresh", "true");
         }
-        return progress("batch-parts :: live", batch, reader);
+        return progress("batch-parts :: live", batch, user);
     }
 
     private static String stage(Batch batch) {
         return batch.state() + "-" + batch.changedAt().toEpochMilli() + "-" + (batch.endedAt() != null);
     }
 
-    private ModelAndView progress(String view, Batch batch, Reader reader) {
+    private ModelAndView progress(String view, Batch batch, CurrentUser user) {
         ModelAndView page = new ModelAndView(view, "batch", batch);
         if (batch.startedAt() == null) {
             return page;
@@ -128,7 +128,7 @@ class BatchPagesController {
                 .addObject(
                         "groups",
                         progress.needsPerson().stream()
-                                .map(group -> Group.of(group, batch.id(), reader))
+                                .map(group -> Group.of(group, batch.id(), user))
                                 .toList());
     }
 
@@ -174,30 +174,30 @@ class BatchPagesController {
             @RequestParam long id,
             @RequestParam String digest,
             @RequestParam(defaultValue = "false") boolean repeatsMeant,
-            Reader reader,
+            CurrentUser user,
             RedirectAttributes redirect) {
         if (!repeatsMeant
                 && !reports.lines(find(id).id(), Verdict.LOOKS_REPEATED, 0, 1).isEmpty()) {
-            Notice.refused(redirect, say("batch.repeats_unconfirmed"));
+            Notice.refused(redirect, message("batch.repeats_unconfirmed"));
             return back(id);
         }
-        return tell(id, batches.start(id, Actor.operator(reader.name()), digest), say("batch.approved"), redirect);
+        return tell(id, batches.start(id, Actor.operator(user.name()), digest), message("batch.approved"), redirect);
     }
 
     @PostMapping("/desk/batch/pause")
-    String pause(@RequestParam long id, Reader reader, RedirectAttributes redirect) {
-        return tell(id, batches.pause(id, Actor.operator(reader.name()), null), null, redirect);
+    String pause(@RequestParam long id, CurrentUser user, RedirectAttributes redirect) {
+        return tell(id, batches.pause(id, Actor.operator(user.name()), null), null, redirect);
     }
 
-    /** {@code seen}: when the pause that the page showed began. A later pause may have a cause that the reader does not know. */
+    /** {@code seen}: when the pause that the page showed began. A later pause may have a cause that the user does not know. */
     @PostMapping("/desk/batch/resume")
-    String resume(@RequestParam long id, @RequestParam Instant seen, Reader reader, RedirectAttributes redirect) {
+    String resume(@RequestParam long id, @RequestParam Instant seen, CurrentUser user, RedirectAttributes redirect) {
         Batch batch = find(id);
         if (batch.pause() != null && !batch.changedAt().equals(seen)) {
-            Notice.refused(redirect, say("batch.paused_again"));
+            Notice.refused(redirect, message("batch.paused_again"));
             return back(id);
         }
-        return tell(id, batches.resume(id, Actor.operator(reader.name())), null, redirect);
+        return tell(id, batches.resume(id, Actor.operator(user.name())), null, redirect);
     }
 
     @PostMapping("/desk/batch/topped-up")
@@ -205,19 +205,19 @@ class BatchPagesController {
             @RequestParam long id,
             @RequestParam String provider,
             @RequestParam String reason,
-            Reader reader,
+            CurrentUser user,
             RedirectAttributes redirect) {
         ProvidersPageController.change(
-                say("low_balance.sending", Words.provider(provider)),
-                () -> providers.reportTopUp(provider, reason, reader.name()),
-                reader,
+                message("low_balance.sending", Labels.provider(provider)),
+                () -> providers.reportTopUp(provider, reason, user.name()),
+                user,
                 redirect);
         return back(id);
     }
 
     @GetMapping("/desk/batch/cancel")
-    ModelAndView confirmCancel(@RequestParam long id, Reader reader) {
-        return progress("batch-cancel", find(id), reader);
+    ModelAndView confirmCancel(@RequestParam long id, CurrentUser user) {
+        return progress("batch-cancel", find(id), user);
     }
 
     /** {@code started}: whether the confirmation was that of a started batch, whose cancelled lines need new keys. */
@@ -226,20 +226,20 @@ class BatchPagesController {
             @RequestParam long id,
             @RequestParam boolean started,
             @RequestParam String reason,
-            Reader reader,
+            CurrentUser user,
             RedirectAttributes redirect) {
         if (!started && find(id).startedAt() != null) {
-            Notice.refused(redirect, say("batch_cancel.started_meanwhile"));
+            Notice.refused(redirect, message("batch_cancel.started_meanwhile"));
             return "redirect:/desk/batch/cancel?id=" + id;
         }
         String why = ResolutionBody.text("reason", reason.strip());
-        return tell(id, batches.cancel(id, Actor.operator(reader.name()), why), null, redirect);
+        return tell(id, batches.cancel(id, Actor.operator(user.name()), why), null, redirect);
     }
 
     /** {@code done}: null if the batch's page says enough. */
     private static String tell(long id, Answer answer, @Nullable String done, RedirectAttributes redirect) {
         if (answer instanceof Answer.Refused refused) {
-            Notice.refused(redirect, say("obstacle." + refused.obstacle().word()));
+            Notice.refused(redirect, message("obstacle." + refused.obstacle().word()));
         } else if (done != null) {
             Notice.done(redirect, done);
         }

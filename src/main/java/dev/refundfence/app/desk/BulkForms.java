@@ -1,7 +1,6 @@
 package dev.refundfence.app.desk;
 
-import dev.refundfence.store.review.Standing.Choice;
-import static dev.refundfence.app.desk.Messages.say;
+import static dev.refundfence.app.desk.Messages.message;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
@@ -20,6 +19,7 @@ import dev.refundfence.store.review.Reviews;
 import dev.refundfence.store.review.Reviews.OpenReview;
 import dev.refundfence.store.review.Reviews.ProposalSummary;
 import dev.refundfence.store.review.Standing;
+import dev.refundfence.store.review.Standing.Choice;
 import dev.refundfence.store.review.Subject;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -53,14 +53,14 @@ final class BulkForms {
             ReviewReason.PENDING_TOO_LONG.word());
 
     private final WorkList work;
-    private final Stories stories;
+    private final RefundViews views;
     private final Reviews reviews;
     private final UndeliveredEvents events;
     private final BatchReports batches;
 
-    BulkForms(WorkList work, Stories stories, Reviews reviews, UndeliveredEvents events, BatchReports batches) {
+    BulkForms(WorkList work, RefundViews views, Reviews reviews, UndeliveredEvents events, BatchReports batches) {
         this.batches = batches;
-        this.stories = stories;
+        this.views = views;
         this.work = work;
         this.reviews = reviews;
         this.events = events;
@@ -96,8 +96,8 @@ final class BulkForms {
         }
 
         /** Of all rows, selected or not. */
-        public String sums(Reader reader) {
-            return reader.sums(rows.stream().flatMap(row -> Stream.ofNullable(row.amount())).toList());
+        public String sums(CurrentUser user) {
+            return user.sums(rows.stream().flatMap(row -> Stream.ofNullable(row.amount())).toList());
         }
 
         /** False if no row can be ticked. */
@@ -109,7 +109,7 @@ final class BulkForms {
     /**
      * One checkbox.
      *
-     * @param value what the form sends: it names what was seen; empty if the reader cannot decide this one
+     * @param value what the form sends: it names what was seen; empty if the user cannot decide this one
      * @param link empty if it has no page
      * @param warning empty if there is none; a row with one is not ticked beforehand
      */
@@ -135,38 +135,38 @@ final class BulkForms {
         }
     }
 
-    /** Whether there is a form for this cause, and the reader's role may send it. */
-    static boolean isOpenTo(String cause, Reader reader) {
+    /** Whether there is a form for this cause, and the user's role may send it. */
+    static boolean isOpenTo(String cause, CurrentUser user) {
         return switch (cause) {
-            case OpenReview.PROPOSED -> reader.has("approver");
-            case WaitingRefunds.RETURNED, ORPHANS, EVENTS -> reader.has("reviewer") || reader.has("approver");
-            default -> reader.has("reviewer") && isReview(cause);
+            case OpenReview.PROPOSED -> user.has("approver");
+            case WaitingRefunds.RETURNED, ORPHANS, EVENTS -> user.has("reviewer") || user.has("approver");
+            default -> user.has("reviewer") && isReview(cause);
         };
     }
 
     /** {@code batch}: limits the reviews to those of one batch; null for all. */
-    BulkForm of(String cause, @Nullable Long batch, Reader reader) {
+    BulkForm of(String cause, @Nullable Long batch, CurrentUser user) {
         return switch (cause) {
-            case OpenReview.PROPOSED -> new BulkForm("approve", proposals(reader), List.of());
-            case WaitingRefunds.RETURNED -> new BulkForm(cause, returns(reader), List.of());
+            case OpenReview.PROPOSED -> new BulkForm("approve", proposals(user), List.of());
+            case WaitingRefunds.RETURNED -> new BulkForm(cause, returns(user), List.of());
             case ORPHANS -> new BulkForm(cause, orphans(), List.of());
-            case EVENTS -> new BulkForm(cause, deadEvents(reader), List.of());
-            default -> decisions(cause, batch, reader);
+            case EVENTS -> new BulkForm(cause, deadEvents(user), List.of());
+            default -> decisions(cause, batch, user);
         };
     }
 
-    private List<Row> returns(Reader reader) {
+    private List<Row> returns(CurrentUser user) {
         return items(WaitingRefunds.RETURNED).stream()
-                .map(item -> row("" + item.id(), item, item.scope() + " · " + Words.provider(item.provider()), "", reader))
+                .map(item -> row("" + item.id(), item, item.scope() + " · " + Labels.provider(item.provider()), "", user))
                 .toList();
     }
 
-    private List<Row> deadEvents(Reader reader) {
+    private List<Row> deadEvents(CurrentUser user) {
         return events.dead(null, MOST_ROWS).stream()
                 .map(event -> new Row(
                         event.eventId(),
                         event.operationKey(),
-                        reader.link(event.scope(), event.operationKey()),
+                        user.link(event.scope(), event.operationKey()),
                         event.type(),
                         null,
                         event.happenedAt()))
@@ -180,14 +180,14 @@ final class BulkForms {
                         .anyMatch(reason -> reason.word().equals(cause));
     }
 
-    private BulkForm decisions(String cause, @Nullable Long batch, Reader reader) {
+    private BulkForm decisions(String cause, @Nullable Long batch, CurrentUser user) {
         if (!isReview(cause)) {
             throw new ProblemException(RequestProblem.NOT_FOUND, "these cannot be decided together");
         }
         Map<Subject, Standing> standings = new HashMap<>();
         items(cause, batch)
                 .forEach(item ->
-                        standings.put(item.subject(), stories.standing(Stories.key(item.scope(), Words.name(item)))));
+                        standings.put(item.subject(), views.standing(RefundViews.key(item.scope(), Labels.name(item)))));
         // Read again, so that no row is bound to newer facts than it shows.
         List<OpenReview> items = items(cause, batch).stream()
                 .filter(item -> standings.containsKey(item.subject()))
@@ -200,9 +200,9 @@ final class BulkForms {
             rows.add(row(
                     item.scope() + "/" + item.operationKey() + "/" + standing.version(),
                     item,
-                    item.scope() + " · " + Words.provider(item.provider()),
-                    standing.disputed() ? say("many.disputed") : otherMoneyWarning(standing),
-                    reader));
+                    item.scope() + " · " + Labels.provider(item.provider()),
+                    standing.disputed() ? message("many.disputed") : otherMoneyWarning(standing),
+                    user));
         }
         List<Choice> choices = offered.stream()
                 .filter(Resolution::isAllowedInBulk)
@@ -211,50 +211,50 @@ final class BulkForms {
         return new BulkForm("decide", rows, choices);
     }
 
-    private List<Row> proposals(Reader reader) {
+    private List<Row> proposals(CurrentUser user) {
         Map<Long, OpenReview> items = new HashMap<>();
         items(OpenReview.PROPOSED).forEach(item -> items.put(item.awaitingApproval(), item));
         List<Row> rows = new ArrayList<>();
         for (ProposalSummary proposal : reviews.proposals(List.copyOf(items.keySet()))) {
             boolean isAlone =
                     !Worded.parse(Resolution.class, proposal.resolution()).isAllowedInBulk();
-            String value = isAlone || proposal.proposedBy().equalsIgnoreCase(reader.name())
+            String value = isAlone || proposal.proposedBy().equalsIgnoreCase(user.name())
                     ? ""
                     : proposal.id() + "/" + proposal.effect();
             OpenReview item = Objects.requireNonNull(items.get(proposal.id()));
-            String detail = say(
+            String detail = message(
                     "many.proposal",
-                    say("cause." + item.reason()),
-                    say("choice." + proposal.resolution()),
-                    say("effect." + proposal.effectKind(), reader.money(Objects.requireNonNull(proposal.effectMinor()), Objects.requireNonNull(proposal.effectCurrency()))),
+                    message("cause." + item.reason()),
+                    message("choice." + proposal.resolution()),
+                    message("effect." + proposal.effectKind(), user.money(Objects.requireNonNull(proposal.effectMinor()), Objects.requireNonNull(proposal.effectCurrency()))),
                     proposal.providerRefundId() == null ? "" : ", " + proposal.providerRefundId(),
                     proposal.proposedBy(),
                     proposal.reason(),
                     proposal.evidence());
-            rows.add(row(value, item, detail, isAlone ? say("many.open_to_approve") : warning(item), reader));
+            rows.add(row(value, item, detail, isAlone ? message("many.open_to_approve") : warning(item), user));
         }
         return rows;
     }
 
     private String warning(OpenReview item) {
         if (SHOWN_BY_PROVIDER.contains(item.reason())) {
-            return say("many.provider_shows");
+            return message("many.provider_shows");
         }
         // A payment's own entry is always about other money.
         return item.subject() instanceof Subject.OfRefund(RefundKey key)
-                ? otherMoneyWarning(stories.standing(key))
-                : say("many.other_refunds");
+                ? otherMoneyWarning(views.standing(key))
+                : message("many.other_refunds");
     }
 
     private static String otherMoneyWarning(Standing standing) {
-        return standing.otherMoney().equals(OtherMoney.NONE) ? "" : say("many.other_refunds");
+        return standing.otherMoney().equals(OtherMoney.NONE) ? "" : message("many.other_refunds");
     }
 
     private List<Row> orphans() {
         return reviews.recentOrphans(MOST_ROWS).stream()
                 .map(orphan -> new Row(
                         "" + orphan.id(),
-                        Objects.requireNonNullElse(orphan.providerRefundId(), say("many.report", orphan.id())),
+                        Objects.requireNonNullElse(orphan.providerRefundId(), message("many.report", orphan.id())),
                         "",
                         orphan.provider() + " · " + Objects.requireNonNullElse(orphan.statusWord(), orphan.kind()),
                         orphan.amountMinor() != null && orphan.currency() != null && Money.isCurrency(orphan.currency())
@@ -279,11 +279,11 @@ final class BulkForms {
                         .toList();
     }
 
-    private static Row row(String value, OpenReview item, String detail, String warning, Reader reader) {
+    private static Row row(String value, OpenReview item, String detail, String warning, CurrentUser user) {
         return new Row(
                 value,
-                Words.name(item),
-                reader.page(item),
+                Labels.name(item),
+                user.page(item),
                 detail,
                 new Money(item.amountMinor(), item.currency()),
                 item.since(),

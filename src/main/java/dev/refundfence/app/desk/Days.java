@@ -1,6 +1,6 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Messages.say;
+import static dev.refundfence.app.desk.Messages.message;
 
 import java.time.Instant;
 import java.time.LocalDate;
@@ -49,13 +49,13 @@ record Days(@Nullable LocalDate from, @Nullable LocalDate to, ZoneId zone) {
     public String words() {
         DateTimeFormatter day = Messages.dateFormat("format.day");
         if (from == null) {
-            return to == null ? "" : say("days.until", day.format(to));
+            return to == null ? "" : message("days.until", day.format(to));
         }
         if (to == null) {
-            return say("days.since", day.format(from));
+            return message("days.since", day.format(from));
         }
         return from.equals(to)
-                ? say("days.on", day.format(from))
-                : say("days.between", day.format(from), day.format(to));
+                ? message("days.on", day.format(from))
+                : message("days.between", day.format(from), day.format(to));
     }
 }

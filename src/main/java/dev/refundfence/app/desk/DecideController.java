@@ -1,16 +1,16 @@
 package dev.refundfence.app.desk;
 
-import dev.refundfence.store.review.Resolution;
-import dev.refundfence.store.review.Standing;
-import java.util.LinkedHashMap;
-import java.util.ArrayList;
-import static dev.refundfence.app.desk.Messages.say;
+import static dev.refundfence.app.desk.Messages.message;
 
 import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.store.query.RefundDetails.Refund;
+import dev.refundfence.store.review.Resolution;
+import dev.refundfence.store.review.Standing;
 import dev.refundfence.store.review.Subject;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -29,18 +29,18 @@ class DecideController {
 
     private static final Logger LOG = LoggerFactory.getLogger(DecideController.class);
 
-    private final Stories stories;
+    private final RefundViews views;
     private final ReviewService service;
 
-    DecideController(Stories stories, ReviewService service) {
-        this.stories = stories;
+    DecideController(RefundViews views, ReviewService service) {
+        this.views = views;
         this.service = service;
     }
 
     @GetMapping("/desk/decide")
-    ModelAndView form(@RequestParam String scope, @RequestParam String key, Reader reader) {
-        Story story = stories.read(scope, key, reader);
-        return page(story, DecisionForm.first(story), reader);
+    ModelAndView form(@RequestParam String scope, @RequestParam String key, CurrentUser user) {
+        RefundView view = views.read(scope, key, user);
+        return page(view, DecisionForm.first(view), user);
     }
 
     /** {@code seen} only says which events to show as new after a refusal. */
@@ -48,24 +48,24 @@ class DecideController {
     ModelAndView decide(
             @RequestParam Instant seen,
             @RequestParam Map<String, String> fields,
-            Reader reader,
+            CurrentUser user,
             RedirectAttributes redirect) {
         String scope = fields.getOrDefault("scope", "");
         String key = fields.getOrDefault("key", "");
         DecisionForm form = DecisionForm.of(fields);
-        Refund refund = stories.find(scope, key);
+        Refund refund = views.find(scope, key);
         if (refund == null) {
-            throw Stories.notFound();
+            throw RefundViews.notFound();
         }
         try {
             ReviewService.Outcome outcome = service.resolve(
-                    new Subject.OfRefund(Stories.key(scope, key)), form.body(refund.currency()), reader.name());
+                    new Subject.OfRefund(RefundViews.key(scope, key)), form.body(refund.currency()), user.name());
             LOG.info("Resolution {} about {}/{}: {}", outcome.id(), scope, key, outcome.status());
             DecisionForm.saved(redirect, outcome);
-            return new ModelAndView("redirect:" + reader.link(scope, key));
+            return new ModelAndView("redirect:" + user.link(scope, key));
         } catch (ProblemException refused) {
-            Story now = stories.read(scope, key, reader);
-            return DecisionForm.refused(page(now, form.again(now.standing()), reader), refused, reader)
+            RefundView now = views.read(scope, key, user);
+            return DecisionForm.refused(page(now, form.again(now.standing()), user), refused, user)
                     .addObject("changes", now.after(seen));
         }
     }
@@ -77,10 +77,10 @@ class DecideController {
             @RequestParam String effect,
             @RequestParam String back,
             @RequestParam @Nullable Instant seen,
-            Reader reader,
+            CurrentUser user,
             RedirectAttributes redirect) {
-        Runnable approve = () -> service.approve(id, effect, reader.name());
-        boolean isDone = Notice.of(approve, say("decide.approved"), say("decide.not_approved"), reader, redirect);
+        Runnable approve = () -> service.approve(id, effect, user.name());
+        boolean isDone = Notice.of(approve, message("decide.approved"), message("decide.not_approved"), user, redirect);
         return "redirect:" + LoginController.ownPage(isDone || seen == null ? back : back + "&seen=" + seen);
     }
 
@@ -89,35 +89,35 @@ class DecideController {
             @RequestParam long id,
             @RequestParam String rejection,
             @RequestParam String back,
-            Reader reader,
+            CurrentUser user,
             RedirectAttributes redirect) {
-        Runnable reject = () -> service.reject(id, rejection.strip(), reader.name());
-        Notice.of(reject, say("decide.rejected"), say("decide.not_rejected"), reader, redirect);
+        Runnable reject = () -> service.reject(id, rejection.strip(), user.name());
+        Notice.of(reject, message("decide.rejected"), message("decide.not_rejected"), user, redirect);
         return "redirect:" + LoginController.ownPage(back);
     }
 
-    private ModelAndView page(Story story, DecisionForm form, Reader reader) {
-        List<Timeline.Event> latest = story.events()
-                .subList(Math.max(0, story.events().size() - 6), story.events().size());
+    private ModelAndView page(RefundView view, DecisionForm form, CurrentUser user) {
+        List<Timeline.Event> latest = view.events()
+                .subList(Math.max(0, view.events().size() - 6), view.events().size());
         return new ModelAndView("decide")
-                .addObject("story", story)
-                .addObject("summary", Summary.of(story, reader))
+                .addObject("view", view)
+                .addObject("summary", RefundSummary.of(view, user))
                 .addObject("form", form)
-                .addObject("impossible", impossible(story, reader))
+                .addObject("impossible", impossible(view, user))
                 .addObject("latest", latest)
                 .addObject("changes", List.of())
-                .addObject("dashboard", stories.dashboard(story))
-                .addObject("poll", StoryController.poll(story));
+                .addObject("dashboard", views.dashboard(view))
+                .addObject("poll", RefundPageController.poll(view));
     }
 
     /** The resolutions that are not possible now, grouped by the reason. */
-    private static Map<Told, List<Resolution>> impossible(Story story, Reader reader) {
-        Map<Told, List<Resolution>> impossible = new LinkedHashMap<>();
-        for (Standing.Choice choice : story.standing().choices()) {
+    private static Map<Message, List<Resolution>> impossible(RefundView view, CurrentUser user) {
+        Map<Message, List<Resolution>> impossible = new LinkedHashMap<>();
+        for (Standing.Choice choice : view.standing().choices()) {
             if (choice.obstacle() != null) {
-                Told why = choice.resolution() == Resolution.SEND_AGAIN && story.reads() != null
-                        ? Told.of(say("reads.never_again"))
-                        : Told.refusal(ReviewService.problem(choice.obstacle()), reader);
+                Message why = choice.resolution() == Resolution.SEND_AGAIN && view.reads() != null
+                        ? Message.of(message("reads.never_again"))
+                        : Message.refusal(ReviewService.problem(choice.obstacle()), user);
                 impossible.computeIfAbsent(why, any -> new ArrayList<>()).add(choice.resolution());
             }
         }

@@ -1,7 +1,6 @@
 package dev.refundfence.app.desk;
 
-import java.util.Objects;
-import static dev.refundfence.app.desk.Messages.say;
+import static dev.refundfence.app.desk.Messages.message;
 
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.operator.ReviewService;
@@ -12,6 +11,7 @@ import dev.refundfence.store.review.Standing;
 import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.springframework.http.HttpStatusCode;
@@ -55,13 +55,13 @@ record DecisionForm(
     }
 
     /** Empty, except where the provider names no refund that the operator could copy. */
-    static DecisionForm first(Story story) {
-        Reads reads = story.reads();
-        if (reads == null || reads.isUnsettled() || !story.isInReview()) {
+    static DecisionForm first(RefundView view) {
+        Reads reads = view.reads();
+        if (reads == null || reads.isUnsettled() || !view.isInReview()) {
             return EMPTY;
         }
         BigDecimal sent = BigDecimal.valueOf(
-                reads.sentMinor(), Money.decimals(story.refund().currency()));
+                reads.sentMinor(), Money.decimals(view.refund().currency()));
         return of(Map.of(
                 "providerRefundId",
                 reads.bookingId(),
@@ -104,13 +104,13 @@ record DecisionForm(
     }
 
     static void saved(RedirectAttributes redirect, ReviewService.Outcome outcome) {
-        Notice.done(redirect, outcome.status().equals("applied") ? say("decide.applied") : say("decide.saved"));
+        Notice.done(redirect, outcome.status().equals("applied") ? message("decide.applied") : message("decide.saved"));
     }
 
-    static ModelAndView refused(ModelAndView page, ProblemException refused, Reader reader) {
+    static ModelAndView refused(ModelAndView page, ProblemException refused, CurrentUser user) {
         page.setStatus(HttpStatusCode.valueOf(refused.problem().status()));
         return page.addObject(
-                Notice.ATTRIBUTE, Notice.refusal(Told.refusal(refused, reader).after(say("decide.not_saved"))));
+                Notice.ATTRIBUTE, Notice.refusal(Message.refusal(refused, user).after(message("decide.not_saved"))));
     }
 
     private String named(String pattern) {

@@ -45,7 +45,7 @@ class DeskConfiguration implements WebMvcConfigurer {
         return new AcceptHeaderLocaleResolver() {
             @Override
             public Locale resolveLocale(HttpServletRequest request) {
-                return request.getAttribute(Reader.ATTRIBUTE) == null
+                return request.getAttribute(CurrentUser.ATTRIBUTE) == null
                         ? super.resolveLocale(request)
                         : Language.of(request).locale();
             }
@@ -81,7 +81,7 @@ class DeskConfiguration implements WebMvcConfigurer {
         resolvers.add(new HandlerMethodArgumentResolver() {
             @Override
             public boolean supportsParameter(MethodParameter parameter) {
-                return parameter.getParameterType() == Reader.class;
+                return parameter.getParameterType() == CurrentUser.class;
             }
 
             @Override
@@ -90,7 +90,7 @@ class DeskConfiguration implements WebMvcConfigurer {
                     @Nullable ModelAndViewContainer page,
                     NativeWebRequest request,
                     @Nullable WebDataBinderFactory binders) {
-                return request.getAttribute(Reader.ATTRIBUTE, NativeWebRequest.SCOPE_REQUEST);
+                return request.getAttribute(CurrentUser.ATTRIBUTE, NativeWebRequest.SCOPE_REQUEST);
             }
         });
     }

@@ -124,7 +124,7 @@ final class DeskLogins {
             throws IOException {
         String why = refusal instanceof Logins.TooManyException ? "too_many" : "wrong";
         response.sendRedirect(
-                request.getContextPath() + PAGE + "?why=" + why + "&next=" + Reader.encode(next(request)));
+                request.getContextPath() + PAGE + "?why=" + why + "&next=" + CurrentUser.encode(next(request)));
     }
 
     private static String next(HttpServletRequest request) {

@@ -1,13 +1,13 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Messages.say;
+import static dev.refundfence.app.desk.Messages.message;
 
 import dev.refundfence.http.Problem;
 import dev.refundfence.http.ProblemCode;
 import dev.refundfence.http.ProblemException;
 import java.util.stream.Stream;
 
-/** The desk's own refusals. Unlike the API's, their detail is a sentence in the reader's language. */
+/** The desk's own refusals. Unlike the API's, their detail is a sentence in the user's language. */
 enum DeskProblem implements ProblemCode {
     DESK_ADDRESS(400),
     DESK_FORM(400),
@@ -27,7 +27,7 @@ enum DeskProblem implements ProblemCode {
     }
 
     ProblemException because(String key, Object... arguments) {
-        return new ProblemException(this, say(key, arguments));
+        return new ProblemException(this, message(key, arguments));
     }
 
     @Override

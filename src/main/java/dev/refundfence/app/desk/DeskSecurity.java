@@ -1,6 +1,6 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Messages.say;
+import static dev.refundfence.app.desk.Messages.message;
 
 import dev.refundfence.app.operator.Login;
 import dev.refundfence.app.operator.SingleSignOn;
@@ -165,7 +165,7 @@ class DeskSecurity {
             throws IOException, ServletException {
         HttpServletRequest request = (HttpServletRequest) received;
         HttpServletResponse response = (HttpServletResponse) sent;
-        request.setAttribute(Reader.ATTRIBUTE, new Reader("", List.of(), zone(request), Instant.now()));
+        request.setAttribute(CurrentUser.ATTRIBUTE, new CurrentUser("", List.of(), zone(request), Instant.now()));
         request.setAttribute(
                 "ownAddress", request.getMethod().equals("GET") ? request.getServletPath() + query(request) : "/desk");
         // For the pages that filters write. Spring resets it when the request ends.
@@ -180,7 +180,7 @@ class DeskSecurity {
             failure = ErrorPages.ofDatabase(e);
         } catch (ProblemException refused) {
             Problem problem = refused.problem();
-            failure = new ErrorPages.Failure(problem.status(), problem.code(), Told.of(problem));
+            failure = new ErrorPages.Failure(problem.status(), problem.code(), Message.of(problem));
         } catch (ServletException e) {
             if (response.isCommitted()) {
                 throw e;
@@ -198,7 +198,7 @@ class DeskSecurity {
             return ErrorPages.NOT_ENCRYPTED;
         }
         // Links from other sites, such as a ticket, must work. A site on another port could set the CSRF cookie.
-        // A download is costly and is recorded under the reader's name.
+        // A download is costly and is recorded under the user's name.
         boolean isPage =
                 request.getMethod().equals("GET") && !request.getServletPath().matches("(?s).*\\.(csv|txt)\\b.*");
         if (!isPage && RequestRules.sameOrigin(request) != null) {
@@ -214,7 +214,7 @@ class DeskSecurity {
         Login operator = logins.operator(request);
         if (operator != null) {
             request.setAttribute(
-                    Reader.ATTRIBUTE, new Reader(operator.name(), operator.roles(), zone(request), Instant.now()));
+                    CurrentUser.ATTRIBUTE, new CurrentUser(operator.name(), operator.roles(), zone(request), Instant.now()));
             SecurityContextHolder.setContext(new SecurityContextImpl(operator.toAuthentication()));
         }
         if (admitBody(request, (HttpServletResponse) response)) {
@@ -231,7 +231,7 @@ class DeskSecurity {
                 && length <= LARGEST_LOGIN;
         if (!request.getMethod().equals("GET")
                 && !isLogin
-                && !((Reader) request.getAttribute(Reader.ATTRIBUTE)).isLoggedIn()) {
+                && !((CurrentUser) request.getAttribute(CurrentUser.ATTRIBUTE)).isLoggedIn()) {
             askForLogin(request, response);
             return false;
         }
@@ -262,7 +262,7 @@ class DeskSecurity {
         if (isPolling(request)) {
             response.setStatus(STOP_POLLING);
             response.setContentType(MediaType.TEXT_HTML_VALUE + ";charset=UTF-8");
-            response.getWriter().write(say("login.ended.html"));
+            response.getWriter().write(message("login.ended.html"));
             return;
         }
         boolean isForm = !request.getMethod().equals("GET");
@@ -275,7 +275,7 @@ class DeskSecurity {
         response.setHeader(
                 HttpHeaders.LOCATION,
                 request.getContextPath() + "/desk/login?why=" + (isForm ? "unsaved" : why) + "&next="
-                        + Reader.encode(LoginController.ownPage(
+                        + CurrentUser.encode(LoginController.ownPage(
                                 next.replaceFirst("^" + Pattern.quote(request.getContextPath()), ""))));
     }
 

@@ -1,12 +1,12 @@
 package dev.refundfence.app.desk;
 
 import dev.refundfence.app.batch.CsvDownload;
-import java.math.BigDecimal;
 import dev.refundfence.core.Money;
 import dev.refundfence.csv.CsvWriter;
 import dev.refundfence.store.database.OperatorActions;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -30,25 +30,25 @@ class Downloads {
     }
 
     void send(
-            Reader reader,
+            CurrentUser user,
             String name,
             Query query,
             HttpServletResponse response,
             List<String> header,
             Consumer<CsvWriter> rows)
             throws IOException {
-        send(reader, name, query, response, bytes -> {
+        send(user, name, query, response, bytes -> {
             CsvWriter csv = new CsvWriter(bytes, header.toArray(String[]::new));
             rows.accept(csv);
             csv.flush();
         });
     }
 
-    void send(Reader reader, String name, Query query, HttpServletResponse response, CsvDownload.Body body)
+    void send(CurrentUser user, String name, Query query, HttpServletResponse response, CsvDownload.Body body)
             throws IOException {
         actions.record(
-                new OperatorActions.Action(reader.name(), OperatorActions.Kind.EXPORT, null, query.at(name), null));
-        CsvDownload.send(response, name + "-" + LocalDate.ofInstant(reader.now(), reader.zone()) + ".csv", body);
+                new OperatorActions.Action(user.name(), OperatorActions.Kind.EXPORT, null, query.at(name), null));
+        CsvDownload.send(response, name + "-" + LocalDate.ofInstant(user.now(), user.zone()) + ".csv", body);
     }
 
     /** ISO 8601 with the zone's offset; null stays null. */

@@ -1,6 +1,6 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Messages.say;
+import static dev.refundfence.app.desk.Messages.message;
 
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.sql.CommitUnknownException;
@@ -35,8 +35,8 @@ class ErrorPages {
 
     private static final Logger LOG = LoggerFactory.getLogger(ErrorPages.class);
 
-    /** What happened, and what to do. {@code status}: of HTTP; {@code name}: of its words; {@code told}: null if these say it all. */
-    record Failure(int status, String name, @Nullable Told told) {
+    /** What happened, and what to do. {@code status}: of HTTP; {@code name}: of its words; {@code explanation}: null if these say it all. */
+    record Failure(int status, String name, @Nullable Message explanation) {
 
         Failure(int status, String name) {
             this(status, name, null);
@@ -46,8 +46,8 @@ class ErrorPages {
             return Messages.firstOf("trouble." + name, "trouble.not_done");
         }
 
-        public Told text() {
-            return told == null ? Told.of(say("remedy." + name)) : told;
+        public Message text() {
+            return explanation == null ? Message.of(message("remedy." + name)) : explanation;
         }
     }
 
@@ -69,7 +69,7 @@ class ErrorPages {
     @ExceptionHandler
     ModelAndView refused(ProblemException refused) {
         int status = refused.problem().status();
-        return page(new Failure(status, status == 404 ? "not_found" : "not_done", Told.of(refused.problem())));
+        return page(new Failure(status, status == 404 ? "not_found" : "not_done", Message.of(refused.problem())));
     }
 
     @ExceptionHandler({

@@ -97,10 +97,10 @@ class FindController {
     }
 
     @GetMapping(PATH)
-    ModelAndView find(@RequestParam Map<String, String> parameters, Reader reader) {
+    ModelAndView find(@RequestParam Map<String, String> parameters, CurrentUser user) {
         Query given = Query.of(parameters, FILTERS);
         ModelMap model = new ModelMap();
-        Days days = Days.of(given, reader.zone());
+        Days days = Days.of(given, user.zone());
         Query query = days.in(given).with("after", "").with("sums", "");
         RefundFilter filter = filter(query, days);
         PageCursor after = given.after();
@@ -109,11 +109,11 @@ class FindController {
         model.addAttribute("query", query)
                 .addAttribute("days", days)
                 .addAttribute("givenBack", filter.givenBack())
-                .addAttribute("shortcuts", shortcuts(reader))
+                .addAttribute("shortcuts", shortcuts(user))
                 .addAttribute(
                         "isFiltered",
                         !query.with("q", "").with("zone", "").values().isEmpty()
-                                && !shortcuts(reader).containsValue(query.at(PATH)))
+                                && !shortcuts(user).containsValue(query.at(PATH)))
                 .addAttribute("providers", providers.names())
                 .addAttribute("scopes", search.scopes())
                 .addAttribute(
@@ -134,13 +134,13 @@ class FindController {
     }
 
     @GetMapping(PATH + ".csv")
-    void export(@RequestParam Map<String, String> parameters, Reader reader, HttpServletResponse response)
+    void export(@RequestParam Map<String, String> parameters, CurrentUser user, HttpServletResponse response)
             throws IOException {
         Query query = Query.of(parameters, FILTERS);
-        Days days = Days.of(query, reader.zone());
+        Days days = Days.of(query, user.zone());
         RefundFilter filter = filter(query, days);
         downloads.send(
-                reader,
+                user,
                 "refunds",
                 query,
                 response,
@@ -207,19 +207,19 @@ class FindController {
     }
 
     /** The addresses name their days, so they mean the same tomorrow. */
-    static Map<String, String> shortcuts(Reader reader) {
-        LocalDate today = LocalDate.ofInstant(reader.now(), reader.zone());
+    static Map<String, String> shortcuts(CurrentUser user) {
+        LocalDate today = LocalDate.ofInstant(user.now(), user.zone());
         LocalDate first = today.withDayOfMonth(1);
         Map<String, String> shortcuts = new LinkedHashMap<>();
-        shortcuts.put("today", givenBack(today, today, reader));
-        shortcuts.put("yesterday", givenBack(today.minusDays(1), today.minusDays(1), reader));
-        shortcuts.put("this_month", givenBack(first, first.plusMonths(1).minusDays(1), reader));
-        shortcuts.put("last_month", givenBack(first.minusMonths(1), first.minusDays(1), reader));
+        shortcuts.put("today", givenBack(today, today, user));
+        shortcuts.put("yesterday", givenBack(today.minusDays(1), today.minusDays(1), user));
+        shortcuts.put("this_month", givenBack(first, first.plusMonths(1).minusDays(1), user));
+        shortcuts.put("last_month", givenBack(first.minusMonths(1), first.minusDays(1), user));
         return shortcuts;
     }
 
-    private static String givenBack(LocalDate from, LocalDate to, Reader reader) {
-        return new Days(from, to, reader.zone())
+    private static String givenBack(LocalDate from, LocalDate to, CurrentUser user) {
+        return new Days(from, to, user.zone())
                 .in(new Query(Map.of("when", "given_back")))
                 .at(PATH);
     }

@@ -1,6 +1,6 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Messages.say;
+import static dev.refundfence.app.desk.Messages.message;
 
 import dev.refundfence.app.settings.RefundsProperties;
 import jakarta.servlet.http.HttpServletRequest;
@@ -18,7 +18,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** The login page, and the reader's time zone and language. {@link DeskLogins} handles the login itself. */
+/** The login page, and the user's time zone and language. {@link DeskLogins} handles the login itself. */
 @Controller
 class LoginController {
 
@@ -54,11 +54,11 @@ class LoginController {
 
     private static @Nullable Notice notice(String why) {
         return switch (why) {
-            case "ended" -> new Notice(true, say("login.ended"));
-            case "unsaved" -> Notice.refusal(say("login.unsaved"));
-            case "out" -> new Notice(true, say("login.out"));
-            case "wrong" -> Notice.refusal(say("login.wrong"));
-            case "too_many" -> Notice.refusal(say("login.too_many"));
+            case "ended" -> new Notice(true, message("login.ended"));
+            case "unsaved" -> Notice.refusal(message("login.unsaved"));
+            case "out" -> new Notice(true, message("login.out"));
+            case "wrong" -> Notice.refusal(message("login.wrong"));
+            case "too_many" -> Notice.refusal(message("login.too_many"));
             default -> null;
         };
     }
@@ -75,8 +75,8 @@ class LoginController {
     }
 
     @GetMapping("/desk/zone")
-    String zones(Reader reader, Model model) {
-        Set<String> zones = new TreeSet<>(List.of("UTC", reader.zone().getId()));
+    String zones(CurrentUser user, Model model) {
+        Set<String> zones = new TreeSet<>(List.of("UTC", user.zone().getId()));
         ZoneId.getAvailableZoneIds().stream()
                 .filter(zone -> zone.matches("(?!Etc|SystemV).*/.*"))
                 .forEach(zones::add);
@@ -94,7 +94,7 @@ class LoginController {
             throw DeskProblem.DESK_ADDRESS.because("zone.unknown");
         }
         DeskCookie.ZONE.write(request, response, zone);
-        Notice.done(redirect, say("zone.chosen", zone));
+        Notice.done(redirect, message("zone.chosen", zone));
         return "redirect:/desk";
     }
 

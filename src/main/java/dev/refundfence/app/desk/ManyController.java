@@ -1,6 +1,6 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Messages.say;
+import static dev.refundfence.app.desk.Messages.message;
 
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.operator.ReviewService;
@@ -51,7 +51,7 @@ class ManyController {
     private static final Pattern ID = Pattern.compile("\\d{1,18}");
 
     private final BulkForms forms;
-    private final Stories stories;
+    private final RefundViews views;
     private final WorkList work;
     private final Reviews reviews;
     private final ReviewService service;
@@ -59,21 +59,21 @@ class ManyController {
 
     ManyController(
             BulkForms forms,
-            Stories stories,
+            RefundViews views,
             WorkList work,
             Reviews reviews,
             ReviewService service,
             UndeliveredEvents events) {
         this.forms = forms;
-        this.stories = stories;
+        this.views = views;
         this.work = work;
         this.reviews = reviews;
         this.service = service.forBulk();
         this.events = events;
     }
 
-    /** What the form did to one refund. {@code told} is empty when the results are only looked at again. */
-    record Result(String scope, String key, boolean good, boolean waits, Told told) {}
+    /** What the form did to one refund. {@code explanation} is empty when the results are only looked at again. */
+    record Result(String scope, String key, boolean good, boolean waits, Message explanation) {}
 
     /** A result, and its refund as it is now; null if there is none. */
     record Line(Result result, @Nullable Refund refund) {}
@@ -119,14 +119,14 @@ class ManyController {
             @RequestParam @Nullable Long batch,
             @RequestParam(defaultValue = "true") boolean all,
             @RequestParam(defaultValue = "") String only,
-            Reader reader) {
-        return page(new Form(cause, batch, List.of(only), "", "", ""), reader).addObject("all", all && only.isEmpty());
+            CurrentUser user) {
+        return page(new Form(cause, batch, List.of(only), "", "", ""), user).addObject("all", all && only.isEmpty());
     }
 
     @PostMapping("/desk/many/decide")
-    ModelAndView decide(@RequestParam String cause, @RequestParam MultiValueMap<String, String> fields, Reader reader) {
+    ModelAndView decide(@RequestParam String cause, @RequestParam MultiValueMap<String, String> fields, CurrentUser user) {
         Form form = Form.of(cause, fields);
-        return orAgain(form, reader, () -> {
+        return orAgain(form, user, () -> {
             List<MatchResult> refunds = form.read(REFUND);
             if (form.resolution().isEmpty()) {
                 throw DeskProblem.DESK_FORM.because("form.choose");
@@ -134,25 +134,25 @@ class ManyController {
             ResolutionBody.text("evidence", form.evidence());
             ResolutionBody.text("reason", form.reason());
             return results(refunds.stream()
-                    .map(refund -> decideOne(refund, form, reader))
+                    .map(refund -> decideOne(refund, form, user))
                     .toList());
         });
     }
 
-    private Result decideOne(MatchResult refund, Form form, Reader reader) {
-        return result(refund.group(1), refund.group(2), reader, () -> {
-            RefundKey key = Stories.key(refund.group(1), refund.group(2));
+    private Result decideOne(MatchResult refund, Form form, CurrentUser user) {
+        return result(refund.group(1), refund.group(2), user, () -> {
+            RefundKey key = RefundViews.key(refund.group(1), refund.group(2));
             return service.resolve(
                     new Subject.OfRefund(key),
                     ResolutionBody.plain(form.resolution(), refund.group(3), form.evidence(), form.reason()),
-                    reader.name());
+                    user.name());
         });
     }
 
     @PostMapping("/desk/many/approve")
-    ModelAndView approve(@RequestParam MultiValueMap<String, String> fields, Reader reader) {
+    ModelAndView approve(@RequestParam MultiValueMap<String, String> fields, CurrentUser user) {
         Form form = Form.of(OpenReview.PROPOSED, fields);
-        return orAgain(form, reader, () -> {
+        return orAgain(form, user, () -> {
             Map<Long, String> effects = new HashMap<>();
             form.read(PROPOSAL).forEach(value -> effects.put(Long.valueOf(value.group(1)), value.group(2)));
             return results(reviews.proposals(List.copyOf(effects.keySet())).stream()
@@ -160,10 +160,10 @@ class ManyController {
                             proposal.scope(),
                             Objects.requireNonNullElse(
                                     proposal.operationKey(),
-                                    say("common.about_payment", String.valueOf(proposal.paymentId()))),
-                            reader,
+                                    message("common.about_payment", String.valueOf(proposal.paymentId()))),
+                            user,
                             () -> service.approve(
-                                    proposal.id(), effects.getOrDefault(proposal.id(), ""), reader.name())))
+                                    proposal.id(), effects.getOrDefault(proposal.id(), ""), user.name())))
                     .toList());
         });
     }
@@ -172,20 +172,20 @@ class ManyController {
     ModelAndView clear(
             @PathVariable String cause,
             @RequestParam MultiValueMap<String, String> fields,
-            Reader reader,
+            CurrentUser user,
             RedirectAttributes redirect) {
         Form form = Form.of(cause, fields);
-        return orAgain(form, reader, () -> {
+        return orAgain(form, user, () -> {
             String reason = ResolutionBody.text("reason", form.reason());
             int done = switch (cause) {
-                case WaitingRefunds.RETURNED -> work.markHandled(ids(form), reader.name(), reason);
-                case BulkForms.ORPHANS -> reviews.dismissOrphans(ids(form), reader.name(), reason);
+                case WaitingRefunds.RETURNED -> work.markHandled(ids(form), user.name(), reason);
+                case BulkForms.ORPHANS -> reviews.dismissOrphans(ids(form), user.name(), reason);
                 default ->
                     events.redrive(
                             form.read(Pattern.compile(".{1,64}")).stream()
                                     .map(MatchResult::group)
                                     .toList(),
-                            reader.name(),
+                            user.name(),
                             reason);
             };
             LOG.info("{} of {} were cleared", done, cause);
@@ -193,8 +193,8 @@ class ManyController {
             Notice.done(
                     redirect,
                     Messages.sentences(
-                            say("many.done", form.selected().size()),
-                            skipped == 0 ? "" : say("many.skipped", skipped)));
+                            message("many.done", form.selected().size()),
+                            skipped == 0 ? "" : message("many.skipped", skipped)));
             return new ModelAndView("redirect:/desk");
         });
     }
@@ -203,14 +203,14 @@ class ManyController {
         return form.read(ID).stream().map(id -> Long.valueOf(id.group())).toList();
     }
 
-    private static Result result(String scope, String key, Reader reader, Supplier<ReviewService.Outcome> decision) {
+    private static Result result(String scope, String key, CurrentUser user, Supplier<ReviewService.Outcome> decision) {
         try {
             ReviewService.Outcome outcome = decision.get();
             LOG.info("Resolution {} about {}/{}: {}", outcome.id(), scope, key, outcome.status());
             boolean waits = !outcome.status().equals("applied");
-            return new Result(scope, key, true, waits, Told.of(waits ? say("many.waits") : say("many.applied")));
+            return new Result(scope, key, true, waits, Message.of(waits ? message("many.waits") : message("many.applied")));
         } catch (ProblemException refused) {
-            return new Result(scope, key, false, false, Told.refusal(refused, reader));
+            return new Result(scope, key, false, false, Message.refusal(refused, user));
         }
     }
 
@@ -221,49 +221,49 @@ class ManyController {
                 .limit(BulkForms.MOST_ROWS)
                 .map(refund -> (refund + "/").split("/", -1))
                 .filter(parts -> Scope.isValid(parts[0]) && OperationKey.isValid(parts[1]))
-                .map(parts -> new Result(parts[0], parts[1], true, false, Told.of("")))
+                .map(parts -> new Result(parts[0], parts[1], true, false, Message.of("")))
                 .toList());
     }
 
     private ModelAndView results(List<Result> results) {
         long refused = results.stream().filter(result -> !result.good()).count();
         String text = Messages.sentences(
-                say("many.saved", results.size() - refused, results.size()),
-                results.stream().anyMatch(Result::waits) ? say("many.ask_colleague") : "",
-                refused == 0 ? "" : say("many.others_first"));
+                message("many.saved", results.size() - refused, results.size()),
+                results.stream().anyMatch(Result::waits) ? message("many.ask_colleague") : "",
+                refused == 0 ? "" : message("many.others_first"));
         return states(results).addObject(Notice.ATTRIBUTE, new Notice(refused == 0, text));
     }
 
     private ModelAndView states(List<Result> results) {
         List<Line> lines = results.stream()
                 .sorted(Comparator.comparing(Result::good))
-                .map(result -> new Line(result, stories.find(result.scope(), result.key())))
+                .map(result -> new Line(result, views.find(result.scope(), result.key())))
                 .toList();
         Map<String, Long> counts = lines.stream()
                 .flatMap(line -> Stream.ofNullable(line.refund()))
-                .map(refund -> Words.badge(refund))
+                .map(refund -> Labels.badge(refund))
                 .collect(Collectors.groupingBy(badge -> badge, TreeMap::new, Collectors.counting()));
         return new ModelAndView("many-results", Map.of("lines", lines, "counts", counts));
     }
 
     /** Shows the form again, as it was filled in, if it is refused as a whole. */
-    private ModelAndView orAgain(Form form, Reader reader, Supplier<ModelAndView> action) {
+    private ModelAndView orAgain(Form form, CurrentUser user, Supplier<ModelAndView> action) {
         try {
             return action.get();
         } catch (ProblemException refused) {
-            return DecisionForm.refused(page(form, reader).addObject("all", false), refused, reader);
+            return DecisionForm.refused(page(form, user).addObject("all", false), refused, user);
         }
     }
 
-    private ModelAndView page(Form form, Reader reader) {
+    private ModelAndView page(Form form, CurrentUser user) {
         return new ModelAndView(
                 "many",
                 Map.of(
                         "form",
                         form,
                         "bulk",
-                        forms.of(form.cause(), form.batch(), reader),
+                        forms.of(form.cause(), form.batch(), user),
                         "allowed",
-                        BulkForms.isOpenTo(form.cause(), reader)));
+                        BulkForms.isOpenTo(form.cause(), user)));
     }
 }

@@ -17,13 +17,13 @@ final class Messages extends ResourceBundleMessageSource {
     static final Messages SOURCE = new Messages();
 
     private Messages() {
-        setBasename("desk.words");
+        setBasename("desk.messages");
         setDefaultEncoding("UTF-8");
         setFallbackToSystemLocale(false);
     }
 
     /** Throws {@code NoSuchMessageException} for an unknown key. */
-    static String say(String key, Object... arguments) {
+    static String message(String key, Object... arguments) {
         return SOURCE.getMessage(key, arguments, Language.current().locale());
     }
 
@@ -40,12 +40,12 @@ final class Messages extends ResourceBundleMessageSource {
     static String sentences(String... sentences) {
         return Stream.of(sentences)
                 .filter(sentence -> !sentence.isEmpty())
-                .reduce((some, next) -> say("format.sentences", some, next))
+                .reduce((some, next) -> message("format.sentences", some, next))
                 .orElse("");
     }
 
     static DateTimeFormatter dateFormat(String key) {
-        return DateTimeFormatter.ofPattern(say(key), Language.current().locale());
+        return DateTimeFormatter.ofPattern(message(key), Language.current().locale());
     }
 
     // Templates write the message of a key that ends in .html unescaped, so its arguments are escaped here.

@@ -10,13 +10,13 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
  *
  * @param good false for a refusal
  */
-record Notice(boolean good, List<Told> parts) implements Serializable {
+record Notice(boolean good, List<Message> parts) implements Serializable {
 
     /** The model's attribute. */
     static final String ATTRIBUTE = "notice";
 
     Notice(boolean good, String text) {
-        this(good, List.of(Told.of(text)));
+        this(good, List.of(Message.of(text)));
     }
 
     static void done(RedirectAttributes redirect, String text) {
@@ -27,23 +27,23 @@ record Notice(boolean good, List<Told> parts) implements Serializable {
         redirect.addFlashAttribute(ATTRIBUTE, refusal(text));
     }
 
-    static void refused(RedirectAttributes redirect, Told why) {
+    static void refused(RedirectAttributes redirect, Message why) {
         redirect.addFlashAttribute(ATTRIBUTE, refusal(why));
     }
 
     /** Runs the command, and shows {@code done}, or else {@code notDone} with the reason. Returns whether it was carried out. */
-    static boolean of(Runnable command, String done, String notDone, Reader reader, RedirectAttributes redirect) {
+    static boolean of(Runnable command, String done, String notDone, CurrentUser user, RedirectAttributes redirect) {
         try {
             command.run();
             done(redirect, done);
             return true;
         } catch (ProblemException refused) {
-            refused(redirect, Told.refusal(refused, reader).after(notDone));
+            refused(redirect, Message.refusal(refused, user).after(notDone));
             return false;
         }
     }
 
-    static Notice refusal(Told why) {
+    static Notice refusal(Message why) {
         return new Notice(false, List.of(why));
     }
 

@@ -68,12 +68,12 @@ class PaymentController {
             @RequestParam String scope,
             @RequestParam String id,
             @RequestParam(defaultValue = "") String after,
-            Reader reader) {
+            CurrentUser user) {
         return page(
                 subject(scope, id),
                 Query.of(Map.of("after", after), List.of("after")).after(),
                 DecisionForm.EMPTY,
-                reader);
+                user);
     }
 
     @PostMapping("/desk/payment/decide")
@@ -81,22 +81,22 @@ class PaymentController {
             @RequestParam String scope,
             @RequestParam String id,
             @RequestParam Map<String, String> fields,
-            Reader reader,
+            CurrentUser user,
             RedirectAttributes redirect) {
         Subject.OfPayment payment = subject(scope, id);
         DecisionForm form = DecisionForm.of(fields);
         String currency = details(payment).stored().payment().captured().currency();
         try {
-            ReviewService.Outcome outcome = service.resolve(payment, form.body(currency), reader.name());
+            ReviewService.Outcome outcome = service.resolve(payment, form.body(currency), user.name());
             LOG.info("Resolution {} about payment {}/{}: {}", outcome.id(), scope, id, outcome.status());
             DecisionForm.saved(redirect, outcome);
-            return new ModelAndView("redirect:" + reader.paymentLink(scope, id));
+            return new ModelAndView("redirect:" + user.paymentLink(scope, id));
         } catch (ProblemException refused) {
-            return DecisionForm.refused(page(payment, null, form, reader), refused, reader);
+            return DecisionForm.refused(page(payment, null, form, user), refused, user);
         }
     }
 
-    private ModelAndView page(Subject.OfPayment payment, @Nullable PageCursor after, DecisionForm form, Reader reader) {
+    private ModelAndView page(Subject.OfPayment payment, @Nullable PageCursor after, DecisionForm form, CurrentUser user) {
         // First, so that a decision is never bound to newer facts than the page shows.
         Standing standing = resolutions.standing(payment);
         if (standing == null) {

@@ -1,6 +1,6 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Messages.say;
+import static dev.refundfence.app.desk.Messages.message;
 
 import dev.refundfence.activity.Providers;
 import dev.refundfence.activity.Registrations;
@@ -62,21 +62,21 @@ class PaymentLookUpController {
     }
 
     @PostMapping(PATH)
-    String lookUp(@RequestParam Map<String, String> fields, Reader reader, Model model, RedirectAttributes redirect) {
+    String lookUp(@RequestParam Map<String, String> fields, CurrentUser user, Model model, RedirectAttributes redirect) {
         Form form = Form.of(fields);
         if (!properties.clients().containsKey(form.scope()) || !registrations.canLookUp(form.provider())) {
-            return refuse(form, Told.of(say("look_up.choose")), model);
+            return refuse(form, Message.of(message("look_up.choose")), model);
         }
         RegisterAnswer answer = switch (PaymentOrders.parse(form.toOrder())) {
-            case PaymentOrders.Parsed(PaymentRequest request) -> registrations.lookUp(request, reader.name());
+            case PaymentOrders.Parsed(PaymentRequest request) -> registrations.lookUp(request, user.name());
             case PaymentOrders.Refused(RefusalCode code, String message) -> new RegisterAnswer.Refused(code, message);
         };
         return switch (answer) {
             case RegisterAnswer.Registered(StoredPayment stored) ->
-                open(stored.payment(), "look_up.registered", reader, redirect);
-            case RegisterAnswer.Same(StoredPayment stored) -> open(stored.payment(), "look_up.known", reader, redirect);
+                open(stored.payment(), "look_up.registered", user, redirect);
+            case RegisterAnswer.Same(StoredPayment stored) -> open(stored.payment(), "look_up.known", user, redirect);
             case RegisterAnswer.Refused(RefusalCode code, String message) ->
-                refuse(form, new Told(advice(code), Told.sentence(message)), model);
+                refuse(form, new Message(advice(code), Message.sentence(message)), model);
         };
     }
 
@@ -84,13 +84,13 @@ class PaymentLookUpController {
         return Messages.firstOf("look_up." + code.word(), "problem." + code.word(), "problem.other");
     }
 
-    private static String open(Payment payment, String message, Reader reader, RedirectAttributes redirect) {
+    private static String open(Payment payment, String message, CurrentUser user, RedirectAttributes redirect) {
         String scope = payment.scope().value();
-        Notice.done(redirect, say(message, scope, Words.provider(payment.at().provider())));
-        return "redirect:" + reader.paymentLink(scope, payment.paymentId());
+        Notice.done(redirect, message(message, scope, Labels.provider(payment.at().provider())));
+        return "redirect:" + user.paymentLink(scope, payment.paymentId());
     }
 
-    private String refuse(Form form, Told why, Model model) {
+    private String refuse(Form form, Message why, Model model) {
         model.addAttribute(Notice.ATTRIBUTE, Notice.refusal(why));
         return show(form, model);
     }
@@ -102,7 +102,7 @@ class PaymentLookUpController {
                 .addAttribute("readable", canBeAsked.get(true))
                 .addAttribute(
                         "unreadable",
-                        Words.providers(canBeAsked.getOrDefault(false, List.of())))
+                        Labels.providers(canBeAsked.getOrDefault(false, List.of())))
                 .addAttribute("scopes", properties.clients().keySet().stream().filter(VisibleCallers::include).sorted().toList());
         return "look-up";
     }

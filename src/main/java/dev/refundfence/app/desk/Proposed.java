@@ -1,6 +1,5 @@
 package dev.refundfence.app.desk;
 
-import org.jspecify.annotations.Nullable;
 import dev.refundfence.core.Worded;
 import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.rules.Outflow;
@@ -11,6 +10,7 @@ import dev.refundfence.store.review.Standing;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A waiting proposal about a refund or a payment, as its approver sees it.

@@ -1,6 +1,6 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Messages.say;
+import static dev.refundfence.app.desk.Messages.message;
 
 import dev.refundfence.activity.Providers;
 import dev.refundfence.app.operator.ProviderService;
@@ -137,11 +137,11 @@ class ProvidersPageController {
 
     @PostMapping("/desk/providers/pause")
     String pause(
-            @RequestParam String provider, @RequestParam String reason, Reader reader, RedirectAttributes redirect) {
+            @RequestParam String provider, @RequestParam String reason, CurrentUser user, RedirectAttributes redirect) {
         return change(
-                say("providers.now_paused", Words.provider(provider)),
-                () -> service.pause(provider, reason, reader.name()),
-                reader,
+                message("providers.now_paused", Labels.provider(provider)),
+                () -> service.pause(provider, reason, user.name()),
+                user,
                 redirect);
     }
 
@@ -151,39 +151,39 @@ class ProvidersPageController {
             @RequestParam String provider,
             @RequestParam String reason,
             @RequestParam Instant seen,
-            Reader reader,
+            CurrentUser user,
             RedirectAttributes redirect) {
         return change(
-                say("providers.now_resumed", Words.provider(provider)),
-                () -> service.resume(provider, seen, reason, reader.name()),
-                reader,
+                message("providers.now_resumed", Labels.provider(provider)),
+                () -> service.resume(provider, seen, reason, user.name()),
+                user,
                 redirect);
     }
 
     /** {@code since}: the time that the question on the page named. */
     @PostMapping("/desk/providers/not-restored")
     String notRestored(
-            @RequestParam Instant since, @RequestParam String reason, Reader reader, RedirectAttributes redirect) {
+            @RequestParam Instant since, @RequestParam String reason, CurrentUser user, RedirectAttributes redirect) {
         return change(
-                say("restore.answered"),
-                () -> service.confirmNotRestored(since, reason, reader.name()),
-                reader,
+                message("restore.answered"),
+                () -> service.confirmNotRestored(since, reason, user.name()),
+                user,
                 redirect);
     }
 
     @PostMapping("/desk/providers/topped-up")
     String toppedUp(
-            @RequestParam String provider, @RequestParam String reason, Reader reader, RedirectAttributes redirect) {
+            @RequestParam String provider, @RequestParam String reason, CurrentUser user, RedirectAttributes redirect) {
         return change(
-                say("low_balance.sending", Words.provider(provider)),
-                () -> service.reportTopUp(provider, reason, reader.name()),
-                reader,
+                message("low_balance.sending", Labels.provider(provider)),
+                () -> service.reportTopUp(provider, reason, user.name()),
+                user,
                 redirect);
     }
 
     /** {@code done}: the message that confirms the change. */
-    static String change(String done, Runnable command, Reader reader, RedirectAttributes redirect) {
-        Notice.of(command, done, say("providers.not_changed"), reader, redirect);
+    static String change(String done, Runnable command, CurrentUser user, RedirectAttributes redirect) {
+        Notice.of(command, done, message("providers.not_changed"), user, redirect);
         return "redirect:/desk/providers";
     }
 }

@@ -79,7 +79,7 @@ record Query(Map<String, String> values) {
     @Override
     public String toString() {
         return values.entrySet().stream()
-                .map(filter -> filter.getKey() + "=" + Reader.encode(filter.getValue()))
+                .map(filter -> filter.getKey() + "=" + CurrentUser.encode(filter.getValue()))
                 .collect(Collectors.joining("&"));
     }
 }

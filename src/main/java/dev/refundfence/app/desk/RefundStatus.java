@@ -64,73 +64,73 @@ enum RefundStatus implements Worded {
         this.nextStep = nextStep;
     }
 
-    static RefundStatus of(Story story) {
-        if (story.hasOpenCase(CaseReason.PAID_TWICE)) {
+    static RefundStatus of(RefundView view) {
+        if (view.hasOpenCase(CaseReason.PAID_TWICE)) {
             return MAYBE_PAID_TWICE;
         }
-        return switch (story.state()) {
-            case READY, RUNNING, MANUAL_REVIEW -> ofOpen(story);
-            case SUCCEEDED -> ofPaid(story, story.isDeclared() ? REFUNDED_EARLIER : REFUNDED);
-            case FAILED -> ofEnded(story, FAILED);
-            case RETURNED -> ofEnded(story, RETURNED);
-            case CANCELLED -> ofEnded(story, CANCELLED);
+        return switch (view.state()) {
+            case READY, RUNNING, MANUAL_REVIEW -> ofOpen(view);
+            case SUCCEEDED -> ofPaid(view, view.isDeclared() ? REFUNDED_EARLIER : REFUNDED);
+            case FAILED -> ofEnded(view, FAILED);
+            case RETURNED -> ofEnded(view, RETURNED);
+            case CANCELLED -> ofEnded(view, CANCELLED);
         };
     }
 
     /** Our records say that the customer has the money. An open case says otherwise. */
-    private static RefundStatus ofPaid(Story story, RefundStatus recorded) {
-        if (story.hasOpenCase(CaseReason.NOT_PAID_AFTER_ALL) || story.hasOpenCase(CaseReason.HINT_UNPROVEN)) {
+    private static RefundStatus ofPaid(RefundView view, RefundStatus recorded) {
+        if (view.hasOpenCase(CaseReason.NOT_PAID_AFTER_ALL) || view.hasOpenCase(CaseReason.HINT_UNPROVEN)) {
             return IN_REVIEW_UNKNOWN;
         }
-        boolean differs = story.hasOpenCase(CaseReason.BOOKING_DIFFERS)
-                || story.hasOpenCase(CaseReason.SUCCEEDED_AFTER_FAILED);
-        return differs && story.isPaidByProvider() ? REPORTED_PAID : recorded;
+        boolean differs = view.hasOpenCase(CaseReason.BOOKING_DIFFERS)
+                || view.hasOpenCase(CaseReason.SUCCEEDED_AFTER_FAILED);
+        return differs && view.isPaidByProvider() ? REPORTED_PAID : recorded;
     }
 
-    private static RefundStatus ofEnded(Story story, RefundStatus recorded) {
-        if (Cause.PAID_ANOTHER_WAY.word().equals(story.refund().failureCode())) {
-            return ofPaid(story, story.passed(Cause.ALREADY_PAID) ? ALREADY_PAID : TRANSFERRED);
+    private static RefundStatus ofEnded(RefundView view, RefundStatus recorded) {
+        if (Cause.PAID_ANOTHER_WAY.word().equals(view.refund().failureCode())) {
+            return ofPaid(view, view.passed(Cause.ALREADY_PAID) ? ALREADY_PAID : TRANSFERRED);
         }
-        if (story.isPaidByProvider()) {
+        if (view.isPaidByProvider()) {
             return REPORTED_PAID;
         }
-        if (story.hasOwn(Outflow.Kind.REFUND)) {
+        if (view.hasOwn(Outflow.Kind.REFUND)) {
             return IN_REVIEW_UNKNOWN;
         }
-        if (story.hasOwn(Outflow.Kind.TRANSFER)) {
+        if (view.hasOwn(Outflow.Kind.TRANSFER)) {
             return TRANSFER_UNCONFIRMED;
         }
-        return recorded == CANCELLED ? CANCELLED : unlessOtherMoney(story, recorded);
+        return recorded == CANCELLED ? CANCELLED : unlessOtherMoney(view, recorded);
     }
 
-    private static RefundStatus ofOpen(Story story) {
-        if (story.isPaidByProvider()) {
+    private static RefundStatus ofOpen(RefundView view) {
+        if (view.isPaidByProvider()) {
             return REPORTED_PAID;
         }
-        if (story.hasOwn(Outflow.Kind.TRANSFER) || story.isInReviewFor(ReviewReason.TRANSFER_UNAPPROVED)) {
+        if (view.hasOwn(Outflow.Kind.TRANSFER) || view.isInReviewFor(ReviewReason.TRANSFER_UNAPPROVED)) {
             return TRANSFER_UNCONFIRMED;
         }
         // The provider has refused the refund for now, or keeps it in a queue. Neither has paid it.
-        if (story.waitsForTopUp() && !story.mayHaveLostSend()) {
-            return unlessOtherMoney(story, AWAITING_FUNDS);
+        if (view.waitsForTopUp() && !view.mayHaveLostSend()) {
+            return unlessOtherMoney(view, AWAITING_FUNDS);
         }
-        if (story.isPending() && story.isInReview()) {
+        if (view.isPending() && view.isInReview()) {
             return IN_REVIEW_PENDING;
         }
-        if (story.isPending()) {
-            return story.bankDetailsWait() == null ? PENDING : AWAITING_BANK_DETAILS;
+        if (view.isPending()) {
+            return view.bankDetailsWait() == null ? PENDING : AWAITING_BANK_DETAILS;
         }
-        if (story.mayBePaid()) {
-            return story.isInReview() ? IN_REVIEW_UNKNOWN : OUTCOME_UNKNOWN;
+        if (view.mayBePaid()) {
+            return view.isInReview() ? IN_REVIEW_UNKNOWN : OUTCOME_UNKNOWN;
         }
-        if (story.details().cancelRequested() || story.batchState() == Batch.State.CANCELLED) {
+        if (view.details().cancelRequested() || view.batchState() == Batch.State.CANCELLED) {
             return CANCELLING;
         }
-        return unlessOtherMoney(story, story.isInReview() ? IN_REVIEW_UNPAID : ofUnsent(story));
+        return unlessOtherMoney(view, view.isInReview() ? IN_REVIEW_UNPAID : ofUnsent(view));
     }
 
-    private static RefundStatus ofUnsent(Story story) {
-        String hold = story.details().hold();
+    private static RefundStatus ofUnsent(RefundView view) {
+        String hold = view.details().hold();
         if (hold != null) {
             return switch (Worded.parse(Hold.class, hold)) {
                 case APPROVAL -> AWAITING_APPROVAL;
@@ -139,10 +139,10 @@ enum RefundStatus implements Worded {
                 case WEBHOOK_GAP -> DELAYED;
             };
         }
-        if (story.isPaused() || story.batchState() == Batch.State.PAUSED) {
+        if (view.isPaused() || view.batchState() == Batch.State.PAUSED) {
             return PAUSED;
         }
-        String stop = story.details().stopReason();
+        String stop = view.details().stopReason();
         return switch (stop == null ? null : StopReason.of(stop)) {
             case null -> SCHEDULED;
             // A pause has ended, or this is an ordinary step before a send.
@@ -155,13 +155,13 @@ enum RefundStatus implements Worded {
         };
     }
 
-    private static RefundStatus unlessOtherMoney(Story story, RefundStatus unpaid) {
-        if (story.standing().disputed()) {
+    private static RefundStatus unlessOtherMoney(RefundView view, RefundStatus unpaid) {
+        if (view.standing().disputed()) {
             return DISPUTED;
         }
-        if (story.confirmedSuspects().stream().anyMatch(other -> other.outflow().kind() == Outflow.Kind.DISPUTE)) {
+        if (view.confirmedSuspects().stream().anyMatch(other -> other.outflow().kind() == Outflow.Kind.DISPUTE)) {
             return CHARGED_BACK;
         }
-        return story.doubt() == null ? unpaid : MAYBE_PAID_OTHERWISE;
+        return view.doubt() == null ? unpaid : MAYBE_PAID_OTHERWISE;
     }
 }

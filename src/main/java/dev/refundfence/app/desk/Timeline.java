@@ -1,9 +1,8 @@
 package dev.refundfence.app.desk;
 
-import org.springframework.util.StringUtils;
-import static dev.refundfence.app.desk.Messages.say;
+import static dev.refundfence.app.desk.Messages.message;
 
-import dev.refundfence.app.desk.Story.Background;
+import dev.refundfence.app.desk.RefundView.Background;
 import dev.refundfence.core.Money;
 import dev.refundfence.rules.Cause;
 import dev.refundfence.rules.Outflow;
@@ -24,6 +23,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.StringUtils;
 
 /** Merges a refund's calls, answers, changes and decisions into one list in plain words. */
 final class Timeline {
@@ -51,28 +51,28 @@ final class Timeline {
     private final List<Event> events = new ArrayList<>();
     private final RefundDetails details;
     private final String provider;
-    private final Reader reader;
+    private final CurrentUser user;
 
-    private Timeline(RefundDetails details, Reader reader) {
+    private Timeline(RefundDetails details, CurrentUser user) {
         this.details = details;
-        this.provider = Words.provider(details.refund().provider());
-        this.reader = reader;
+        this.provider = Labels.provider(details.refund().provider());
+        this.user = user;
     }
 
     /** Oldest first, and never empty. */
     static List<Event> of(
-            RefundDetails details, Standing standing, Background background, List<Event> others, Reader reader) {
-        Timeline line = new Timeline(details, reader);
+            RefundDetails details, Standing standing, Background background, List<Event> others, CurrentUser user) {
+        Timeline line = new Timeline(details, user);
         Refund refund = details.refund();
         boolean isDeclared =
                 details.transitions().stream().anyMatch(change -> change.cause().equals(Cause.DECLARED.word()));
         line.add(
                 refund.createdAt(),
                 "",
-                say(
+                message(
                         isDeclared ? "timeline.declared" : "timeline.asked",
                         Objects.requireNonNullElse(details.requestedBy(), refund.scope()),
-                        reader.money(refund.amountMinor(), refund.currency())),
+                        user.money(refund.amountMinor(), refund.currency())),
                 background.reason());
         details.claims().forEach(line::call);
         List<Observation> evidence = details.evidence();
@@ -85,30 +85,30 @@ final class Timeline {
 
         details.transitions().forEach(line::change);
         for (Standing.StoredCase stored : standing.cases()) {
-            line.add(stored.since(), "warn", say("cause." + stored.reason().word()), null);
+            line.add(stored.since(), "warn", message("cause." + stored.reason().word()), null);
         }
         var handled = background.handled();
         if (handled != null) {
-            line.add(handled.at(), "", say("timeline.handled", handled.operator()), handled.reason());
+            line.add(handled.at(), "", message("timeline.handled", handled.operator()), handled.reason());
         }
         return line.shortened();
     }
 
     /** The other refunds among {@code ofPayment}. */
-    static List<Event> others(RefundDetails details, List<Refund> ofPayment, Reader reader) {
-        Timeline line = new Timeline(details, reader);
+    static List<Event> others(RefundDetails details, List<Refund> ofPayment, CurrentUser user) {
+        Timeline line = new Timeline(details, user);
         for (Refund other : ofPayment) {
             if (!other.operationKey().equals(details.refund().operationKey())) {
                 String state = switch (other.state()) {
-                    case "succeeded" -> say("timeline.other_refunded");
-                    case "failed", "returned", "cancelled" -> say("timeline.other_in_doubt");
-                    default -> say("timeline.other_open");
+                    case "succeeded" -> message("timeline.other_refunded");
+                    case "failed", "returned", "cancelled" -> message("timeline.other_in_doubt");
+                    default -> message("timeline.other_open");
                 };
                 line.add(
                         other.createdAt(),
                         "warn",
-                        say("timeline.other_refund"),
-                        reader.money(other.amountMinor(), other.currency()) + " · " + other.operationKey() + " · "
+                        message("timeline.other_refund"),
+                        user.money(other.amountMinor(), other.currency()) + " · " + other.operationKey() + " · "
                                 + state);
             }
         }
@@ -124,19 +124,19 @@ final class Timeline {
         add(
                 called,
                 "",
-                say(claim.kind().equals("send") ? "timeline.sent" : "timeline.looked_up", provider),
+                message(claim.kind().equals("send") ? "timeline.sent" : "timeline.looked_up", provider),
                 baseline == null
                         ? null
-                        : say(
+                        : message(
                                 "timeline.baseline",
-                                reader.money(baseline, details.refund().currency())));
+                                user.money(baseline, details.refund().currency())));
         boolean answered =
                 details.evidence().stream().anyMatch(seen -> Objects.equals(seen.attempt(), claim.attempt()));
         if (!answered && claim.endedAt() != null) {
             add(
                     claim.endedAt(),
                     "warn",
-                    "not_sent".equals(claim.outcome()) ? say("timeline.not_sent") : say("timeline.no_answer"),
+                    "not_sent".equals(claim.outcome()) ? message("timeline.not_sent") : message("timeline.no_answer"),
                     null);
         }
     }
@@ -144,12 +144,12 @@ final class Timeline {
     private void answer(Observation seen, boolean withPayload) {
         Long total = totalRead(seen);
         String outcome = total != null && Messages.exists("total." + seen.outcome())
-                ? say("total." + seen.outcome(), reader.money(total, details.refund().currency()))
-                : say("outcome." + seen.outcome());
+                ? message("total." + seen.outcome(), user.money(total, details.refund().currency()))
+                : message("outcome." + seen.outcome());
         String title = switch (seen.kind()) {
-            case "event" -> say("timeline.message", provider, outcome);
-            case "settlement" -> say("timeline.in_file", outcome);
-            default -> say("timeline.answer", provider, outcome);
+            case "event" -> message("timeline.message", provider, outcome);
+            case "settlement" -> message("timeline.in_file", outcome);
+            default -> message("timeline.answer", provider, outcome);
         };
         String tone = switch (seen.outcome()) {
             case "succeeded" -> "good";
@@ -158,7 +158,7 @@ final class Timeline {
             default -> "warn";
         };
         String amount = seen.amountMinor() != null && seen.currency() != null && Money.isCurrency(seen.currency())
-                ? reader.money(seen.amountMinor(), seen.currency())
+                ? user.money(seen.amountMinor(), seen.currency())
                 : null;
         
         // The title of a look-up by the total says it all, and its id may be only what a booking would use.
@@ -187,7 +187,7 @@ final class Timeline {
         if (!outflow.isHistory()
                 && since != null
                 && since.isAfter(details.refund().createdAt())) {
-            add(since, "warn", say("timeline.other_money"), Words.outflow(outflow, reader));
+            add(since, "warn", message("timeline.other_money"), Labels.outflow(outflow, user));
         }
     }
 
@@ -202,12 +202,12 @@ final class Timeline {
                     events.add(new Event(
                             decided.approvedAt(),
                             "",
-                            say("timeline.request_approved", String.valueOf(decided.approvedBy())),
+                            message("timeline.request_approved", String.valueOf(decided.approvedBy())),
                             ""));
                 }
                 continue;
             }
-            String what = say("choice." + decided.resolution());
+            String what = message("choice." + decided.resolution());
             boolean alone = decided.appliedAt() != null && decided.approvedBy() == null;
             String how = alone
                     ? "timeline.decided"
@@ -215,13 +215,13 @@ final class Timeline {
             events.add(new Event(
                     decided.proposedAt(),
                     "",
-                    say(how, decided.proposedBy(), what),
-                    say("timeline.grounds", decided.reason(), decided.evidence())));
+                    message(how, decided.proposedBy(), what),
+                    message("timeline.grounds", decided.reason(), decided.evidence())));
             if (decided.approvedAt() != null) {
                 events.add(new Event(
                         decided.approvedAt(),
                         "",
-                        say("timeline.approved", String.valueOf(decided.approvedBy()), what),
+                        message("timeline.approved", String.valueOf(decided.approvedBy()), what),
                         ""));
             }
         }
@@ -232,18 +232,18 @@ final class Timeline {
         String reason = Objects.requireNonNullElse(change.reason(), "");
         String title = "change." + change.cause();
         switch (change.cause()) {
-            case "completed", "confirm_succeeded" -> add(change.at(), "good", say("change.completed"), null);
-            case "confirm_nothing_moved" -> add(change.at(), "bad", say("change.failed"), null);
-            case "refused", "failed" -> add(change.at(), "bad", say(title), StringUtils.capitalize(Words.failure(reason)));
-            case "returned" -> add(change.at(), "bad", say(title), null);
-            case "review" -> add(change.at(), "warn", say(title), say("cause." + reason.replaceFirst("(?s):.*", "")));
+            case "completed", "confirm_succeeded" -> add(change.at(), "good", message("change.completed"), null);
+            case "confirm_nothing_moved" -> add(change.at(), "bad", message("change.failed"), null);
+            case "refused", "failed" -> add(change.at(), "bad", message(title), StringUtils.capitalize(Labels.failure(reason)));
+            case "returned" -> add(change.at(), "bad", message(title), null);
+            case "review" -> add(change.at(), "warn", message(title), message("cause." + reason.replaceFirst("(?s):.*", "")));
             case "cancelled" -> {
                 if (Resolutions.REJECTED.equals(details.refund().failureCode())) {
-                    add(change.at(), "", say("timeline.request_rejected", change.actor()), reason);
+                    add(change.at(), "", message("timeline.request_rejected", change.actor()), reason);
                 }
-                add(change.at(), "", say(title), null);
+                add(change.at(), "", message(title), null);
             }
-            case "taken_over", "reopened", "send_again" -> add(change.at(), "", say(title), null);
+            case "taken_over", "reopened", "send_again" -> add(change.at(), "", message(title), null);
             default -> {
                 // The request, the calls and the decisions already show the other changes.
             }
@@ -258,7 +258,7 @@ final class Timeline {
         events.sort(Comparator.comparing(Event::at));
         if (events.size() > MOST_EVENTS) {
             List<Event> middle = events.subList(MOST_EVENTS / 4, events.size() - MOST_EVENTS * 3 / 4);
-            Event gap = new Event(middle.getFirst().at(), "", say("timeline.gap", middle.size()), "");
+            Event gap = new Event(middle.getFirst().at(), "", message("timeline.gap", middle.size()), "");
             middle.clear();
             middle.add(gap);
         }

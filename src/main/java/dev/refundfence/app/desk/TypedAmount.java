@@ -1,12 +1,12 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Messages.say;
+import static dev.refundfence.app.desk.Messages.message;
 
 import dev.refundfence.app.text.Amounts;
 import dev.refundfence.core.Money;
 import java.math.BigDecimal;
 
-/** Reads an amount of a form, and explains a wrong one in the reader's language. */
+/** Reads an amount of a form, and explains a wrong one in the user's language. */
 final class TypedAmount {
 
     static final String TAIWAN_DOLLAR = "TWD";
@@ -22,14 +22,14 @@ final class TypedAmount {
         return amount;
     }
 
-    /** What an amount must look like, in the reader's language. */
+    /** What an amount must look like, in the user's language. */
     static String rule(String currency) {
         if (!Money.isCurrency(currency)) {
-            return say("amount.no_currency");
+            return message("amount.no_currency");
         }
         return currency.equals(TAIWAN_DOLLAR)
-                ? say("amount.rule_in_taiwan")
-                : say(
+                ? message("amount.rule_in_taiwan")
+                : message(
                         "amount.rule",
                         BigDecimal.valueOf(1500)
                                 .setScale(Money.decimals(currency))

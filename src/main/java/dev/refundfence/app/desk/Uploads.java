@@ -1,6 +1,6 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Messages.say;
+import static dev.refundfence.app.desk.Messages.message;
 
 import jakarta.servlet.MultipartConfigElement;
 import jakarta.servlet.ServletException;
@@ -23,7 +23,7 @@ class Uploads {
     /** The largest file, in bytes. */
     private static final long LARGEST = 200_000_000;
 
-    private static final Set<String> PATHS = Set.of(BatchFileController.UPLOAD, ClosingController.UPLOAD);
+    private static final Set<String> PATHS = Set.of(BatchFileController.UPLOAD, ReconciliationController.UPLOAD);
 
     // In bytes: the parts' headers and the form's other fields.
     private static final int AROUND_THE_FILE = 2_000;
@@ -56,6 +56,6 @@ class Uploads {
         return length >= 0 && length <= LARGEST + AROUND_THE_FILE
                 ? null
                 : new ErrorPages.Failure(
-                        413, "too_large", Told.of(say("remedy.too_large", LARGEST / 1_000_000 + " MB")));
+                        413, "too_large", Message.of(message("remedy.too_large", LARGEST / 1_000_000 + " MB")));
     }
 }

@@ -1,6 +1,6 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Messages.say;
+import static dev.refundfence.app.desk.Messages.message;
 
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.operator.ReviewService;
@@ -29,25 +29,25 @@ class WebhookGapController {
             @RequestParam long version,
             @RequestParam String evidence,
             @RequestParam String reason,
-            Reader reader,
+            CurrentUser user,
             RedirectAttributes redirect) {
         Runnable propose = () -> {
             var grounds = new Proposal.Grounds(
                     ResolutionBody.text("evidence", evidence), ResolutionBody.text("reason", reason));
-            ReviewService.outcome(gaps.propose(provider, version, grounds, reader.name()));
+            ReviewService.outcome(gaps.propose(provider, version, grounds, user.name()));
         };
-        return ProvidersPageController.change(say("gap.now_proposed"), propose, reader, redirect);
+        return ProvidersPageController.change(message("gap.now_proposed"), propose, user, redirect);
     }
 
     @PostMapping("/desk/providers/gap/approve")
-    String approve(@RequestParam long id, @RequestParam String effect, Reader reader, RedirectAttributes redirect) {
+    String approve(@RequestParam long id, @RequestParam String effect, CurrentUser user, RedirectAttributes redirect) {
         return ProvidersPageController.change(
-                say("gap.now_accepted"), () -> reviews.approve(id, effect, reader.name()), reader, redirect);
+                message("gap.now_accepted"), () -> reviews.approve(id, effect, user.name()), user, redirect);
     }
 
     @PostMapping("/desk/providers/gap/reject")
-    String reject(@RequestParam long id, @RequestParam String reason, Reader reader, RedirectAttributes redirect) {
+    String reject(@RequestParam long id, @RequestParam String reason, CurrentUser user, RedirectAttributes redirect) {
         return ProvidersPageController.change(
-                say("gap.now_rejected"), () -> reviews.reject(id, reason, reader.name()), reader, redirect);
+                message("gap.now_rejected"), () -> reviews.reject(id, reason, user.name()), user, redirect);
     }
 }

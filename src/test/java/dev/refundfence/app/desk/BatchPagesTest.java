@@ -1,6 +1,6 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Messages.say;
+import static dev.refundfence.app.desk.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.activity.BatchProviders;
@@ -116,8 +116,8 @@ class BatchPagesTest {
             set("pause = '" + pause.word() + "', note = 'ledger'");
 
             assertThat(Messages.exists("batch_step." + pause.word())).as(pause.word()).isTrue();
-            assertThat(bob.open(page).text()).contains(Words.pause(batch()), say("batch_step." + pause.word()));
-            assertThat(bob.open("/desk").text()).contains(payment + ".csv is paused", Words.pause(batch()));
+            assertThat(bob.open(page).text()).contains(Labels.pause(batch()), message("batch_step." + pause.word()));
+            assertThat(bob.open("/desk").text()).contains(payment + ".csv is paused", Labels.pause(batch()));
         }
     }
 

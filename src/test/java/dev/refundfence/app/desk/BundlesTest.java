@@ -1,34 +1,34 @@
 package dev.refundfence.app.desk;
 
-import java.util.List;
-import dev.refundfence.provider.ReviewReason;
-import dev.refundfence.rules.CaseReason;
-import dev.refundfence.provider.StopReason;
-import dev.refundfence.store.review.Resolution;
-import dev.refundfence.store.review.MoneyEffect;
-import dev.refundfence.rules.Outflow;
+import static dev.refundfence.app.desk.Messages.message;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.refundfence.provider.Dispute;
-import dev.refundfence.store.settlement.DifferenceKind;
-import dev.refundfence.store.database.OperatorActions;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.StopReason;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.rules.CaseReason;
+import dev.refundfence.rules.Hold;
+import dev.refundfence.rules.Outflow;
+import dev.refundfence.services.Folders;
 import dev.refundfence.store.batch.Batch;
 import dev.refundfence.store.batch.Batches;
 import dev.refundfence.store.batch.LineResult;
-import dev.refundfence.refund.RefundState;
-import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.store.batch.Verdict;
-import static dev.refundfence.app.desk.Messages.say;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.refundfence.rules.Hold;
-import dev.refundfence.services.Folders;
+import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.job.WaitingRefunds;
 import dev.refundfence.store.operations.Standstills;
+import dev.refundfence.store.review.MoneyEffect;
+import dev.refundfence.store.review.Resolution;
+import dev.refundfence.store.settlement.DifferenceKind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
 import java.nio.charset.CharsetEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -43,8 +43,8 @@ class BundlesTest {
 
     private static final Path HOME = Folders.home();
     private static final Path RESOURCES = HOME.resolve("src/main/resources/desk");
-    private static final Map<String, String> ENGLISH = bundle("words.properties");
-    private static final Map<String, String> CHINESE = bundle("words_zh_TW.properties");
+    private static final Map<String, String> ENGLISH = bundle("messages.properties");
+    private static final Map<String, String> CHINESE = bundle("messages_zh_TW.properties");
     private static final String TEMPLATES = text(RESOURCES.resolve("templates"), ".html");
     private static final String CODE = text(HOME.resolve("src/main/java/dev/refundfence/app/desk"), ".java");
 
@@ -179,7 +179,7 @@ class BundlesTest {
         assertThat(all("th:utext=\"([^\"]*)\"", TEMPLATES))
                 .allMatch(value -> value.matches("(?s)#\\{[a-z_.]+\\.html(\\(.*\\))?}"));
         assertThat(TEMPLATES).doesNotContain("[(");
-        assertThat(say("refund.of_payment.html", "\"><b>", "<i>"))
+        assertThat(message("refund.of_payment.html", "\"><b>", "<i>"))
                 .isEqualTo("of payment <a href=\"&quot;&gt;&lt;b&gt;\">&lt;i&gt;</a>");
     }
 
@@ -208,7 +208,7 @@ class BundlesTest {
         Set<String> keys = all("#\\{" + KEY, TEMPLATES);
         keys.addAll(all("\"" + KEY + "\"", CODE));
         // The name of the bundles.
-        keys.remove("desk.words");
+        keys.remove("desk.messages");
         return keys;
     }
 

@@ -98,7 +98,7 @@ public final class DeskClient {
                 fields.put(typed[i], typed[i + 1]);
             }
             String body = fields.entrySet().stream()
-                    .map(field -> field.getKey() + "=" + Reader.encode(field.getValue()))
+                    .map(field -> field.getKey() + "=" + CurrentUser.encode(field.getValue()))
                     .collect(Collectors.joining("&"));
             return call(HttpRequest.newBuilder(URI.create(address + action))
                     .header("Content-Type", "application/x-www-form-urlencoded")

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which language a reader gets, and that the pages are whole in it. */
+/** Which language a user gets, and that the pages are whole in it. */
 @Tag("service")
 class LanguageTest {
 

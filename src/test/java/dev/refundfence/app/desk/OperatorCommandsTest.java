@@ -1,6 +1,6 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Messages.say;
+import static dev.refundfence.app.desk.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.desk.DeskClient.Page;
@@ -148,7 +148,7 @@ class OperatorCommandsTest {
         call("ann", "/refunds", refund);
         assertThat(desk.as("bob").open("/desk/approvals").text()).contains("€15.00", "Ledger · default");
         return new WorkList(store.transactions)
-                .find(Stories.key("shop", payment))
+                .find(RefundViews.key("shop", payment))
                 .id();
     }
 
@@ -282,7 +282,7 @@ class OperatorCommandsTest {
                             "payment_disputed",
                             "may_be_paid",
                             "outflow_counts")
-                    .forEach(code -> codes.put(say("refusal." + code), code));
+                    .forEach(code -> codes.put(message("refusal." + code), code));
             String text = page.text();
             return codes.keySet().stream()
                     .filter(text::contains)

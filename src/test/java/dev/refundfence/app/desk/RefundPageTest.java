@@ -61,7 +61,7 @@ class RefundPageTest {
         LocaleContextHolder.setLocale(language.locale());
         StringBuilder texts = new StringBuilder();
         REFUNDS.forEach((name, refund) -> {
-            Summary summary = refund.summary();
+            RefundSummary summary = refund.summary();
             String text = text(refund, language);
             texts.append("== ").append(name).append('\n').append(text).append("\n\n");
 
@@ -84,7 +84,7 @@ class RefundPageTest {
         REFUNDS.values().stream()
                 .map(refund -> refund.view().cause())
                 .filter(cause -> cause != null)
-                .forEach(cause -> assertThat(Messages.say("about." + cause))
+                .forEach(cause -> assertThat(Messages.message("about." + cause))
                         .doesNotContainPattern("(?i)we sent|not been (sent|paid)|not received|refund was paid"));
     }
 
@@ -163,14 +163,14 @@ class RefundPageTest {
     /** The page's visible text, one block on each line. Technical details are folded away. */
     private static String text(SampleRefund refund, Language language) {
         var beans = new StaticApplicationContext();
-        beans.getBeanFactory().registerSingleton("words", new Words());
+        beans.getBeanFactory().registerSingleton("labels", new Labels());
         beans.refresh();
         var context = new Context(language.locale());
         context.setVariable(
                 ThymeleafEvaluationContext.THYMELEAF_EVALUATION_CONTEXT_CONTEXT_VARIABLE_NAME,
                 new ThymeleafEvaluationContext(beans, null));
         context.setVariables(Map.of(
-                "story", refund.view(), "summary", refund.summary(), "changes", List.of(), Reader.ATTRIBUTE, SampleRefund.USER));
+                "view", refund.view(), "summary", refund.summary(), "changes", List.of(), CurrentUser.ATTRIBUTE, SampleRefund.USER));
         String html = ENGINE.process("refund", Set.of("main"), context)
                 .replaceAll("(?s)<details.*?</details>", "")
                 .replaceAll("\\s+", " ")

@@ -18,9 +18,9 @@ import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.query.RefundDetails.Claim;
 import dev.refundfence.store.query.RefundDetails.Observation;
 import dev.refundfence.store.query.RefundDetails.Transition;
+import dev.refundfence.store.review.OtherMoney;
 import dev.refundfence.store.review.Reviews.OpenReview;
 import dev.refundfence.store.review.Standing;
-import dev.refundfence.store.review.OtherMoney;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -32,7 +32,7 @@ final class SampleRefund {
 
     static final String PROVIDER_KEY = "abcdefgh23456789";
     static final Instant NOW = Instant.EPOCH;
-    static final Reader USER = new Reader("ann", List.of("reviewer"), ZoneOffset.UTC, NOW);
+    static final CurrentUser USER = new CurrentUser("ann", List.of("reviewer"), ZoneOffset.UTC, NOW);
 
     boolean isPaused;
     boolean isDisputed;
@@ -140,7 +140,7 @@ final class SampleRefund {
                 pays);
     }
 
-    Story view() {
+    RefundView view() {
         var refund = new RefundDetails.Refund(
                 "key", "shop", "pay", "stripe", 1500, null, null, "EUR", state.word(), "send", claims.size(),
                 state.isClosed() ? null : "a_raw_code", reviewReason, failureCode, PROVIDER_KEY, providerRefundId, null, null,
@@ -153,16 +153,16 @@ final class SampleRefund {
         var work = inboxReason == null
                 ? null
                 : new OpenReview(1, "shop", "key", "pay", "stripe", 1500, "EUR", state.word(), inboxReason, 1, NOW, 0, null);
-        var background = new Story.Background(null, null, null);
+        var background = new RefundView.Background(null, null, null);
         var events = Timeline.of(details, standing, background, List.of(), USER);
-        return new Story(details, standing, background, work, isPaused, batchState, place, mayHaveLostSend, List.of(), events);
+        return new RefundView(details, standing, background, work, isPaused, batchState, place, mayHaveLostSend, List.of(), events);
     }
 
     RefundStatus status() {
         return RefundStatus.of(view());
     }
 
-    Summary summary() {
-        return Summary.of(view(), USER);
+    RefundSummary summary() {
+        return RefundSummary.of(view(), USER);
     }
 }

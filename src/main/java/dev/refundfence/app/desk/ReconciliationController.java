@@ -1,6 +1,6 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Messages.say;
+import static dev.refundfence.app.desk.Messages.message;
 
 import dev.refundfence.app.operator.OperatorProblem;
 import dev.refundfence.app.settings.InstalledProviders;
@@ -37,7 +37,7 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
 /** Reconciliation: takes a settlement file, shows its statement, and records explanations of its differences. */
 @Controller
-class ClosingController {
+class ReconciliationController {
 
     static final String UPLOAD = "/desk/close/file";
 
@@ -47,7 +47,7 @@ class ClosingController {
 
     private final Settlements settlements;
 
-    ClosingController(Settlements settlements) {
+    ReconciliationController(Settlements settlements) {
         this.settlements = settlements;
     }
 
@@ -70,8 +70,8 @@ class ClosingController {
         }
 
         String link() {
-            return STATEMENT + "?id=" + id + (since == null ? "" : "&since=" + Reader.encode(since))
-                    + (kind == null ? "" : "&kind=" + Reader.encode(kind)) + (skip == null ? "" : "&skip=" + skip);
+            return STATEMENT + "?id=" + id + (since == null ? "" : "&since=" + CurrentUser.encode(since))
+                    + (kind == null ? "" : "&kind=" + CurrentUser.encode(kind)) + (skip == null ? "" : "&skip=" + skip);
         }
     }
 
@@ -80,8 +80,8 @@ class ClosingController {
             Count count, List<Difference> rows, @Nullable String more) {}
 
     @GetMapping("/desk/close")
-    String files(Reader reader, Model model) {
-        model.addAttribute("yesterday", FindController.shortcuts(reader).get("yesterday"));
+    String files(CurrentUser user, Model model) {
+        model.addAttribute("yesterday", FindController.shortcuts(user).get("yesterday"));
         model.addAttribute("accounts", settlements.accounts()).addAttribute("files", settlements.newest());
         return "close";
     }
@@ -92,7 +92,7 @@ class ClosingController {
             @RequestParam(defaultValue = "false") boolean force,
             @RequestParam(required = false) @Nullable Long refunds,
             HttpServletRequest request,
-            Reader reader,
+            CurrentUser user,
             Model model)
             throws IOException, ServletException {
         Part part = Uploads.file(request);
@@ -100,7 +100,7 @@ class ClosingController {
         try (InputStream bytes = part == null ? InputStream.nullInputStream() : part.getInputStream()) {
             return "redirect:" + STATEMENT + "?id="
                     + settlements
-                            .bring(provider, bytes, new Settlements.Label(name, force, refunds), reader.name())
+                            .bring(provider, bytes, new Settlements.Label(name, force, refunds), user.name())
                             .id();
         } catch (ProblemException refused) {
             List<String> lines = refused.problem()
@@ -111,19 +111,19 @@ class ClosingController {
                     .toList();
             model.addAttribute(Notice.ATTRIBUTE, Notice.refusal(refusal(refused, lines.getFirst())))
                     .addAttribute(
-                            "faults", lines.stream().skip(1).map(Told::sentence).toList())
+                            "faults", lines.stream().skip(1).map(Message::sentence).toList())
                     .addAttribute("provider", provider)
                     .addAttribute("refunds", refunds)
                     .addAttribute("doubtful", refused.problem().code().equals(OperatorProblem.FILE_DOUBTFUL.word()));
-            return files(reader, model);
+            return files(user, model);
         }
     }
 
-    private static Told refusal(ProblemException refused, String firstLine) {
+    private static Message refusal(ProblemException refused, String firstLine) {
         String code = refused.problem().detail().contains(TextFiles.WRONG_ENCODING)
                 ? "wrong_encoding"
                 : refused.problem().code();
-        return new Told(Told.gist(code), Told.sentence(firstLine.replaceFirst(":$", "")));
+        return new Message(Message.gist(code), Message.sentence(firstLine.replaceFirst(":$", "")));
     }
 
     @GetMapping(STATEMENT)
@@ -155,21 +155,21 @@ class ClosingController {
             View view,
             @RequestParam String reason,
             HttpServletRequest request,
-            Reader reader,
+            CurrentUser user,
             RedirectAttributes redirect) {
         // Not a bound list, because Spring would split a single value at its commas.
         String[] ticked = Objects.requireNonNullElse(request.getParameterValues("difference"), new String[0]);
         if (ticked.length == 0) {
             return statement(view)
                     .addObject("reason", reason)
-                    .addObject(Notice.ATTRIBUTE, Notice.refusal(say("statement.tick_first")));
+                    .addObject(Notice.ATTRIBUTE, Notice.refusal(message("statement.tick_first")));
         }
         int changed = 0;
         for (String difference : ticked) {
             String digest = difference.replaceFirst(" .*", "");
             try {
                 settlements.explain(
-                        view.id(), difference.substring(digest.length()).strip(), digest, reason, reader.name());
+                        view.id(), difference.substring(digest.length()).strip(), digest, reason, user.name());
             } catch (ProblemException refused) {
                 if (!refused.problem().code().equals(OperatorProblem.DIFFERENCE_CHANGED.word())) {
                     throw refused;
@@ -178,13 +178,13 @@ class ClosingController {
             }
         }
         if (changed == 0) {
-            Notice.done(redirect, say("statement.explained", ticked.length));
+            Notice.done(redirect, message("statement.explained", ticked.length));
         } else {
-            Notice.refused(redirect, say("statement.changed", changed, ticked.length));
+            Notice.refused(redirect, message("statement.changed", changed, ticked.length));
         }
         // A new address, so that no statement is shown that was begun before this.
         return new ModelAndView(
-                "redirect:" + view.link() + "&after=" + reader.now().toEpochMilli());
+                "redirect:" + view.link() + "&after=" + user.now().toEpochMilli());
     }
 
     private static List<Section> sections(Statement statement, View view) {

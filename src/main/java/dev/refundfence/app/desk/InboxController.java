@@ -1,6 +1,6 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Messages.say;
+import static dev.refundfence.app.desk.Messages.message;
 
 import dev.refundfence.store.batch.Batch;
 import dev.refundfence.store.batch.Batches;
@@ -26,7 +26,7 @@ import org.springframework.web.servlet.ModelAndView;
 
 /** The list of everything that waits for a person. */
 @Controller
-class NeedsMeController {
+class InboxController {
 
     private static final int PAGE_SIZE = 50;
     private static final int MOST_BATCHES = 100;
@@ -36,14 +36,14 @@ class NeedsMeController {
     private final BacklogCounts backlog;
     private final Batches batches;
 
-    NeedsMeController(WorkList work, Reviews reviews, BacklogCounts backlog, Batches batches) {
+    InboxController(WorkList work, Reviews reviews, BacklogCounts backlog, Batches batches) {
         this.batches = batches;
         this.work = work;
         this.reviews = reviews;
         this.backlog = backlog;
     }
 
-    /** The refunds of one cause. {@code sums}: one for each currency; {@code form}: where the reader can decide them together, or null. */
+    /** The refunds of one cause. {@code sums}: one for each currency; {@code form}: where the user can decide them together, or null. */
     record Group(
             String cause, int count, String sums, @Nullable String form) {}
 
@@ -52,10 +52,10 @@ class NeedsMeController {
             @RequestParam(defaultValue = "") String cause,
             @RequestParam(defaultValue = "AGE") WorkList.Order order,
             @RequestParam(defaultValue = "0") int from,
-            Reader reader,
+            CurrentUser user,
             Model model) {
         List<Total> totals = work.totals();
-        List<Group> groups = groups(totals, reader);
+        List<Group> groups = groups(totals, user);
         List<Total> chosen = totals.stream()
                 .filter(total -> cause.isEmpty() || total.cause().equals(cause))
                 .toList();
@@ -68,7 +68,7 @@ class NeedsMeController {
                 .toList();
         // These counts are about all callers.
         BacklogCounts.Alerts alerts =
-                reader.isLimited() ? new BacklogCounts.Alerts(Map.of(), 0, 0, List.of()) : backlog.alerts();
+                user.isLimited() ? new BacklogCounts.Alerts(Map.of(), 0, 0, List.of()) : backlog.alerts();
         Map<String, List<LowBalance>> lowBalances = alerts.lowBalances().stream()
                 .collect(Collectors.groupingBy(LowBalance::provider, TreeMap::new, Collectors.toList()));
 
@@ -76,30 +76,30 @@ class NeedsMeController {
                 .addAttribute(
                         "own",
                         reviews.proposals(proposals).stream()
-                                .filter(proposal -> proposal.proposedBy().equalsIgnoreCase(reader.name()))
+                                .filter(proposal -> proposal.proposedBy().equalsIgnoreCase(user.name()))
                                 .map(Reviews.ProposalSummary::id)
                                 .collect(Collectors.toSet()))
                 .addAttribute("groups", groups)
                 .addAttribute("alerts", alerts)
                 .addAttribute("lowBalances", lowBalances)
-                .addAttribute("batches", batches.open(MOST_BATCHES).stream().filter(NeedsMeController::waits).toList())
+                .addAttribute("batches", batches.open(MOST_BATCHES).stream().filter(InboxController::waits).toList())
                 .addAttribute("cause", cause)
                 .addAttribute("order", order.name())
                 .addAttribute("count", count)
                 .addAttribute("most", WaitingRefunds.MOST)
-                .addAttribute("sums", sums(chosen, reader))
+                .addAttribute("sums", sums(chosen, user))
                 .addAttribute("from", first)
                 .addAttribute("size", PAGE_SIZE)
                 .addAttribute("poll", "/desk/news?seen=" + totals.hashCode());
-        return "needs-me";
+        return "inbox";
     }
 
     @GetMapping("/desk/news")
     ModelAndView news(@RequestParam int seen) {
-        return StoryController.news(work.totals().hashCode() != seen, say("needs_me.changed"), "/desk");
+        return RefundPageController.news(work.totals().hashCode() != seen, message("inbox.changed"), "/desk");
     }
 
-    private static List<Group> groups(List<Total> totals, Reader reader) {
+    private static List<Group> groups(List<Total> totals, CurrentUser user) {
         return totals.stream()
                 .collect(Collectors.groupingBy(Total::cause, TreeMap::new, Collectors.toList()))
                 .entrySet()
@@ -107,27 +107,27 @@ class NeedsMeController {
                 .map(group -> new Group(
                         group.getKey(),
                         group.getValue().stream().mapToInt(Total::count).sum(),
-                        sums(group.getValue(), reader),
-                        form(group.getKey(), null, reader)))
+                        sums(group.getValue(), user),
+                        form(group.getKey(), null, user)))
                 .sorted(Comparator.comparingInt(Group::count).reversed())
                 .toList();
     }
 
-    /** Where the reader can decide the refunds of a cause together; null if nowhere. {@code batch}: null for all refunds. */
-    static @Nullable String form(String cause, @Nullable Long batch, Reader reader) {
+    /** Where the user can decide the refunds of a cause together; null if nowhere. {@code batch}: null for all refunds. */
+    static @Nullable String form(String cause, @Nullable Long batch, CurrentUser user) {
         if (cause.equals(Reviews.HELD_APPROVAL)) {
-            return reader.has("approver") ? "/desk/approvals" : null;
+            return user.has("approver") ? "/desk/approvals" : null;
         }
         if (cause.equals(WorkList.LOW_BALANCE)) {
-            return reader.has("approver") ? "/desk/providers" : null;
+            return user.has("approver") ? "/desk/providers" : null;
         }
-        return BulkForms.isOpenTo(cause, reader)
+        return BulkForms.isOpenTo(cause, user)
                 ? "/desk/many?cause=" + cause + (batch == null ? "" : "&batch=" + batch)
                 : null;
     }
 
-    private static String sums(List<Total> totals, Reader reader) {
-        return reader.sums(totals, Total::currency, total -> total.minor().toBigIntegerExact());
+    private static String sums(List<Total> totals, CurrentUser user) {
+        return user.sums(totals, Total::currency, total -> total.minor().toBigIntegerExact());
     }
 
     private static boolean waits(Batch batch) {

@@ -1,6 +1,6 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Messages.say;
+import static dev.refundfence.app.desk.Messages.message;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.ShownRefund;
@@ -21,26 +21,26 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.util.StringUtils;
 
-/** The labels that take more than one message to build, in the current user's language. Templates call the public methods as {@code @words}. */
-@Component("words")
-final class Words {
+/** The labels that take more than one message to build, in the current user's language. Templates call the public methods as {@code @labels}. */
+@Component("labels")
+final class Labels {
 
     /** A provider's brand name, or else its configured name with a capital. */
     public static String provider(String name) {
-        return Messages.exists("brand." + name) ? say("brand." + name) : StringUtils.capitalize(name);
+        return Messages.exists("brand." + name) ? message("brand." + name) : StringUtils.capitalize(name);
     }
 
     /** {@code Stripe, Adyen}. */
     public static String providers(List<String> names) {
-        return list(names.stream().distinct().map(Words::provider));
+        return list(names.stream().distinct().map(Labels::provider));
     }
 
     public static String roles(List<String> roles) {
-        return list(roles.stream().map(role -> say("role." + role)));
+        return list(roles.stream().map(role -> message("role." + role)));
     }
 
     private static String list(Stream<String> items) {
-        return items.reduce((some, next) -> say("format.list", some, next)).orElse("");
+        return items.reduce((some, next) -> message("format.list", some, next)).orElse("");
     }
 
     /** Why a refund has failed, as a clause. Most of the providers' own codes have no message, and get a general one. */
@@ -83,7 +83,7 @@ final class Words {
 
     /** The operation key, or else which payment the entry is about. */
     public static String name(OpenReview item) {
-        return Objects.requireNonNullElse(item.operationKey(), say("common.about_payment", item.paymentId()));
+        return Objects.requireNonNullElse(item.operationKey(), message("common.about_payment", item.paymentId()));
     }
 
     /** Whether we made this id up, because the provider's id of the refund is unknown. */
@@ -92,34 +92,34 @@ final class Words {
     }
 
     /** {@code €15.00 · Refund at the provider re_1 · Confirmed}. */
-    public static String outflow(Outflow outflow, Reader reader) {
+    public static String outflow(Outflow outflow, CurrentUser user) {
         Money amount = outflow.amount();
-        return (amount == null ? say("common.amount_unknown") : reader.money(amount.minor(), amount.currency()))
-                + " · " + say("kind." + outflow.kind().word())
+        return (amount == null ? message("common.amount_unknown") : user.money(amount.minor(), amount.currency()))
+                + " · " + message("kind." + outflow.kind().word())
                 + (outflow.kind() == Outflow.Kind.UNEXPLAINED ? "" : " " + outflow.reference())
                 + " · " + state(outflow);
     }
 
     /** The stored state of money that the provider has accepted and not paid yet is "confirmed", which would read as "paid". */
     public static String state(Outflow outflow) {
-        return say(outflow.isConfirmed() && outflow.isPending() ? "state.pending" : "state." + outflow.state().word());
+        return message(outflow.isConfirmed() && outflow.isPending() ? "state.pending" : "state." + outflow.state().word());
     }
 
     /** {@code 5 refunds wait for €225.00}. {@code isCapped}: whether the count stops at {@link WaitingRefunds#MOST}. */
-    public static String missing(List<LowBalance> balances, boolean isCapped, Reader reader) {
+    public static String missing(List<LowBalance> balances, boolean isCapped, CurrentUser user) {
         int count = balances.stream().mapToInt(LowBalance::refunds).sum();
-        return say(
+        return message(
                 isCapped && count >= WaitingRefunds.MOST ? "low_balance.missing_at_least" : "low_balance.missing",
                 count,
-                reader.sums(balances, LowBalance::currency, low -> BigInteger.valueOf(low.missingMinor())));
+                user.sums(balances, LowBalance::currency, low -> BigInteger.valueOf(low.missingMinor())));
     }
 
     /** Why a paused batch is paused, as a title. */
     public static String pause(Batch batch) {
         Batch.Pause pause = Objects.requireNonNull(batch.pause());
         return pause == Batch.Pause.LOW_BALANCE
-                ? say("low_balance.title", provider(String.valueOf(batch.note())))
-                : say("batch_pause." + pause.word(), batch.changedBy());
+                ? message("low_balance.title", provider(String.valueOf(batch.note())))
+                : message("batch_pause." + pause.word(), batch.changedBy());
     }
 
     /** What a line has in the first of these columns that it fills, shortened; empty if it fills none. */
@@ -134,11 +134,11 @@ final class Words {
     }
 
     /** Why a line of a batch is refused, and how to correct it. */
-    public static Told fix(LineResult line) {
+    public static Message fix(LineResult line) {
         String code = String.valueOf(line.code());
         // The English detail begins with a column's name, which must keep its spelling.
         return Messages.exists("fix." + code) || Messages.exists("request." + code)
-                ? Told.of(Messages.firstOf("fix." + code, "request." + code))
-                : new Told(Told.gist(code), line.message() + ".");
+                ? Message.of(Messages.firstOf("fix." + code, "request." + code))
+                : new Message(Message.gist(code), line.message() + ".");
     }
 }

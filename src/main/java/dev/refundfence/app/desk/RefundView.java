@@ -1,25 +1,22 @@
 package dev.refundfence.app.desk;
 
-import dev.refundfence.store.batch.Batch;
-import dev.refundfence.provider.BankDetailsWait;
-import dev.refundfence.rules.CaseReason;
-import dev.refundfence.store.query.RefundDetails.Claim;
-import java.util.Optional;
-import java.util.stream.Stream;
-import dev.refundfence.core.NextAction;
-
 import dev.refundfence.app.desk.Timeline.Event;
 import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
 import dev.refundfence.core.Worded;
+import dev.refundfence.provider.BankDetailsWait;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.rules.CaseReason;
 import dev.refundfence.rules.Cause;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.PaymentBooks.Entry;
+import dev.refundfence.store.batch.Batch;
 import dev.refundfence.store.job.WaitingRefunds;
 import dev.refundfence.store.query.AuditLog;
 import dev.refundfence.store.query.QueuePlaces.Place;
 import dev.refundfence.store.query.RefundDetails;
+import dev.refundfence.store.query.RefundDetails.Claim;
 import dev.refundfence.store.query.RefundDetails.Observation;
 import dev.refundfence.store.query.RefundDetails.Refund;
 import dev.refundfence.store.query.RefundDetails.Resolved;
@@ -31,6 +28,8 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * @param mayHaveLostSend whether it is open and a restored database may lack the record of a send
  * @param others the events about other refunds of the same payment
  */
-record Story(
+record RefundView(
         RefundDetails details,
         Standing standing,
         Background background,
@@ -109,7 +108,7 @@ record Story(
                         .orElse(null);
     }
 
-    /** Whether the reader may be about to pay a debt that other money has settled. */
+    /** Whether the user may be about to pay a debt that other money has settled. */
     public boolean needsWarning() {
         return (!others.isEmpty() || doubt() != null) && (isUnpaid() || work != null);
     }
@@ -285,7 +284,7 @@ record Story(
         return details.evidence().reversed().stream()
                 .filter(seen -> seen.verified() && !seen.kind().equals("settlement"))
                 .findFirst()
-                .filter(Story::hasAmount)
+                .filter(RefundView::hasAmount)
                 .orElse(null);
     }
 
@@ -326,7 +325,7 @@ record Story(
         Money recorded = recordedAmount();
         // A line in the payout's currency is no mismatch, and cannot be compared.
         return details.evidence().reversed().stream()
-                .filter(Story::hasAmount)
+                .filter(RefundView::hasAmount)
                 .filter(seen -> seen.kind().equals("settlement")
                         && (recorded.currency().equals(seen.currency())
                                 ? !Objects.equals(seen.amountMinor(), recorded.minor())
@@ -366,6 +365,6 @@ record Story(
 
     /** The query that names this refund. */
     public String query() {
-        return "?scope=" + refund().scope() + "&key=" + Reader.encode(refund().operationKey());
+        return "?scope=" + refund().scope() + "&key=" + CurrentUser.encode(refund().operationKey());
     }
 }

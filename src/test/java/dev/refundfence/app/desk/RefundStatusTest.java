@@ -18,7 +18,7 @@ import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
 /** What support is told to say in cases that are hard to bring about in a browser. */
-class SummaryTest {
+class RefundStatusTest {
 
     @Test
     void after_a_lost_reply_no_reason_makes_the_refund_unpaid() {
@@ -36,7 +36,7 @@ class SummaryTest {
 
     @Test
     void the_customer_hears_the_amount_that_the_provider_has_paid() {
-        Summary summary = inReview(ReviewReason.AMOUNT_MISMATCH).answered("mismatch", 1501).summary();
+        RefundSummary summary = inReview(ReviewReason.AMOUNT_MISMATCH).answered("mismatch", 1501).summary();
 
         assertThat(summary.status()).isEqualTo(RefundStatus.REPORTED_PAID);
         assertThat(summary.where()).contains("€15.01");
@@ -81,14 +81,14 @@ class SummaryTest {
 
     @Test
     void a_line_of_a_settlement_file_is_a_warning_but_not_what_the_provider_said() {
-        Story story = inReview(ReviewReason.AMOUNT_MISMATCH)
+        RefundView view = inReview(ReviewReason.AMOUNT_MISMATCH)
                 .observed("send", "mismatch", null, 1501)
                 .observed("event", "mismatch", null, 7)
                 .observed("settlement", "mismatch", null, 9)
                 .view();
 
-        assertThat(story.report().amountMinor()).isEqualTo(1501);
-        assertThat(story.differingLine().amountMinor()).isEqualTo(9);
+        assertThat(view.report().amountMinor()).isEqualTo(1501);
+        assertThat(view.differingLine().amountMinor()).isEqualTo(9);
     }
 
     @Test
@@ -119,19 +119,19 @@ class SummaryTest {
 
     @Test
     void without_an_unclear_look_up_a_booking_still_needs_no_id_from_the_operator() {
-        Story story = unclear().called("send", "unknown", 500L).called("reconcile", "not_found", 500L).view();
+        RefundView view = unclear().called("send", "unknown", 500L).called("reconcile", "not_found", 500L).view();
 
-        assertThat(story.reads().meaning()).isEqualTo("reads.unchanged");
-        assertThat(DecisionForm.first(story).providerRefundId()).isEqualTo("local:" + SampleRefund.PROVIDER_KEY);
-        assertThat(DecisionForm.first(story).amount()).isEqualTo("15");
+        assertThat(view.reads().meaning()).isEqualTo("reads.unchanged");
+        assertThat(DecisionForm.first(view).providerRefundId()).isEqualTo("local:" + SampleRefund.PROVIDER_KEY);
+        assertThat(DecisionForm.first(view).amount()).isEqualTo("15");
     }
 
     @Test
     void a_total_with_a_pending_refund_suggests_no_booking() {
-        Story story = unclear().called("send", "pending", 0L).called("reconcile", "pending", 1500L).view();
+        RefundView view = unclear().called("send", "pending", 0L).called("reconcile", "pending", 1500L).view();
 
-        assertThat(story.reads().meaning()).isEqualTo("reads.pending");
-        assertThat(DecisionForm.first(story).providerRefundId()).isEmpty();
+        assertThat(view.reads().meaning()).isEqualTo("reads.pending");
+        assertThat(DecisionForm.first(view).providerRefundId()).isEmpty();
     }
 
     @Test

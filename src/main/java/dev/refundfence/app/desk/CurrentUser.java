@@ -1,6 +1,6 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Messages.say;
+import static dev.refundfence.app.desk.Messages.message;
 
 import dev.refundfence.app.operator.CallerLimits;
 import dev.refundfence.core.Money;
@@ -28,10 +28,10 @@ import java.util.stream.Collectors;
  * @param roles as configured now, not at the login
  * @param now when the request arrived
  */
-record Reader(String name, List<String> roles, ZoneId zone, Instant now) {
+record CurrentUser(String name, List<String> roles, ZoneId zone, Instant now) {
 
     /** The request's attribute, which templates see as a variable. */
-    static final String ATTRIBUTE = "reader";
+    static final String ATTRIBUTE = "user";
 
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ENGLISH);
     private static final DateTimeFormatter UTC = DateTimeFormatter.ofPattern(
@@ -120,12 +120,12 @@ record Reader(String name, List<String> roles, ZoneId zone, Instant now) {
     /** {@code 40 s}, {@code 5 min}, {@code 30 h}, {@code 3 days}. */
     public String age(Duration time) {
         if (time.toMinutes() < 1) {
-            return say("age.seconds", Math.max(0, time.toSeconds()));
+            return message("age.seconds", Math.max(0, time.toSeconds()));
         }
         if (time.toHours() < 2) {
-            return say("age.minutes", time.toMinutes());
+            return message("age.minutes", time.toMinutes());
         }
-        return time.toDays() < 2 ? say("age.hours", time.toHours()) : say("age.days", time.toDays());
+        return time.toDays() < 2 ? message("age.hours", time.toHours()) : message("age.days", time.toDays());
     }
 
     public String since(Instant time) {

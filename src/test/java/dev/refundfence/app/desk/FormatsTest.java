@@ -1,6 +1,6 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Messages.say;
+import static dev.refundfence.app.desk.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -18,15 +18,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The desk's words and formats. */
-class WordsTest {
+class FormatsTest {
 
-    private static final Reader READER = new Reader("ann", List.of(), ZoneOffset.UTC, Instant.EPOCH);
+    private static final CurrentUser USER = new CurrentUser("ann", List.of(), ZoneOffset.UTC, Instant.EPOCH);
 
     @Test
     void a_difference_is_explained_alike_on_the_page_and_in_the_downloaded_statement() {
         for (DifferenceKind kind : DifferenceKind.values()) {
-            assertThat(say("difference." + kind.word())).isEqualTo(kind.title());
-            assertThat(say("explanation." + kind.word())).isEqualTo(kind.advice().replace('\'', '’'));
+            assertThat(message("difference." + kind.word())).isEqualTo(kind.title());
+            assertThat(message("explanation." + kind.word())).isEqualTo(kind.advice().replace('\'', '’'));
         }
     }
 
@@ -35,14 +35,14 @@ class WordsTest {
             delimiter = '|',
             value = {"EUR|€1,234.56", "JPY|JP¥123,456", "KWD|KWD\u00a0123.456", "USD|US$1,234.56"})
     void an_amount_has_the_sign_and_the_decimals_of_its_currency(String currency, String shown) {
-        assertThat(READER.money(123_456, currency)).isEqualTo(shown);
+        assertThat(USER.money(123_456, currency)).isEqualTo(shown);
     }
 
     @Test
     void taiwan_dollars_show_cents_only_if_there_are_any() {
-        assertThat(READER.money(150_000, "TWD")).isEqualTo("NT$1,500");
-        assertThat(READER.money(-150_000, "TWD")).isEqualTo("-NT$1,500");
-        assertThat(READER.money(150_050, "TWD")).isEqualTo("NT$1,500.50");
+        assertThat(USER.money(150_000, "TWD")).isEqualTo("NT$1,500");
+        assertThat(USER.money(-150_000, "TWD")).isEqualTo("-NT$1,500");
+        assertThat(USER.money(150_050, "TWD")).isEqualTo("NT$1,500.50");
     }
 
     @ParameterizedTest
@@ -85,7 +85,7 @@ class WordsTest {
 
     @Test
     void a_sum_of_reported_amounts_does_not_overflow() {
-        assertThat(READER.sums(List.of(new Money(Long.MAX_VALUE, "JPY"), new Money(5, "JPY"))))
+        assertThat(USER.sums(List.of(new Money(Long.MAX_VALUE, "JPY"), new Money(5, "JPY"))))
                 .isEqualTo("JP¥9,223,372,036,854,775,812");
     }
 

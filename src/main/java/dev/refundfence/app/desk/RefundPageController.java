@@ -1,6 +1,6 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Messages.say;
+import static dev.refundfence.app.desk.Messages.message;
 
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.core.RefundKey;
@@ -20,15 +20,15 @@ import org.springframework.web.servlet.ModelAndView;
 
 /** One refund's page. */
 @Controller
-class StoryController {
+class RefundPageController {
 
-    private final Stories stories;
+    private final RefundViews views;
     private final RefundsProperties properties;
     private final String namespace;
 
-    StoryController(
-            Stories stories, RefundsProperties properties, @Value("${spring.temporal.namespace}") String namespace) {
-        this.stories = stories;
+    RefundPageController(
+            RefundViews views, RefundsProperties properties, @Value("${spring.temporal.namespace}") String namespace) {
+        this.views = views;
         this.properties = properties;
         this.namespace = namespace;
     }
@@ -39,30 +39,30 @@ class StoryController {
             @RequestParam String scope,
             @RequestParam String key,
             @RequestParam @Nullable Instant seen,
-            Reader reader,
+            CurrentUser user,
             Model model) {
-        Story story = stories.read(scope, key, reader);
-        model.addAttribute("story", story)
-                .addAttribute("summary", Summary.of(story, reader))
-                .addAttribute("changes", seen == null ? List.of() : story.after(seen))
-                .addAttribute("dashboard", stories.dashboard(story))
-                .addAttribute("workflow", story.refund().attempt() > 0 ? workflow(Stories.key(scope, key)) : null)
-                .addAttribute("poll", poll(story));
-        Resolved proposal = story.proposal();
+        RefundView view = views.read(scope, key, user);
+        model.addAttribute("view", view)
+                .addAttribute("summary", RefundSummary.of(view, user))
+                .addAttribute("changes", seen == null ? List.of() : view.after(seen))
+                .addAttribute("dashboard", views.dashboard(view))
+                .addAttribute("workflow", view.refund().attempt() > 0 ? workflow(RefundViews.key(scope, key)) : null)
+                .addAttribute("poll", poll(view));
+        Resolved proposal = view.proposal();
         if (proposal != null) {
-            model.addAttribute("proposed", Proposed.of(proposal, story.standing()));
+            model.addAttribute("proposed", Proposed.of(proposal, view.standing()));
         }
         return "refund";
     }
 
-    static String poll(Story story) {
-        return "/desk/refund/news" + story.query() + "&seen=" + story.seen();
+    static String poll(RefundView view) {
+        return "/desk/refund/news" + view.query() + "&seen=" + view.seen();
     }
 
     @GetMapping("/desk/refund/news")
-    ModelAndView news(@RequestParam String scope, @RequestParam String key, @RequestParam Instant seen, Reader reader) {
-        boolean changed = !stories.read(scope, key, reader).after(seen).isEmpty();
-        return news(changed, say("refund.changed"), reader.link(scope, key) + "&seen=" + seen);
+    ModelAndView news(@RequestParam String scope, @RequestParam String key, @RequestParam Instant seen, CurrentUser user) {
+        boolean changed = !views.read(scope, key, user).after(seen).isEmpty();
+        return news(changed, message("refund.changed"), user.link(scope, key) + "&seen=" + seen);
     }
 
     /** The answer to a page's polling. It is the last one if the page is out of date. */
@@ -78,6 +78,6 @@ class StoryController {
         String ui = properties.desk().temporalUi().replaceFirst("/$", "");
         return ui.isEmpty()
                 ? null
-                : ui + "/namespaces/" + Reader.encode(namespace) + "/workflows/" + Reader.encode(WorkflowIds.of(key));
+                : ui + "/namespaces/" + CurrentUser.encode(namespace) + "/workflows/" + CurrentUser.encode(WorkflowIds.of(key));
     }
 }

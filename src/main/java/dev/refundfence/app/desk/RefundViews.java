@@ -1,8 +1,6 @@
 package dev.refundfence.app.desk;
 
-import dev.refundfence.store.batch.Batch;
-import dev.refundfence.store.batch.Batches;
-import dev.refundfence.app.desk.Story.Background;
+import dev.refundfence.app.desk.RefundView.Background;
 import dev.refundfence.app.settings.ProviderProperties;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.core.OperationKey;
@@ -10,6 +8,8 @@ import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Scope;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.store.batch.Batch;
+import dev.refundfence.store.batch.Batches;
 import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.payment.Payments;
@@ -27,9 +27,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Reads a refund's {@link Story}. Thread-safe. */
+/** Reads a refund's {@link RefundView}. Thread-safe. */
 @Component
-final class Stories {
+final class RefundViews {
 
     private static final int MOST_OTHERS = 20;
 
@@ -43,7 +43,7 @@ final class Stories {
     private final Batches batches;
     private final RefundsProperties properties;
 
-    Stories(
+    RefundViews(
             RefundQueries refunds,
             Payments payments,
             AuditLog log,
@@ -65,7 +65,7 @@ final class Stories {
     }
 
     /** Throws a {@link ProblemException} if there is no such refund. */
-    Story read(String scope, String operationKey, Reader reader) {
+    RefundView read(String scope, String operationKey, CurrentUser user) {
         RefundKey key = key(scope, operationKey);
         // First, so that a decision is never bound to newer facts than the page shows.
         Standing standing = standing(key);
@@ -78,9 +78,9 @@ final class Stories {
         List<Timeline.Event> others = Timeline.others(
                 details,
                 refunds.paidOrOpen(key.scope(), refund.paymentId(), refund.amountMinor(), MOST_OTHERS),
-                reader);
+                user);
         boolean mayHaveLostSend = !RefundState.of(refund.state()).isClosed() && refunds.mayHaveLostSend(key);
-        return new Story(
+        return new RefundView(
                 details,
                 standing,
                 background,
@@ -93,7 +93,7 @@ final class Stories {
                 places.of(refund),
                 mayHaveLostSend,
                 others,
-                Timeline.of(details, standing, background, others, reader));
+                Timeline.of(details, standing, background, others, user));
     }
 
     private Background background(RefundKey key) {
@@ -135,15 +135,15 @@ final class Stories {
 
     /** The address of its payment at the provider; null if none is known. */
     @Nullable
-    String dashboard(Story story) {
-        String name = story.refund().provider();
+    String dashboard(RefundView view) {
+        String name = view.refund().provider();
         ProviderProperties provider = properties.providers().get(name);
         String address = properties.desk().dashboards().get(name);
         if (address == null && provider != null && provider.enabled()) {
             address = provider.installedType().dashboard(provider.settings());
         }
-        String payment = story.background().providerPaymentId();
-        return address == null || payment == null ? null : address.replace("{payment}", Reader.encode(payment));
+        String payment = view.background().providerPaymentId();
+        return address == null || payment == null ? null : address.replace("{payment}", CurrentUser.encode(payment));
     }
 
     static RefundKey key(String scope, String operationKey) {

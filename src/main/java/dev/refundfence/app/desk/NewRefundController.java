@@ -1,6 +1,6 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Messages.say;
+import static dev.refundfence.app.desk.Messages.message;
 
 import dev.refundfence.app.operator.RefundRequestService;
 import dev.refundfence.app.operator.RefundRequestService.Line;
@@ -31,7 +31,7 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
  * address, so a double click, a reload and the back button all repeat one request.
  */
 @Controller
-class AskController {
+class NewRefundController {
 
     private static final String PATH = "/desk/ask";
     private static final Pattern KEY = Pattern.compile("desk-[0-9a-f]{16}");
@@ -41,7 +41,7 @@ class AskController {
     private final RefundSearch search;
     private final RefundQueries refunds;
 
-    AskController(RefundRequestService service, RefundSearch search, RefundQueries refunds) {
+    NewRefundController(RefundRequestService service, RefundSearch search, RefundQueries refunds) {
         this.service = service;
         this.search = search;
         this.refunds = refunds;
@@ -81,7 +81,7 @@ class AskController {
 
     /** {@code step}: {@code change}, {@code send}, or else the preview. */
     @PostMapping(PATH)
-    String ask(@RequestParam Map<String, String> fields, Reader reader, Model model, RedirectAttributes redirect) {
+    String ask(@RequestParam Map<String, String> fields, CurrentUser user, Model model, RedirectAttributes redirect) {
         Form form = Form.of(fields);
         String step = fields.getOrDefault("step", "");
         if (step.equals("change")) {
@@ -93,28 +93,28 @@ class AskController {
             stored = payment(form);
             line = line(form, stored.payment());
         } catch (IllegalArgumentException wrong) {
-            return show(form, Told.of(String.valueOf(wrong.getMessage())), model);
+            return show(form, Message.of(String.valueOf(wrong.getMessage())), model);
         }
         // The intake compares keys only within a scope, and the form may now name another caller's payment.
         RefundDetails.Refund sent = sent(form);
         if (sent != null && !(step.equals("send") && sent.scope().equals(line.scope()))) {
             return show(form, null, model);
         }
-        LineResult result = service.request(line, !step.equals("send"), reader.name());
+        LineResult result = service.request(line, !step.equals("send"), user.name());
         if (result.status().equals("refused")) {
-            String left = reader.money(stored.refundableMinor(), line.currency());
-            Told why = Told.of(result);
+            String left = user.money(stored.refundableMinor(), line.currency());
+            Message why = Message.of(result);
             return show(
                     form,
                     "exceeds_refundable".equals(result.code())
-                            ? Told.of(say("ask.left", left)).after(why.text())
+                            ? Message.of(message("ask.left", left)).after(why.text())
                             : why,
                     model);
         }
         if (step.equals("send")) {
             Notice.done(
-                    redirect, result.status().equals("accepted") ? say("ask.recorded") : say("ask.recorded_before"));
-            return "redirect:" + reader.link(line.scope(), line.operationKey());
+                    redirect, result.status().equals("accepted") ? message("ask.recorded") : message("ask.recorded_before"));
+            return "redirect:" + user.link(line.scope(), line.operationKey());
         }
         return preview(form, line, stored, model);
     }
@@ -130,7 +130,7 @@ class AskController {
         return "ask-preview";
     }
 
-    private String show(Form form, @Nullable Told refusal, Model model) {
+    private String show(Form form, @Nullable Message refusal, Model model) {
         RefundDetails.Refund sent = sent(form);
         if (refusal != null) {
             model.addAttribute(Notice.ATTRIBUTE, Notice.refusal(refusal));
@@ -170,7 +170,7 @@ class AskController {
     private StoredPayment payment(Form form) {
         List<StoredPayment> meant = candidates(form);
         if (meant.size() != 1) {
-            throw new IllegalArgumentException(meant.isEmpty() ? say("ask.no_payment") : say("ask.several_payments"));
+            throw new IllegalArgumentException(meant.isEmpty() ? message("ask.no_payment") : message("ask.several_payments"));
         }
         return meant.getFirst();
     }
@@ -179,7 +179,7 @@ class AskController {
         String currency = payment.captured().currency();
         long minor = TypedAmount.read(form.amount(), currency).minor();
         if (form.reason().isEmpty()) {
-            throw new IllegalArgumentException(say("ask.no_reason"));
+            throw new IllegalArgumentException(message("ask.no_reason"));
         }
         return new Line(payment.scope().value(), form.key(), payment.paymentId(), minor, currency, form.reason());
     }

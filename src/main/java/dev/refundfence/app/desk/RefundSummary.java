@@ -1,0 +1,68 @@
+package dev.refundfence.app.desk;
+
+import static dev.refundfence.app.desk.Messages.message;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.store.job.WaitingRefunds;
+import dev.refundfence.store.query.RefundDetails.Refund;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A refund's {@link RefundStatus} in words, in the current user's language.
+ *
+ * @param where the answer to the customer's "Where is my money?"
+ * @param when the answer to the customer's "When do I get it?"
+ * @param nextStep what staff do
+ */
+record RefundSummary(RefundStatus status, String where, String when, String nextStep) {
+
+    static RefundSummary of(RefundView view, CurrentUser user) {
+        RefundStatus status = RefundStatus.of(view);
+        Refund refund = view.refund();
+        Money amount = view.paidAmount();
+        String where = message(
+                "where." + status.word(),
+                user.money(amount.minor(), amount.currency()),
+                user.day(Objects.requireNonNullElse(refund.closedAt(), refund.updatedAt()))
+                        .replace(' ', '\u00a0'),
+                Labels.failure(refund.failureCode()));
+        String cause = view.cause();
+        // A return needs a new refund only if no other money has reached the customer, and the status knows that.
+        boolean hasAdvice = cause != null && !cause.equals(WaitingRefunds.RETURNED);
+        return new RefundSummary(
+                status,
+                where,
+                Messages.sentences(message("when." + status.word()), detail(status, view, user)),
+                message(hasAdvice ? "advice." + cause : status.nextStep));
+    }
+
+    /** The time or the reference that the customer can use; empty if there is none. */
+    private static String detail(RefundStatus status, RefundView view, CurrentUser user) {
+        Instant due = view.refund().nextRunAt();
+        String reference = view.refund().bankReference();
+        return switch (status) {
+            case SCHEDULED ->
+                future("summary.send_expected", view.place() == null ? due : view.place().expectedSendAt(), user);
+            case DELAYED -> future("summary.next_try", due, user);
+            case PENDING, OUTCOME_UNKNOWN -> future("summary.next_check", due, user);
+            case AWAITING_BANK_DETAILS ->
+                future("summary.deadline", Objects.requireNonNull(view.bankDetailsWait()).until(), user);
+            // The refund's own times may be those of the declaration, so only its outflow has the date.
+            case REFUNDED_EARLIER ->
+                view.standing().outflows().stream()
+                        .flatMap(own -> Stream.ofNullable(own.outflow().madeBy()))
+                        .findFirst()
+                        .map(made -> message("summary.declared_on", user.day(made)))
+                        .orElse("");
+            case REFUNDED, REPORTED_PAID -> reference == null ? "" : message("summary.trace", reference);
+            default -> "";
+        };
+    }
+
+    private static String future(String key, @Nullable Instant time, CurrentUser user) {
+        return time == null || !time.isAfter(user.now()) ? "" : message(key, user.time(time));
+    }
+}
