@@ -78,8 +78,8 @@ record DecisionForm(
         boolean books = chosen == Resolution.CONFIRM_SUCCEEDED;
         String otherCurrency = books && !currency.isEmpty() ? currency : null;
         Long minor = switch (chosen) {
-            case CONFIRM_SUCCEEDED, RECORD_TRANSFER -> minor(amount, Objects.requireNonNullElse(otherCurrency, paymentCurrency));
-            case CLOSE_DISPUTE -> lost.isEmpty() ? null : minor(lost, paymentCurrency);
+            case CONFIRM_SUCCEEDED, RECORD_TRANSFER -> TypedAmount.minor(amount, Objects.requireNonNullElse(otherCurrency, paymentCurrency));
+            case CLOSE_DISPUTE -> lost.isEmpty() ? null : TypedAmount.minor(lost, paymentCurrency);
             default -> null;
         };
         boolean namesOutflow = chosen == Resolution.ALREADY_PAID || chosen == Resolution.CONFIRM_OUTFLOW || chosen == Resolution.DISMISS_OUTFLOW;
@@ -118,13 +118,5 @@ record DecisionForm(
             throw DeskProblem.DESK_FORM.because("form.choose_which");
         }
         return named;
-    }
-
-    private static long minor(String typed, String paidIn) {
-        try {
-            return TypedAmount.read(typed, paidIn).minor();
-        } catch (IllegalArgumentException wrong) {
-            throw new ProblemException(DeskProblem.DESK_FORM, String.valueOf(wrong.getMessage()));
-        }
     }
 }

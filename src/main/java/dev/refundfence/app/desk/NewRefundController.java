@@ -1,5 +1,6 @@
 package dev.refundfence.app.desk;
 
+import dev.refundfence.http.ProblemException;
 import static dev.refundfence.app.desk.Messages.message;
 
 import dev.refundfence.app.operator.RefundRequestService;
@@ -92,8 +93,8 @@ class NewRefundController {
         try {
             stored = payment(form);
             line = line(form, stored.payment());
-        } catch (IllegalArgumentException wrong) {
-            return show(form, Message.of(String.valueOf(wrong.getMessage())), model);
+        } catch (ProblemException wrong) {
+            return show(form, Message.of(wrong.problem()), model);
         }
         // The intake compares keys only within a scope, and the form may now name another caller's payment.
         RefundDetails.Refund sent = sent(form);
@@ -170,16 +171,16 @@ class NewRefundController {
     private StoredPayment payment(Form form) {
         List<StoredPayment> meant = candidates(form);
         if (meant.size() != 1) {
-            throw new IllegalArgumentException(meant.isEmpty() ? message("ask.no_payment") : message("ask.several_payments"));
+            throw DeskProblem.DESK_FORM.because(meant.isEmpty() ? "ask.no_payment" : "ask.several_payments");
         }
         return meant.getFirst();
     }
 
     private static Line line(Form form, Payment payment) {
         String currency = payment.captured().currency();
-        long minor = TypedAmount.read(form.amount(), currency).minor();
+        long minor = TypedAmount.minor(form.amount(), currency);
         if (form.reason().isEmpty()) {
-            throw new IllegalArgumentException(message("ask.no_reason"));
+            throw DeskProblem.DESK_FORM.because("ask.no_reason");
         }
         return new Line(payment.scope().value(), form.key(), payment.paymentId(), minor, currency, form.reason());
     }

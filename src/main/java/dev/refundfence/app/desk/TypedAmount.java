@@ -1,7 +1,5 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Messages.message;
-
 import dev.refundfence.app.text.Amounts;
 import dev.refundfence.core.Money;
 import java.math.BigDecimal;
@@ -13,26 +11,17 @@ final class TypedAmount {
 
     private TypedAmount() {}
 
-    /** Throws {@link IllegalArgumentException} with the {@link #rule}. */
-    static Money read(String text, String currency) {
+    /** In minor units. Throws a {@code ProblemException} that says what an amount must look like. */
+    static long minor(String text, String currency) {
         Money amount = Amounts.parse(text, currency);
-        if (amount == null) {
-            throw new IllegalArgumentException(rule(currency));
+        if (amount != null) {
+            return amount.minor();
         }
-        return amount;
-    }
-
-    /** What an amount must look like, in the user's language. */
-    static String rule(String currency) {
         if (!Money.isCurrency(currency)) {
-            return message("amount.no_currency");
+            throw DeskProblem.DESK_FORM.because("amount.no_currency");
         }
-        return currency.equals(TAIWAN_DOLLAR)
-                ? message("amount.rule_in_taiwan")
-                : message(
-                        "amount.rule",
-                        BigDecimal.valueOf(1500)
-                                .setScale(Money.decimals(currency))
-                                .toPlainString());
+        BigDecimal example = BigDecimal.valueOf(1500).setScale(Money.decimals(currency));
+        throw DeskProblem.DESK_FORM.because(
+                currency.equals(TAIWAN_DOLLAR) ? "amount.rule_in_taiwan" : "amount.rule", example.toPlainString());
     }
 }
