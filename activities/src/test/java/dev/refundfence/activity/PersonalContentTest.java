@@ -189,6 +189,29 @@ class PersonalContentTest {
     }
 
     @Test
+    void erasure_reaches_duplicate_lines_and_those_of_an_earlier_file_with_a_wrong_payment_id() {
+        String payment = store.payment();
+        batches.batches.cancel(batches.checked(ANN, List.of(line("k-1", "mistyped"))), ANN, null);
+        batches.approved(List.of(line("k-1", payment), line("k-1", payment)));
+        batches.runAndSend();
+
+        assertThat(erase(payment)).isInstanceOf(Answer.Erased.class);
+
+        assertThat(columnsWithTheName()).isEmpty();
+    }
+
+    @Test
+    void reason_of_a_rejection_is_erased_even_after_the_refund_has_lost_its_failure_code() {
+        RefundRequest refund = rejected();
+        // As when a failover has lost its send, and operators book the payout later.
+        store.rows.execute("UPDATE refund_jobs SET failure_code = NULL");
+
+        assertThat(erase(refund.paymentId())).isInstanceOf(Answer.Erased.class);
+
+        assertThat(columnsWithTheName()).isEmpty();
+    }
+
+    @Test
     void unexplained_orphans_are_kept_and_do_not_stop_the_expiry_of_younger_rows() {
         store.rows.execute("INSERT INTO provider_observations (provider, provider_account, dedup_key, kind, outcome, verified,"
                 + " payload, received_at) WITH RECURSIVE number (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM number WHERE n < "
@@ -237,10 +260,7 @@ class PersonalContentTest {
                 new Proposal.Grounds(NAME, NAME),
                 "ann"));
 
-        RefundRequest rejected = request(store.payment(), 900);
-        store.acceptances.accept(rejected, "ann");
-        var approver = new Approver(store.transactions);
-        approver.reject(approver.look(rejected.key()), NAME, "bob");
+        RefundRequest rejected = rejected();
 
         String refundedOutside = store.payment();
         var outside = new ReportedRefund(
@@ -272,6 +292,15 @@ class PersonalContentTest {
         store.calls.store(new CallResult(
                 request.key(), fence, NextAction.SEND, StoreFixture.succeeded(fence), new Reply("200", request.amount(), NAME)));
         store.writes.write(fence);
+        return request;
+    }
+
+    /** An operator's refund of 9.00 EUR, with the name in the reason of its rejection. */
+    private RefundRequest rejected() {
+        RefundRequest request = request(store.payment(), 900);
+        store.acceptances.accept(request, "ann");
+        var approver = new Approver(store.transactions);
+        assertThat(approver.reject(approver.look(request.key()), NAME, "bob")).isEqualTo("rejected");
         return request;
     }
 

@@ -49,6 +49,7 @@ import org.jooq.impl.DSL;
  */
 public final class PersonalContent {
 
+    private static final String IN_USE = "in_use";
     private static final RefundJobs REFUND = REFUND_JOBS.as("any_refund");
     private static final ReviewResolutions PROPOSAL = REVIEW_RESOLUTIONS.as("proposal");
 
@@ -116,12 +117,20 @@ public final class PersonalContent {
                             BATCHES.ID.eq(BATCH_LINES.BATCH_ID),
                             BATCHES.ENDED_AT.isNull(),
                             BATCHES.ACCEPTED_LINES.lt(BATCH_LINES.LINE)),
-                    List.of(link(
-                            List.of(BATCHES, BATCH_VERDICTS),
-                            isPayment(BATCHES.SCOPE, BATCH_VERDICTS.PAYMENT_ID),
-                            BATCHES.ID.eq(BATCH_VERDICTS.BATCH_ID),
-                            BATCH_VERDICTS.BATCH_ID.eq(BATCH_LINES.BATCH_ID),
-                            BATCH_VERDICTS.LINE.eq(BATCH_LINES.LINE)))),
+                    List.of(
+                            link(
+                                    List.of(BATCHES, BATCH_VERDICTS),
+                                    isPayment(BATCHES.SCOPE, BATCH_VERDICTS.PAYMENT_ID),
+                                    BATCHES.ID.eq(BATCH_VERDICTS.BATCH_ID),
+                                    BATCH_VERDICTS.BATCH_ID.eq(BATCH_LINES.BATCH_ID),
+                                    BATCH_VERDICTS.LINE.eq(BATCH_LINES.LINE)),
+                            // The check finds no payment for a duplicate or malformed line.
+                            link(
+                                    List.of(REFUND_JOBS, BATCHES),
+                                    IS_REFUNDS_PAYMENT,
+                                    BATCHES.SCOPE.eq(REFUND_JOBS.SCOPE),
+                                    BATCHES.ID.eq(BATCH_LINES.BATCH_ID),
+                                    REFUND_JOBS.OPERATION_KEY.eq(BATCH_LINES.OPERATION_KEY)))),
             new Place(BATCHES, BATCHES.ENDED_AT.isNull(), List.of()),
             new Place(SETTLEMENT_EXPLANATIONS, DSL.falseCondition(), List.of()));
 
@@ -161,10 +170,11 @@ public final class PersonalContent {
             int rows = 0;
             for (Place place : PLACES) {
                 for (Link link : place.links()) {
-                    if (!place.find(sql, link, isThisPayment.and(place.isInUse())).isEmpty()) {
+                    List<Record> linked = place.find(sql, link, isThisPayment);
+                    if (linked.stream().anyMatch(row -> row.get(IN_USE, Boolean.class))) {
                         return TransactionResult.rollBack(new Answer.InUse());
                     }
-                    rows += place.erase(sql, place.find(sql, link, isThisPayment));
+                    rows += place.erase(sql, linked);
                 }
             }
             var about = new About(scope, null, paymentId, null);
@@ -223,9 +233,13 @@ public final class PersonalContent {
                     .not();
         }
 
-        /** The keys of the linked rows that still have their text. */
+        /**
+         * The keys of the linked rows that still have their text, and whether each is in use. One statement reads both, because a batch
+         * stores its lines without the payment's lock, and a line that is erased before its acceptance would stop its batch for good.
+         */
         List<Record> find(DSLContext sql, Link link, Condition which) {
             return sql.select(key())
+                    .select(DSL.when(isInUse, true).otherwise(false).as(IN_USE))
                     .hint("STRAIGHT_JOIN")
                     .from(Stream.concat(link.via().stream(), Stream.of(table)).toList())
                     .where(link.on(), which, since().isNotNull())
