@@ -15,6 +15,7 @@ import dev.refundfence.rules.SendRules;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.database.VisibleCallers;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.intake.History;
 import dev.refundfence.store.intake.PaymentIntake;
@@ -246,7 +247,7 @@ public final class Registrations {
      * shop never registered. Stripe shows pi_1 with 100.00 captured and 30.00 refunded, so the answer has 70.00 left.
      *
      * <p>The provider is always read, and its refunds, disputes and further captures are stored. Nothing is stored unless it answers.
-     * Operators see every caller's payments, so a registered payment is returned whoever owns it, and keeps its owner and its id. Each
+     * A registered payment keeps its owner and its id, and is refused if that owner is not among the {@link VisibleCallers}. Each
      * call that the provider answers is recorded in the audit log.
      *
      * @param request without an amount or earlier refunds
@@ -283,7 +284,9 @@ public final class Registrations {
     }
 
     private Optional<Payment> registeredAt(Payment.At at) {
-        return payments.find(at).map(StoredPayment::payment);
+        return payments.find(at)
+                .map(StoredPayment::payment)
+                .filter(payment -> VisibleCallers.include(payment.scope().value()));
     }
 
     /** A lower amount or another currency is left for the caller to correct. */

@@ -64,6 +64,7 @@ public final class CallerLimits implements HandlerInterceptor {
             "/desk/batch/pause",
             "/desk/batch/resume",
             "/desk/batch/cancel",
+            "/operator/v1/api-docs",
             "/operator/v1/reviews",
             "/operator/v1/reviews/{scope}/{operationKey}/resolutions",
             "/operator/v1/refunds",
@@ -136,8 +137,11 @@ public final class CallerLimits implements HandlerInterceptor {
         Object inPath = request.getAttribute(HandlerMapping.URI_TEMPLATE_VARIABLES_ATTRIBUTE) instanceof Map<?, ?> all
                 ? all.get(name)
                 : null;
+        // Spring also binds scope[] to an argument that is named scope.
         return Stream.concat(
                 Stream.ofNullable(inPath).map(String::valueOf),
-                Stream.ofNullable(request.getParameterValues(name)).flatMap(Stream::of));
+                Stream.of(name, name + "[]")
+                        .flatMap(spelling -> Stream.ofNullable(request.getParameterValues(spelling)))
+                        .flatMap(Stream::of));
     }
 }

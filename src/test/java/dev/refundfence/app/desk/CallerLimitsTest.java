@@ -52,6 +52,7 @@ class CallerLimitsTest {
             POST /desk/approve id=$proposal&effect=$effect&back=/desk
             POST /desk/reject id=$proposal&rejection=r&back=/desk
             GET /desk/payment?scope=shop&id=$payment
+            GET /desk/payment?scope%5B%5D=shop&id=$payment
             POST /desk/payment/decide scope=shop&id=$payment
             GET /desk/ask?key=desk-0123456789abcdef&scope=shop
             POST /desk/ask key=desk-$hex&payment=$payment&amount=1&reason=r&step=send
@@ -67,6 +68,7 @@ class CallerLimitsTest {
             POST /desk/many/clear/returned selected=$returned&reason=r
             GET /desk/batches
             POST /desk/batches/upload?scope=shop
+            POST /desk/batches/upload?scope%5B%5D=shop
             GET /desk/batch?id=$batch
             GET /desk/batch.csv?id=$batch
             GET /desk/batch/progress?id=$running&seen=x
@@ -104,6 +106,7 @@ class CallerLimitsTest {
             "POST /desk/zone",
             "GET /desk/ask/provider",
             "GET /desk/batches/new",
+            "GET /operator/v1/api-docs",
             "GET /desk/login",
             "POST /desk/login/language");
 
@@ -182,6 +185,7 @@ class CallerLimitsTest {
         refused.addAll(List.of(
                 "GET /desk/many?cause=orphans",
                 "GET /desk/many?cause=events",
+                "GET /desk/many?cause%5B%5D=events",
                 "POST /desk/many/decide cause=orphans",
                 "POST /desk/many/clear/orphans",
                 "POST /desk/many/clear/events"));
@@ -200,6 +204,11 @@ class CallerLimitsTest {
         assertThat(List.of("/desk/batches/new", "/desk/find", "/desk/ask?key=desk-0123456789abcdef"))
                 .allSatisfy(page -> assertThat(outsider.get(page).body()).doesNotContain(">shop<", "/desk/audit"));
         assertThat(insider.get("/desk/batches/new").body()).contains(">shop<");
+    }
+
+    @Test
+    void the_apis_document_is_open_to_a_limited_operator() {
+        assertThat(outsider.get("/operator/v1/api-docs").status()).isEqualTo(200);
     }
 
     private static Reply send(Visitor visitor, String request) {

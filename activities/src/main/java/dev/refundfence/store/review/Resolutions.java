@@ -102,6 +102,7 @@ public final class Resolutions {
                     ResolutionRules rules = rules(situation);
                     return situation.standing(rules == null ? List.of() : rules.choices());
                 }))
+                .filter(standing -> VisibleCallers.include(subject.scope().value()))
                 .orElse(null);
     }
 

@@ -1,0 +1,48 @@
+package dev.refundfence.activity;
+
+import static dev.refundfence.store.StoreFixture.SHOP;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Scope;
+import dev.refundfence.refund.PaymentRequest;
+import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.store.intake.RegisterAnswer;
+import dev.refundfence.store.database.VisibleCallers;
+import dev.refundfence.store.review.Subject;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** An operator who is limited to the caller {@code outlet} reaches no payment of {@code shop}, even with its ids. */
+@Tag("service")
+class LimitedOperatorTest extends PaymentWithAPast {
+
+    @AfterEach
+    void liftTheLimit() {
+        VisibleCallers.reset();
+    }
+
+    @Test
+    void a_look_up_by_the_providers_id_neither_shows_nor_changes_the_payment() {
+        register();
+        var request = new PaymentRequest(new Scope("outlet"), charge, at(charge), null);
+        assertThat(registrations.lookUp(request, "ann")).isInstanceOf(RegisterAnswer.Same.class);
+        captured += 1_000;
+
+        VisibleCallers.limitTo(Set.of("outlet"));
+
+        assertRefusedWhole(() -> registrations.lookUp(request, "ann"), RefusalCode.PAYMENT_CONFLICT, "another caller");
+    }
+
+    @Test
+    void the_first_read_of_the_payments_page_finds_nothing() {
+        register();
+        var payment = new Subject.OfPayment(SHOP, id);
+        assertThat(store.resolutions.standing(payment)).isNotNull();
+
+        VisibleCallers.limitTo(Set.of("outlet"));
+
+        assertThat(store.resolutions.standing(payment)).isNull();
+    }
+}
