@@ -147,6 +147,7 @@ services:
       REFUNDS_OPERATORS_1_PASSWORD: "{noop}${STACK_SECOND_OPERATOR_PASSWORD:?run deploy/make-secrets}"
       REFUNDS_OPERATORS_1_ROLES_0: reviewer
       REFUNDS_OPERATORS_1_ROLES_1: approver
+      REFUNDS_DESK_SESSION_KEY: ${STACK_SESSION_KEY:?run deploy/make-secrets}
       # The port is published on loopback only, but requests come from Docker's gateway.
       REFUNDS_REVIEW_ALLOW_PLAIN_HTTP: "true"
       # This stack holds no real money, and may be down for days. Keep the default in production.

@@ -9,6 +9,8 @@ import dev.refundfence.app.operator.SingleSignOn;
 import dev.refundfence.app.operator.SingleSignOn.Grant;
 import dev.refundfence.app.reviews.RequestRules;
 import dev.refundfence.app.settings.RefundsProperties;
+import dev.refundfence.app.settings.RefundsProperties.Operator;
+import dev.refundfence.core.Sha256;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.database.Transactions;
@@ -24,6 +26,7 @@ import java.io.Serializable;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,12 +70,12 @@ final class DeskLogins {
     private final RefundsProperties properties;
 
     /**
-     * @param sessionId makes the login useless if somebody copies its row to another session
+     * @param fingerprint of the session's id and the secret that the login was made with
      * @param name the account's after a password, the person's after a single sign-on
      * @param grant null after a password
      */
     private record StoredLogin(
-            String sessionId, String name, @Nullable Grant grant) implements Serializable {}
+            String fingerprint, String name, @Nullable Grant grant) implements Serializable {}
 
     DeskLogins(
             DeskSessions sessions,
@@ -185,7 +188,15 @@ final class DeskLogins {
         audit.record(new OperatorActions.Action(person, OperatorActions.Kind.LOG_IN, null, null, null));
         HttpSession session = request.getSession();
         session.setAttribute(FindByIndexNameSessionRepository.PRINCIPAL_NAME_INDEX_NAME, person);
-        session.setAttribute(LOGIN, new StoredLogin(session.getId(), name, grant));
+        session.setAttribute(LOGIN, new StoredLogin(fingerprint(session, name, grant), name, grant));
+    }
+
+    /** Changes if somebody copies the login's row to another session, or if the account's password or the client secret changes. */
+    private String fingerprint(HttpSession session, String name, @Nullable Grant grant) {
+        String secret = grant == null
+                ? account(name).map(Operator::password).orElse("")
+                : properties.sso().clientSecret();
+        return Sha256.hex(session.getId() + secret);
     }
 
     /** The operator with their present roles; null without a current session. The request now counts against their share. */
@@ -195,13 +206,16 @@ final class DeskLogins {
         // Logging out and in must work while the issuer is down.
         if (session == null
                 || request.getServletPath().startsWith("/desk/log")
-                || !(session.getAttribute(LOGIN) instanceof StoredLogin stored)) {
+                || !(session.getAttribute(LOGIN) instanceof StoredLogin stored)
+                || !stored.fingerprint().equals(fingerprint(session, stored.name(), stored.grant()))) {
             return null;
         }
         Instant end = Instant.ofEpochMilli(session.getCreationTime()).plus(LONGEST);
         Login login = null;
-        if (stored.sessionId().equals(session.getId()) && Instant.now().isBefore(end)) {
-            login = stored.grant() == null ? withPassword(stored) : signedOn(stored, request);
+        if (Instant.now().isBefore(end)) {
+            login = stored.grant() == null
+                    ? Login.of(account(stored.name()).orElseThrow())
+                    : signedOn(stored, session, request);
         }
         if (login == null || login.roles().isEmpty()) {
             session.invalidate();
@@ -211,20 +225,18 @@ final class DeskLogins {
         return login;
     }
 
-    private @Nullable Login withPassword(StoredLogin stored) {
+    private Optional<Operator> account(String name) {
         return properties.operators().stream()
-                .filter(account -> account.name().equalsIgnoreCase(stored.name()))
-                .findAny()
-                .map(Login::of)
-                .orElse(null);
+                .filter(account -> account.name().equalsIgnoreCase(name))
+                .findAny();
     }
 
-    private @Nullable Login signedOn(StoredLogin stored, HttpServletRequest request) {
+    private @Nullable Login signedOn(StoredLogin stored, HttpSession session, HttpServletRequest request) {
         // Already here, because the check of the roles uses the database.
         bulkhead.admit(Bulkhead.Principal.operator(stored.name()), request);
         try {
             StoredLogin fresh =
-                    sso.isOld(grant(stored)) ? sessions.renew(stored.sessionId(), LOGIN, this::refreshed) : stored;
+                    sso.isOld(grant(stored)) ? sessions.renew(session.getId(), LOGIN, this::refreshed) : stored;
             return fresh == null ? null : sso.login(grant(fresh).claims());
         } catch (ProblemException refused) {
             if (refused.problem().status() != OperatorProblem.CREDENTIALS_INVALID.status()) {
@@ -238,7 +250,7 @@ final class DeskLogins {
     // Another request may have refreshed it while this one waited for the lock.
     private StoredLogin refreshed(StoredLogin locked) {
         return sso.isOld(grant(locked))
-                ? new StoredLogin(locked.sessionId(), locked.name(), sso.refresh(grant(locked)))
+                ? new StoredLogin(locked.fingerprint(), locked.name(), sso.refresh(grant(locked)))
                 : locked;
     }
 

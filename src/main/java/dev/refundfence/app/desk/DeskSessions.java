@@ -18,9 +18,9 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
@@ -50,8 +50,8 @@ import org.springframework.web.context.request.ServletRequestAttributes;
  * Spring Session JDBC for the desk, with two changes. Methods throw {@link DatabaseFailedException}. Thread-safe.
  *
  * <ul>
- *   <li>The cookie and the attributes are encrypted (AES-GCM). So a made-up cookie costs no query, and the database's password yields
- *       no session, no refresh token and no way to have an object deserialized.
+ *   <li>The cookie and the attributes are encrypted with {@code refunds.desk.session-key}. So a made-up cookie costs no query, and
+ *       the database's password yields no session, no refresh token and no way to have an object deserialized.
  *   <li>A session that has not changed is written at most once a minute, and never by a page's polling. So pages stay readable while
  *       writes fail, and an open page keeps no session alive.
  * </ul>
@@ -89,7 +89,10 @@ final class DeskSessions implements SessionRepository<Session>, HttpSessionIdRes
 
     DeskSessions(RequestPools pools, Bulkhead bulkhead, RefundsProperties properties) {
         this.bulkhead = bulkhead;
-        cipher = cipher(properties);
+        // The setting is empty only if nobody can log in.
+        String secret = properties.desk().sessionKey();
+        byte[] key = Sha256.digest((secret.isEmpty() ? UUID.randomUUID().toString() : secret).getBytes(UTF_8));
+        cipher = AesGcmBytesEncryptor.withSecretKey(new SecretKeySpec(key, "AES")).build();
         var connections = new LazyConnectionDataSourceProxy(pools.writes());
         connections.setReadOnlyDataSource(pools.reads());
         connections.setDefaultAutoCommit(false);
@@ -107,16 +110,6 @@ final class DeskSessions implements SessionRepository<Session>, HttpSessionIdRes
         jdbc.setConversionService(attributes);
         jdbc.setDefaultMaxInactiveInterval(properties.desk().idleTimeout());
         new MySqlJdbcIndexedSessionRepositoryCustomizer().customize(jdbc);
-    }
-
-    // All instances have these secrets, and the database has none of them. A change of one ends all sessions.
-    private static BytesEncryptor cipher(RefundsProperties properties) {
-        String passwords = properties.operators().stream()
-                .map(account -> account.name() + " " + account.password())
-                .sorted()
-                .collect(Collectors.joining("\n"));
-        byte[] key = HexFormat.of().parseHex(Sha256.hex(properties.sso().clientSecret() + "\n" + passwords));
-        return AesGcmBytesEncryptor.withSecretKey(new SecretKeySpec(key, "AES")).build();
     }
 
     private @Nullable Object readAttribute(byte[] stored) {

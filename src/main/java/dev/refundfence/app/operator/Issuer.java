@@ -10,9 +10,7 @@ import java.net.MalformedURLException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import org.springframework.core.ParameterizedTypeReference;
 import org.springframework.security.oauth2.client.oidc.authentication.OidcIdTokenValidator;
 import org.springframework.security.oauth2.client.registration.ClientRegistration;
 import org.springframework.security.oauth2.client.registration.ClientRegistrations;
@@ -25,7 +23,6 @@ import org.springframework.security.oauth2.jwt.JwtDecoder;
 import org.springframework.security.oauth2.jwt.JwtIssuerValidator;
 import org.springframework.security.oauth2.jwt.JwtTimestampValidator;
 import org.springframework.security.oauth2.jwt.NimbusJwtDecoder;
-import org.springframework.web.client.RestClient;
 
 /** The parts of Spring Security that depend on the issuer's discovery document. Thread-safe. */
 record Issuer(ClientRegistration registration, JwtDecoder idTokens, JwtDecoder accessTokens) {
@@ -35,17 +32,8 @@ record Issuer(ClientRegistration registration, JwtDecoder idTokens, JwtDecoder a
     private static final int LARGEST_KEY_SET = 512 * 1024;
 
     /** Reads the discovery document (OpenID Connect Discovery, section 4). Throws an unchecked exception if that fails. */
-    static Issuer discover(SsoProperties settings, RestClient http) throws MalformedURLException {
-        Map<String, Object> document = http.get()
-                .uri(URI.create(settings.issuer().replaceFirst("/$", "") + "/.well-known/openid-configuration"))
-                .retrieve()
-                .body(new ParameterizedTypeReference<>() {});
-        Object named = document == null ? null : document.get("issuer");
-        if (document == null || !settings.issuer().equals(named)) {
-            throw new IllegalArgumentException(
-                    "refunds.sso.issuer must be exactly the issuer that its discovery document names: " + named);
-        }
-        ClientRegistration registration = ClientRegistrations.fromOidcConfiguration(document)
+    static Issuer discover(SsoProperties settings) throws MalformedURLException {
+        ClientRegistration registration = ClientRegistrations.fromOidcIssuerLocation(settings.issuer())
                 .registrationId(SingleSignOn.REGISTRATION)
                 .clientId(settings.clientId())
                 .clientSecret(settings.clientSecret())
@@ -55,7 +43,7 @@ record Issuer(ClientRegistration registration, JwtDecoder idTokens, JwtDecoder a
         int millis = (int) TIMEOUT.toMillis();
         // This source limits how often a stranger's unknown key id makes it ask the issuer.
         JWKSource<SecurityContext> keys = JWKSourceBuilder.<SecurityContext>create(
-                        URI.create(String.valueOf(document.get("jwks_uri"))).toURL(),
+                        URI.create(String.valueOf(registration.getProviderDetails().getJwkSetUri())).toURL(),
                         new DefaultResourceRetriever(millis, millis, LARGEST_KEY_SET))
                 .build();
         return new Issuer(

@@ -22,6 +22,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.http.client.JdkClientHttpRequestFactory;
 import org.springframework.http.converter.FormHttpMessageConverter;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
@@ -77,7 +78,6 @@ public final class SingleSignOn {
 
     private final SsoProperties settings;
     private final SsoAccounts accounts;
-    private final RestClient http;
     private final RestClient tokenEndpoint;
     private final OidcUserService users = new OidcUserService();
 
@@ -104,7 +104,6 @@ public final class SingleSignOn {
                 .connectTimeout(Issuer.TIMEOUT)
                 .build());
         requests.setReadTimeout(Issuer.TIMEOUT);
-        http = RestClient.builder().requestFactory(requests).build();
         tokenEndpoint = RestClient.builder()
                 .requestFactory(requests)
                 .configureMessageConverters(converters -> converters
@@ -308,11 +307,10 @@ public final class SingleSignOn {
                 throw unavailable();
             }
             try {
-                known = Issuer.discover(settings, http);
+                known = Issuer.discover(settings);
             } catch (RuntimeException | MalformedURLException e) {
-                // Spring reports a missing field of the document by a plain RuntimeException.
                 nextDiscovery = System.nanoTime() + BETWEEN_DISCOVERIES.toNanos();
-                throw unavailable(describe(e));
+                throw unavailable(describe(NestedExceptionUtils.getMostSpecificCause(e)));
             }
             issuer = known;
         }
@@ -320,7 +318,7 @@ public final class SingleSignOn {
     }
 
     /** Includes the issuer's {@code error} and {@code error_description}. A stranger may have written them. */
-    private static String describe(Exception failure) {
+    private static String describe(Throwable failure) {
         String text = failure instanceof OAuth2AuthenticationException login
                 ? login.getError().toString()
                 : Objects.requireNonNullElse(failure.getMessage(), failure.toString());

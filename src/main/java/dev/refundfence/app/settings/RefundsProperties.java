@@ -221,12 +221,16 @@ public record RefundsProperties(
     /**
      * The desk's pages.
      *
+     * @param sessionKey Required with operators or single sign-on. A random secret of at least 32 characters, the same on
+     *     all instances, which encrypts the sessions. Changing it logs everybody out.
      * @param idleTimeout How long a session at the desk lasts without use.
      * @param temporalUi The address of Temporal's UI. With it, each refund that has left the queue links to its workflow.
      * @param dashboards The address of a payment in the provider's dashboard, with {@code {payment}} for the provider's
      *     id of it. The default is that of the provider's type, if it has one.
      */
     public record Desk(
+            @DefaultValue("") String sessionKey,
+
             @DefaultValue("60m") @DurationMin(minutes = 5, message = "must be at least 5m")
             Duration idleTimeout,
 
@@ -235,7 +239,14 @@ public record RefundsProperties(
 
             @DefaultValue
             Map<String, @Pattern(regexp = "https?://\\S+", message = "must be like https://host/{payment}") String>
-                    dashboards) {}
+                    dashboards) {
+
+        /** Omits the key. */
+        @Override
+        public String toString() {
+            return "Desk[idleTimeout=" + idleTimeout + "]";
+        }
+    }
 
     /**
      * One operator account.

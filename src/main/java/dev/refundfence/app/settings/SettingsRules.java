@@ -42,6 +42,12 @@ final class SettingsRules {
                         faults,
                         names.add(operator.name().toLowerCase(Locale.ROOT)),
                         "refunds.operators has a name twice; names are case-insensitive"));
+        require(
+                faults,
+                settings.desk().sessionKey().matches("\\S{32,}")
+                        || (settings.operators().isEmpty() && !settings.sso().isOn()),
+                "refunds.desk.session-key (REFUNDS_DESK_SESSION_KEY) must be a random secret of at least 32 characters,"
+                        + " the same on all instances (openssl rand -hex 32)");
         faults.addAll(settings.sso().faults());
         require(
                 faults,

@@ -19,8 +19,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param issuer The issuer's address, exactly as its tokens name it. It must be https, except on this machine. Without
  *     it, single sign-on is off.
  * @param clientId Required with an issuer. The desk's id there.
- * @param clientSecret Required with an issuer. The desk's secret there, of at least 16 characters. Changing it ends all
- *     sessions at the desk.
+ * @param clientSecret Required with an issuer. The desk's secret there. Changing it ends the sessions of the single
+ *     sign-on.
  * @param scopes What the desk asks for. They must bring both claims and a refresh token.
  * @param authorizationParameters Further parameters of the authorization request, each as {@code name=value}, such as
  *     {@code access_type=offline}.
@@ -68,9 +68,6 @@ public record SsoProperties(
     private static final String PARAMETER =
             "(?!(response_type|client_id|scope|state|redirect_uri|nonce|code_challenge\\w*)=)[\\w.-]+=.+";
 
-    // The key of the desk's sessions is derived from it.
-    private static final int SHORTEST_SECRET = 16;
-
     public boolean isOn() {
         return !issuer.isEmpty();
     }
@@ -103,10 +100,7 @@ public record SsoProperties(
             return faults;
         }
         SettingsRules.require(faults, !clientId.isBlank(), "refunds.sso.client-id must be the desk's id at the issuer");
-        SettingsRules.require(
-                faults,
-                clientSecret.length() >= SHORTEST_SECRET,
-                "refunds.sso.client-secret must have at least " + SHORTEST_SECRET + " characters");
+        SettingsRules.require(faults, !clientSecret.isBlank(), "refunds.sso.client-secret must be the desk's secret at the issuer");
         SettingsRules.require(
                 faults,
                 !personClaim.isBlank(),

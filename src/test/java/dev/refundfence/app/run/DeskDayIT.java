@@ -285,13 +285,15 @@ class DeskDayIT {
 
     @Test
     @Order(5)
-    void a_new_password_ends_the_session() {
+    void a_new_password_ends_only_that_accounts_session() {
         Instance restarted = scene.stack.addApplication(
                 Map.of("REFUNDS_OPERATORS_1_PASSWORD", "{noop}" + SharedStack.SECRET + "somebody-else"));
         restarted.start();
         try {
             bob.page.navigate(restarted.url() + "/desk");
             assertThat(bob.text()).contains("Your session has ended");
+            ann.page.navigate(restarted.url() + "/desk");
+            assertThat(ann.page.url()).endsWith("/desk");
         } finally {
             restarted.stop();
         }

@@ -296,7 +296,7 @@ class ChartTest {
                 "etc/refunds/settings.yml",
                 objects.get("ConfigMap/refunds").at("/data/settings.yml").asString());
         for (String key :
-                List.of("refunds.db.password", "refunds.clients.shop.secrets", "refunds.providers.ledger.secret")) {
+                List.of("refunds.db.password", "refunds.clients.shop.secrets", "refunds.providers.ledger.secret", "refunds.desk.session-key")) {
             write("run/secrets/refunds/" + key, secret + "\n");
         }
         write("run/secrets/refunds/password-of-ann", "{noop}" + secret + "\n");

@@ -37,6 +37,7 @@ class RefundsPropertiesTest {
     private static final Map<String, String> WORKING = Map.of(
             "refunds.db.url", "jdbc:mysql://h:3306/refunds",
             "refunds.db.user", "app",
+            "refunds.desk.session-key", "k".repeat(32),
             "refunds.providers.ledger.secret", "s".repeat(32));
 
     @Test

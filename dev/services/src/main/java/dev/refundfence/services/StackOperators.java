@@ -25,9 +25,10 @@ public record StackOperators(Operator first, Operator second) {
                 new Operator("second-operator", Randoms.letters(SECRET_LETTERS)));
     }
 
-    /** The environment variables that configure them in the application. */
+    /** The environment variables that configure them in the application, with a new key for their sessions. */
     Map<String, String> variables() {
         Map<String, String> variables = new HashMap<>();
+        variables.put("REFUNDS_DESK_SESSION_KEY", Randoms.letters(SECRET_LETTERS));
         List<Operator> both = List.of(first, second);
         for (int i = 0; i < both.size(); i++) {
             String key = "REFUNDS_OPERATORS_" + i + "_";

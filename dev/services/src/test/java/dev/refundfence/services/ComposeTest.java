@@ -121,7 +121,7 @@ class ComposeTest {
         Path file = Files.writeString(folder.resolve(".env"), "STACK_GRAFANA_PORT=3001");
         Map<String, String> made = Compose.secrets(file, folder.resolve("log"));
 
-        assertThat(made.values()).hasSize(10).doesNotHaveDuplicates().allMatch(secret -> secret.length() >= 48);
+        assertThat(made.values()).hasSize(11).doesNotHaveDuplicates().allMatch(secret -> secret.length() >= 48);
         assertThat(Compose.secrets(file, folder.resolve("log"))).isEqualTo(made);
         assertThat(Files.readAllLines(file)).contains("STACK_GRAFANA_PORT=3001");
         assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
