@@ -181,15 +181,17 @@ CREATE INDEX ix_refund_attempts_ended ON refund_attempts (ended_at);
 
 -- Who moved a refund, from which state to which, and why. Append-only.
 CREATE TABLE refund_transitions (
-    id         BIGINT       NOT NULL AUTO_INCREMENT,
-    job_id     BIGINT       NOT NULL,
-    attempt    BIGINT       NOT NULL,
-    from_state VARCHAR(16)  NULL,
-    to_state   VARCHAR(16)  NOT NULL,
-    cause      VARCHAR(32)  NOT NULL,
-    actor      VARCHAR(128) NOT NULL,
-    reason     VARCHAR(500) NULL,
-    at         DATETIME(6)  NOT NULL,
+    id            BIGINT       NOT NULL AUTO_INCREMENT,
+    job_id        BIGINT       NOT NULL,
+    attempt       BIGINT       NOT NULL,
+    from_state    VARCHAR(16)  NULL,
+    to_state      VARCHAR(16)  NOT NULL,
+    cause         VARCHAR(32)  NOT NULL,
+    actor         VARCHAR(128) NOT NULL,
+    reason        VARCHAR(500) NULL,
+    -- Null unless to_state is manual_review.
+    review_reason VARCHAR(32)  NULL,
+    at            DATETIME(6)  NOT NULL,
     CONSTRAINT pk_refund_transitions PRIMARY KEY (id)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 

@@ -236,7 +236,7 @@ final class Timeline {
             case "confirm_nothing_moved" -> add(change.at(), "bad", message("change.failed"), null);
             case "refused", "failed" -> add(change.at(), "bad", message(title), StringUtils.capitalize(Labels.failure(reason)));
             case "returned" -> add(change.at(), "bad", message(title), null);
-            case "review" -> add(change.at(), "warn", message(title), message("cause." + reason.replaceFirst("(?s):.*", "")));
+            case "review" -> add(change.at(), "warn", message(title), message("cause." + change.reviewReason()));
             case "cancelled" -> {
                 if (Resolutions.REJECTED.equals(details.refund().failureCode())) {
                     add(change.at(), "", message("timeline.request_rejected", change.actor()), reason);

@@ -63,7 +63,7 @@ final class SampleRefund {
         var refund = new SampleRefund(RefundState.MANUAL_REVIEW);
         refund.reviewReason = reason.word();
         refund.inboxReason = reason.word();
-        return refund.after(Cause.REVIEW, reason.word() + ": a_raw_code");
+        return refund.after(Cause.REVIEW, "a_raw_code");
     }
 
     static SampleRefund held(Hold hold) {
@@ -86,7 +86,7 @@ final class SampleRefund {
     }
 
     SampleRefund after(Cause cause, String reason) {
-        transitions.add(new Transition(null, state.word(), 1, cause.word(), "worker", reason, NOW));
+        transitions.add(new Transition(null, state.word(), 1, cause.word(), "worker", reason, reviewReason, NOW));
         return this;
     }
 

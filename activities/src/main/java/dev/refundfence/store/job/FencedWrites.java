@@ -212,7 +212,7 @@ public final class FencedWrites {
                 Waits.set(
                         row, Waits.cause(reason), lacksFunds ? refund.history().lastSendClaimedAt() : refund.now());
                 explain(row, why);
-                Transitions.apply(refund, Cause.REVIEW, worker, reason.word() + ": " + why.text());
+                Transitions.apply(refund, Cause.REVIEW, worker, why.text());
             }
         }
         return decision.text();

@@ -145,6 +145,7 @@ public final class Transitions {
         moved.setCause(transition.cause().word());
         moved.setActor(Bounded.text(actor, ACTOR_LENGTH));
         moved.setReason(Bounded.orNull(reason, REASON_LENGTH));
+        moved.setReviewReason(row.getReviewReason());
         moved.setAt(row.getUpdatedAt());
         Long id = PlainSql.append(sql, moved);
         if (id != null && USUAL_CAUSES.contains(transition.cause())) {

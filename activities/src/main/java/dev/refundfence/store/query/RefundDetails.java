@@ -106,7 +106,7 @@ public record RefundDetails(
             Instant receivedAt,
             String payload) {}
 
-    /** A row of {@code refund_transitions}. */
+    /** A row of {@code refund_transitions}. {@code reviewReason}: null unless the refund went to manual review. */
     public record Transition(
             @Nullable String fromState,
             String toState,
@@ -114,6 +114,7 @@ public record RefundDetails(
             String cause,
             String actor,
             @Nullable String reason,
+            @Nullable String reviewReason,
             Instant at) {}
 
     /** A row of {@code review_resolutions}. {@code effect}: what it does to the money, as {@code book 15.00 EUR}; the next three components are its parts, and null for the request of a refund. {@code status}: waiting, requested (a waiting send), applied, rejected or outdated. */

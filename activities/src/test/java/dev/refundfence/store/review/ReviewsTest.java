@@ -204,6 +204,8 @@ class ReviewsTest {
                 .extracting(RefundDetails.Transition::toState)
                 .startsWith("ready", "running", "manual_review")
                 .endsWith("succeeded");
+        assertThat(file.transitions())
+                .allMatch(change -> change.toState().equals("manual_review") == (change.reviewReason() != null));
         assertThat(file.resolutions()).singleElement().satisfies(resolved -> {
             assertThat(resolved.proposedBy()).isEqualTo("ann");
             assertThat(resolved.appliedAt()).isNotNull();
