@@ -70,9 +70,9 @@ record ManyRows(StoreFixture store) {
             SELECT scope, payment_id, id, attempt, request_hash, '', 'requested', 'send', 'send 15.00 EUR', '', '', 'ann', created_at
             @jobs AND waits_for = 'held_approval'""", """
             INSERT INTO review_resolutions (scope, payment_id, job_id, attempt, request_hash, version, status, resolution, effect,
-                evidence, reason, proposed_by, proposed_at)
+                effect_kind, effect_minor, effect_currency, evidence, reason, proposed_by, proposed_at)
             SELECT scope, payment_id, id, attempt, request_hash, REPEAT('0', 32), 'waiting', 'send_again', 'send 15.00 EUR',
-                'seen', 'checked', 'ann', created_at @jobs AND waits_for = 'returned'""", """
+                'send', 1500, 'EUR', 'seen', 'checked', 'ann', created_at @jobs AND waits_for = 'returned'""", """
             INSERT INTO operator_actions (operator, action, scope, operation_key, at)
             SELECT 'ann', 'ask', scope, operation_key, created_at @jobs AND waits_for = 'held_approval'""");
 

@@ -165,9 +165,9 @@ final class BulkForms {
         return events.dead(null, MOST_ROWS).stream()
                 .map(event -> new Row(
                         event.eventId(),
-                        event.operationKey(),
-                        user.link(event.scope(), event.operationKey()),
-                        event.type(),
+                        event.operationKey().isEmpty() ? event.eventId() : event.operationKey(),
+                        event.type().startsWith("refund.") ? user.link(event.scope(), event.operationKey()) : "",
+                        event.scope() + " · " + message("event." + event.type()),
                         null,
                         event.happenedAt()))
                 .toList();
@@ -256,7 +256,7 @@ final class BulkForms {
                         "" + orphan.id(),
                         Objects.requireNonNullElse(orphan.providerRefundId(), message("many.report", orphan.id())),
                         "",
-                        orphan.provider() + " · " + Objects.requireNonNullElse(orphan.statusWord(), orphan.kind()),
+                        Labels.provider(orphan.provider()) + " · " + message("outcome." + orphan.outcome()),
                         orphan.amountMinor() != null && orphan.currency() != null && Money.isCurrency(orphan.currency())
                                 ? new Money(orphan.amountMinor(), orphan.currency())
                                 : null,

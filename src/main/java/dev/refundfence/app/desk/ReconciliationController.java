@@ -7,7 +7,6 @@ import dev.refundfence.app.settings.InstalledProviders;
 import dev.refundfence.app.settlement.Settlements;
 import dev.refundfence.app.settlement.StatementText;
 import dev.refundfence.core.Bounded;
-import dev.refundfence.csv.TextFiles;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.store.settlement.SettlementFile;
 import dev.refundfence.store.settlement.Statement;
@@ -109,7 +108,10 @@ class ReconciliationController {
                     .map(String::strip)
                     .filter(line -> !line.isEmpty())
                     .toList();
-            model.addAttribute(Notice.ATTRIBUTE, Notice.refusal(refusal(refused, lines.getFirst())))
+            Message why = new Message(
+                    Message.gist(refused.problem().code()),
+                    Message.sentence(lines.getFirst().replaceFirst(":$", "")));
+            model.addAttribute(Notice.ATTRIBUTE, Notice.refusal(why))
                     .addAttribute(
                             "faults", lines.stream().skip(1).map(Message::sentence).toList())
                     .addAttribute("provider", provider)
@@ -117,13 +119,6 @@ class ReconciliationController {
                     .addAttribute("doubtful", refused.problem().code().equals(OperatorProblem.FILE_DOUBTFUL.word()));
             return files(user, model);
         }
-    }
-
-    private static Message refusal(ProblemException refused, String firstLine) {
-        String code = refused.problem().detail().contains(TextFiles.WRONG_ENCODING)
-                ? "wrong_encoding"
-                : refused.problem().code();
-        return new Message(Message.gist(code), Message.sentence(firstLine.replaceFirst(":$", "")));
     }
 
     @GetMapping(STATEMENT)

@@ -110,6 +110,15 @@ class BundlesTest {
         }
     }
 
+    @Test
+    void every_type_of_event_has_a_message() {
+        String store = text(HOME.resolve("activities/src/main/java"), ".java");
+
+        assertThat(all("\"((?:refund|outside|batch)\\.[a-z_]+)\"", store))
+                .contains("refund.succeeded", "outside.booked", "batch.finished")
+                .allSatisfy(type -> assertThat(ENGLISH).containsKey("event." + type));
+    }
+
     private static void assertHasMessages(Enum<?>[] constants, String... prefixes) {
         for (Enum<?> constant : constants) {
             for (String prefix : prefixes) {
@@ -137,7 +146,7 @@ class BundlesTest {
                         "providers/stand-ins")
                 .map(module -> text(HOME.resolve(module + "/src/main/java"), ".java"))
                 .collect(Collectors.joining());
-        Set<String> codes = all("\"([a-z_]+) ?\"", sources);
+        Set<String> codes = all("\"([a-z_.]+) ?\"", sources);
         all("\\b([A-Z_]{3,})\\b", sources).forEach(constant -> codes.add(constant.toLowerCase(Locale.ROOT)));
         codes.addAll(all("'([a-z_]+)'", TEMPLATES));
         Stream.of(Hold.values()).forEach(hold -> codes.add(WaitingRefunds.HELD + hold.word()));

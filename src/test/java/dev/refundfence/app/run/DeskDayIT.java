@@ -176,7 +176,7 @@ class DeskDayIT {
         ann.open("/desk/providers")
                 .type("Reason to pause Ledger", "Maintenance until 14:00")
                 .press("Pause Ledger");
-        ann.open("/desk").assertAccessible().picture("needs-me");
+        ann.open("/desk").assertAccessible().picture("inbox");
         ann.open("/desk/many?cause=refused_for_now").picture("many");
         ann.open(scene.page("refund", "return-20431")).picture("approve");
         ann.open(scene.page("decide", "return-20418")).choose("It was paid").picture("decide");
@@ -205,6 +205,10 @@ class DeskDayIT {
                 "A transfer was made",
                 "Save");
 
+        assertThat(bob.open("/desk/many?cause=orphans").text()).contains("Stripe · refunded");
+        assertThat(bob.open("/desk/many?cause=events").text())
+                .contains("1 listed")
+                .doesNotContainPattern("(refund|outside|batch)\\.[a-z]");
         assertThat(bob.open("/desk")
                         .follow("match no refund")
                         .type("Reason", "another shop's")

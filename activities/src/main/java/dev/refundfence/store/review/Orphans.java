@@ -66,6 +66,7 @@ public final class Orphans {
      * @param kind the value of {@code provider_observations.kind}
      * @param providerKey the merchant reference that it names; null if none
      * @param providerRefundId the provider's id that it names; null if none was understood
+     * @param outcome what it reports, in our word, such as {@code succeeded}; {@code unknown} if it was not understood
      * @param statusWord the provider's status; null if none
      * @param amountMinor what it says was refunded, in minor units; null if it does not say
      * @param currency of that amount; null with it
@@ -79,6 +80,7 @@ public final class Orphans {
             String kind,
             @Nullable String providerKey,
             @Nullable String providerRefundId,
+            String outcome,
             @Nullable String statusWord,
             @Nullable Long amountMinor,
             @Nullable String currency,
