@@ -304,8 +304,11 @@ public final class SendRules {
         return trust.check() != DatabaseTrust.Check.PASSED;
     }
 
+    // The commits that lost the webhooks may have lost a declaration too. A read finds such a refund again, but not its
+    // key.
     private boolean waitsForWebhooks() {
-        return trust.waitsForLostWebhooks(contract());
+        return trust.waitsForLostWebhooks(contract())
+                || (trust.hasWebhookGap() && books.suspects(refund).mayRepeatHistoryWithoutKey());
     }
 
     private boolean canLookUpLostSend() {

@@ -51,6 +51,14 @@ public record Suspects(PaymentBooks books, Refund refund) {
                 .toList();
     }
 
+    /** Whether the caller has declared an earlier refund of this amount without a key, so that this refund's key may be the missing one. */
+    boolean mayRepeatHistoryWithoutKey() {
+        return books.outflows().stream()
+                .anyMatch(outflow -> outflow.isHistory()
+                        && outflow.pays() == null
+                        && books.counted(outflow) == refund.amountMinor());
+    }
+
     /** Whether a dispute was lost after the refund was accepted. */
     public boolean hasLostDispute() {
         return books.outflows().stream()

@@ -158,8 +158,10 @@ class HistoryTest extends PaymentWithAPast {
         assertThat(work(job)).isEqualTo("manual_review");
 
         // The export is older than the dashboard's refund, and the old refund is older than our webhooks.
-        register(new EarlierRefund(3_000, LONG_AGO, null, key("old")));
+        assertIsInvalid("[0].provider_refund_id is needed", new EarlierRefund(3_000, LONG_AGO, null, key("old")));
+        register(new EarlierRefund(3_000, null, null, key("old")));
 
+        assertThat(books.balance().refundableMinor()).isEqualTo(1_000);
         String state = work(job);
         assertThat(provider.refunds).containsExactly(old, byHand);
         assertThat(state).isEqualTo("manual_review");
@@ -174,7 +176,7 @@ class HistoryTest extends PaymentWithAPast {
         byHand.madeBy = LONG_AGO.plusSeconds(3_600);
         webhook(byHand);
 
-        register(new EarlierRefund(3_000, LONG_AGO, null, key("old")));
+        assertIsInvalid("[0].provider_refund_id is needed", new EarlierRefund(3_000, LONG_AGO, null, key("old")));
 
         assertThat(work(accepted("asked-again", 3_000))).isEqualTo("manual_review");
         assertThat(sentTo).isEmpty();

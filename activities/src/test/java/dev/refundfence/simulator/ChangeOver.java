@@ -225,11 +225,10 @@ final class ChangeOver {
 
     /** Whether its amount and date lead to this refund and to no other. */
     private boolean canBeMatched(Payout payout, EarlierRefund entry, boolean wasReported) {
-        boolean mayHavePaidARequest = product.books(payout.payment()).reserved() > 0;
         return truth.payoutsOf(payout.payment(), other -> other.isRefund() && other.cents == payout.cents)
                                 .size()
                         == 1
-                && (isListed(payout) || (wasReported && entry.refundedAt() != null && !mayHavePaidARequest));
+                && (isListed(payout) || (wasReported && entry.refundedAt() != null));
     }
 
     private boolean isListed(Payout payout) {
@@ -283,6 +282,8 @@ final class ChangeOver {
                 payout.keyedAt = 0;
             }
             payout.declaredAt = payout.declaredAt > line ? 0 : payout.declaredAt;
+            // The shop has said all that it knows, so the product must not pay this debt again.
+            payout.isHistory = false;
         }
         return lost.stream().map(Payout::payment).distinct().toList();
     }

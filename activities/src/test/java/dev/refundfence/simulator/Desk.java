@@ -4,7 +4,6 @@ import static dev.refundfence.simulator.Product.PROVIDER;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.Sha256;
-import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.rules.Hold;
@@ -377,11 +376,9 @@ final class Desk {
         return !(answer instanceof ResolutionAnswer.Refused);
     }
 
-    /** Whether sends wait until operators have covered what the product may have missed in a failover. */
+    /** Whether operators have yet to cover what the product may have missed in a failover. */
     boolean hasGap() {
-        ProviderContract contract = product.gateway.contract();
-        return (!contract.showsOutflows() || contract.goesByDifference())
-                && !gaps.open().isEmpty();
+        return !gaps.open().isEmpty();
     }
 
     /** Two operators say that nothing is missing any more. */

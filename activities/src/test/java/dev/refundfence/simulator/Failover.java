@@ -30,6 +30,7 @@ final class Failover {
     private int replicasLastLine;
     private int replicasWebhooks;
     private List<Webhook> lostWebhooks = List.of();
+    private List<Integer> lostDeclarations = List.of();
 
     Failover(
             Truth truth,
@@ -84,7 +85,7 @@ final class Failover {
         }
         replicaIsBehind = false;
         shop.listen();
-        List<Integer> lostDeclarations = changeOver.loseDeclarationsAfter(replicasLastLine);
+        lostDeclarations = changeOver.loseDeclarationsAfter(replicasLastLine);
         List<Request> lost = truth.requests(request -> request.acceptedAt > replicasLastLine);
         lostWebhooks = List.copyOf(workers.delivered.subList(replicasWebhooks, workers.delivered.size()));
         truth.say("The primary dies. The replica is promoted, and an operator adopts it.");
@@ -97,7 +98,6 @@ final class Failover {
         truth.now = truth.now.plus(Duration.ofMinutes(1));
         lost.forEach(request -> request.acceptedAt = 0);
         registrar.registerAgain();
-        lostDeclarations.forEach(changeOver::declareAgain);
         shop.repeatAfterFailover(lost);
         truth.hasGap = desk.hasGap();
         workers.product.sweep();
@@ -120,14 +120,19 @@ final class Failover {
                 .forEach(provider.late::add);
     }
 
-    /** If the product asks for it, operators have the provider repeat the lost webhooks, and then accept the gap. */
+    /**
+     * If the product asks for it, operators have the provider repeat the lost webhooks and the shop its lost declarations, and then accept
+     * the gap. Until then the shop replays its old keys as it likes.
+     */
     boolean coverGap() {
-        if (!truth.hasGap) {
+        boolean hasPast = !truth.payouts(payout -> payout.oldKey != null).isEmpty();
+        if (!truth.hasGap || !(story.gapHoldsAllSends() || hasPast)) {
             return false;
         }
         truth.say("Operators have the provider repeat its webhooks since the loss.");
         provider.prompt.addAll(lostWebhooks);
         workers.work();
+        lostDeclarations.forEach(changeOver::declareAgain);
         if (desk.hasGap()) {
             truth.say("Two operators accept the gap.");
             truth.decisions.add(new Decision(0, Desk.Verb.ACCEPT_GAP, "gap"));

@@ -169,7 +169,11 @@ final class ProgressJudge {
 
     private boolean hasCauseToWait(Request request) {
         int payment = request.payment();
-        if (truth.silent || truth.workerIsStalled || truth.hasGap) {
+        boolean mayBeOldRefund = !truth.payoutsOf(
+                        payment,
+                        payout -> payout.declaredAt > 0 && payout.keyedAt == 0 && payout.cents == request.cents)
+                .isEmpty();
+        if (truth.silent || truth.workerIsStalled || (truth.hasGap && (story.gapHoldsAllSends() || mayBeOldRefund))) {
             return true;
         }
         if (request.sends > 0) {

@@ -186,7 +186,8 @@ final class Shop {
                         + truth.gone(payment, old -> old.oldKey != null && old.request == null)
                 > judge.knownCapture(payment);
         truth.say("  It is refused" + (answer == Acceptance.OVER_DAILY_LIMIT ? " for the daily limit." : "."));
-        if (answer == Acceptance.TOO_LARGE) {
+        if (answer == Acceptance.TOO_LARGE && !request.wasTooLarge) {
+            request.wasTooLarge = true;
             judge.tooLarge(request);
         }
         if (answer == Acceptance.OVER_DAILY_LIMIT) {

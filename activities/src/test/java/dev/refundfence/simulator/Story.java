@@ -69,4 +69,9 @@ record Story(String provider, List<Move> moves) {
         return Stream.concat(Stream.of(provider), moves.stream().map(Move::toString))
                 .collect(Collectors.joining(","));
     }
+
+    /** Whether no read would show what a failover has lost, so that every send waits for the webhook gap. */
+    boolean gapHoldsAllSends() {
+        return !contract().showsOutflows() || contract().goesByDifference();
+    }
 }

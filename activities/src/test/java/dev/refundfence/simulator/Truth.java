@@ -82,7 +82,7 @@ final class Truth {
     /** When the database lost commits; null if it has not. */
     Instant failedOverAt;
 
-    /** Whether the product waits for operators to cover what it may have missed in the failover. */
+    /** Whether operators have yet to cover what the product may have missed in the failover. */
     boolean hasGap;
 
     private final List<Set<Doubt>> doubts = Stream.<Set<Doubt>>generate(() -> EnumSet.noneOf(Doubt.class))
@@ -176,6 +176,9 @@ final class Truth {
 
         /** Whether approved refunds left no room for it when it was refused. That refusal is repeated for ever. */
         boolean didNotFit;
+
+        /** Whether it was refused for good. A repeat gets that refusal again, even after a further capture. */
+        boolean wasTooLarge;
 
         /** Whether it is an operator's, or above the threshold together with the caller's unapproved refunds. */
         boolean needsApproval;

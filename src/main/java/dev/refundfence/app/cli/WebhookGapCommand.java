@@ -37,7 +37,8 @@ final class WebhookGapCommand extends PrintingCommand {
     @Command(
             name = "accept",
             mixinStandardHelpOptions = true,
-            description = "Proposes to accept a gap. Have the provider send its webhooks of that time again first.")
+            description =
+                    "Proposes to accept a gap. First have the provider and the callers repeat what they reported then.")
     int accept(
             @Parameters(paramLabel = "PROVIDER", description = "The provider's configured name.") String provider,
             @Option(

@@ -169,9 +169,7 @@ final class EarlierRefunds {
                 HistoryMatching.match(history.declared(), payment.row.getCurrency(), known.values());
         boolean changed = false;
         for (int i = 0; i < history.declared().size(); i++) {
-            EarlierRefund refund = history.declared().get(i);
-            Known match = matches.get(i);
-            changed |= declare("earlier_refunds[" + i + "]", refund, clearsOnAGuess(refund, match) ? null : match);
+            changed |= declare("earlier_refunds[" + i + "]", history.declared().get(i), matches.get(i));
         }
         long after = DifferenceRules.booked(payment.allBooks());
         if (after > before && after > payment.row.getCapturedMinor()) {
@@ -187,18 +185,14 @@ final class EarlierRefunds {
 
     /**
      * Whether only an amount and a date would make history of money that may have paid an open or unpaid request. For example, a request
-     * for 30.00 is in review because support has refunded 30.00 in Adyen's dashboard. An older export then declares another
-     * 30.00 of the day before, without an id. Taking the two for one would send the request.
+     * for 30.00 is in review because support has refunded 30.00 in Adyen's dashboard. An older export then declares 30.00 of the day
+     * before, without an id. Taking the two for one would send the request, and taking them for two may count one refund twice.
      */
-    private boolean clearsOnAGuess(EarlierRefund refund, @Nullable Known match) {
-        String key = refund.operationKey();
+    private boolean isAmbiguous(EarlierRefund refund, Known match) {
         PaymentBooks books = payment.allBooks();
-        return match != null
-                && !match.isExpected()
+        return !match.isExpected()
                 && !match.reference().equals(refund.providerRefundId())
-                && (books.sums().reserved() > 0 || books.hasUnpaidRequest())
-                && key != null
-                && Jobs.find(payment.sql, refundKey(key)) == null;
+                && (books.sums().reserved() > 0 || books.hasUnpaidRequest());
     }
 
     /** {@code match} is null if neither our records nor the provider's list have this refund. */
@@ -263,6 +257,11 @@ final class EarlierRefunds {
             throw invalid(field + ": the provider lists no such refund of " + amount
                     + " for this payment; check its id, amount and"
                     + " date, or repeat this request when the provider has made it");
+        }
+        if (match != null && refund.operationKey() != null && asked == null && isAmbiguous(refund, match)) {
+            throw invalid(field + ".provider_refund_id is needed, because refund " + match.reference()
+                    + " has this amount and date and may have paid a request here; give the id, or leave out"
+                    + " refunded_at if yours is another refund");
         }
         if (match != null && match.amount() != null && !match.amount().equals(amount)) {
             throw invalid(field + ".amount_minor: refund " + match.reference() + " has " + match.amount() + ", not "
