@@ -304,8 +304,8 @@ public final class SendRules {
         return trust.check() != DatabaseTrust.Check.PASSED;
     }
 
-    // The commits that lost the webhooks may have lost a declaration too. A read finds such a refund again, but not its
-    // key.
+    // A failover can lose a declared key together with the webhooks. For example, a shop declares an old refund of
+    // 30.00, and later adds its key. If that key is lost, a request under it looks new, and the 30.00 are no suspect.
     private boolean waitsForWebhooks() {
         return trust.waitsForLostWebhooks(contract())
                 || (trust.hasWebhookGap() && books.suspects(refund).mayRepeatHistoryWithoutKey());
